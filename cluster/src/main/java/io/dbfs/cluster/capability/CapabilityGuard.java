@@ -51,10 +51,12 @@ public final class CapabilityGuard implements ServerInterceptor {
         return new Checked<>(next.startCall(answered, headers), answered);
     }
 
-    /** A call whose replies pass the rule. */
+    /** A call whose replies pass the rule. A stream can be refused while other threads of its service still write to it. */
     private static final class Answered<Q, A> extends SimpleForwardingServerCall<Q, A> {
         private final CallRule<Q, A> rule;
         private final LimitedCaller caller;
+        private boolean headersSent;
+        private boolean closed;
 
         Answered(ServerCall<Q, A> call, CallRule<Q, A> rule, LimitedCaller caller) {
             super(call);
@@ -63,14 +65,36 @@ public final class CapabilityGuard implements ServerInterceptor {
         }
 
         @Override
-        public void sendMessage(A reply) {
-            super.sendMessage(rule.reply().apply(reply, caller));
+        public synchronized void sendHeaders(Metadata headers) {
+            if (!headersSent && !closed) {
+                headersSent = true;
+                super.sendHeaders(headers);
+            }
         }
 
-        void refuse(Refusal refusal) {
-            delegate().sendHeaders(new Metadata());
-            delegate().sendMessage(rule.refused().apply(refusal));
-            delegate().close(Status.OK, new Metadata());
+        @Override
+        public void sendMessage(A reply) {
+            send(rule.reply().apply(reply, caller));
+        }
+
+        private synchronized void send(A reply) {
+            if (!closed) {
+                super.sendMessage(reply);
+            }
+        }
+
+        @Override
+        public synchronized void close(Status status, Metadata trailers) {
+            if (!closed) {
+                closed = true;
+                super.close(status, trailers);
+            }
+        }
+
+        synchronized void refuse(Refusal refusal) {
+            sendHeaders(new Metadata());
+            send(rule.refused().apply(refusal));
+            close(Status.OK, new Metadata());
         }
     }
 
@@ -114,6 +138,16 @@ public final class CapabilityGuard implements ServerInterceptor {
             // Otherwise the service would miss its request.
             if (!refused) {
                 super.onHalfClose();
+            }
+        }
+
+        @Override
+        public void onComplete() {
+            if (refused) {
+                // The service did not end the call, and has to release what it holds for it.
+                super.onCancel();
+            } else {
+                super.onComplete();
             }
         }
     }

@@ -162,8 +162,6 @@ public final class Supernodes {
                 }
                 address = elsewhere.leader();
             } catch (StatusRuntimeException failure) {
-                // Otherwise a supernode that was down for long would be retried only after minutes.
-                channels.resetBackoff(address);
                 contact.failed(address, failure.getStatus());
                 return Optional.empty();
             }

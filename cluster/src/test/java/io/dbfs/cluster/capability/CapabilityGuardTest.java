@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
+import io.dbfs.proto.ChangesGrpc;
 import io.dbfs.proto.RegistryGrpc;
+import io.dbfs.proto.WatchReply;
+import io.dbfs.proto.WatchRequest;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -40,8 +45,40 @@ class CapabilityGuardTest {
         assertEquals(Status.Code.OK, call(null, RegistryGrpc.getGetStatusMethod()));
     }
 
+    @Test
+    void aRefusedStreamIsCancelledForItsServiceWhoseRepliesAreDropped() throws Exception {
+        for (boolean replied : List.of(false, true)) {
+            Ended<WatchRequest, WatchReply> call = new Ended<>(ChangesGrpc.getWatchMethod());
+            List<ServerCall<WatchRequest, WatchReply>> served = new ArrayList<>();
+            ServerCall.Listener<WatchRequest> requests = Context.current()
+                    .withValue(Callers.IDENTITY, LIMITED)
+                    .call(() -> guard.interceptCall(call, new Metadata(), (stream, headers) -> {
+                        served.add(stream);
+                        return new ServerCall.Listener<>() {
+                            @Override
+                            public void onCancel() {
+                                call.events.add("cancelled");
+                            }
+                        };
+                    }));
+            ServerCall<WatchRequest, WatchReply> service = served.get(0);
+            if (replied) {
+                service.sendHeaders(new Metadata());
+            }
+            requests.onMessage(WatchRequest.newBuilder().setSession(1).build());
+            if (!replied) {
+                service.sendHeaders(new Metadata());
+            }
+            service.sendMessage(WatchReply.getDefaultInstance());
+            service.close(Status.OK, new Metadata());
+            requests.onComplete();
+            assertEquals(List.of("headers", "message", "closed", "cancelled"), call.events);
+        }
+    }
+
     private static final class Ended<Q, A> extends ServerCall<Q, A> {
         private final MethodDescriptor<Q, A> method;
+        private final List<String> events = new ArrayList<>();
         private Status status = Status.UNKNOWN;
 
         Ended(MethodDescriptor<Q, A> method) {
@@ -52,14 +89,19 @@ class CapabilityGuardTest {
         public void request(int messages) {}
 
         @Override
-        public void sendHeaders(Metadata headers) {}
+        public void sendHeaders(Metadata headers) {
+            events.add("headers");
+        }
 
         @Override
-        public void sendMessage(A message) {}
+        public void sendMessage(A message) {
+            events.add("message");
+        }
 
         @Override
         public void close(Status ended, Metadata trailers) {
             status = ended;
+            events.add("closed");
         }
 
         @Override

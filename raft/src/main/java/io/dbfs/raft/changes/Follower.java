@@ -162,10 +162,11 @@ final class Follower {
             if (ended) {
                 return;
             }
+            ended = true;
             client.onNext(last.build());
             client.onCompleted();
         }
-        end();
+        atEnd.run();
     }
 
     private void end() {
