@@ -189,7 +189,7 @@ final class SupernodeClient implements AutoCloseable {
                     return reply;
                 }
             } catch (StatusRuntimeException unreachable) {
-                channels.resetBackoff(addresses.get(current));
+                // The next one may answer.
             }
             current = (current + 1) % addresses.size();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));

@@ -10,6 +10,7 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,10 +28,11 @@ public final class Channels implements AutoCloseable {
     private static final long KEEPALIVE_TIMEOUT_SECONDS = 3;
     private static final int MAX_MESSAGE_BYTES = 8 << 20;
     private static final long CLOSE_SECONDS = 5;
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
     private static final ClientInterceptor OPERATION = new OperationHeader();
 
-    private final ConcurrentMap<String, ManagedChannel> control = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, ReconnectingChannel> control = new ConcurrentHashMap<>();
     private final WirePool wire;
     private final TransportSecurity security;
     private final CallTimes calls = new CallTimes(System::nanoTime);
@@ -83,16 +85,8 @@ public final class Channels implements AutoCloseable {
         return security.isLimited();
     }
 
-    /** The peer is reachable again: reconnects at once instead of after the back-off. */
-    public void resetBackoff(String address) {
-        ManagedChannel channel = control.get(address);
-        if (channel != null) {
-            channel.resetConnectBackoff();
-        }
-    }
-
-    private ManagedChannel connected(String address) {
-        return control.computeIfAbsent(address, this::connect);
+    private Channel connected(String address) {
+        return control.computeIfAbsent(address, target -> new ReconnectingChannel(connect(target), System::nanoTime));
     }
 
     private Channel intercepted(Channel channel) {
@@ -105,6 +99,8 @@ public final class Channels implements AutoCloseable {
                 .channelType(EventLoops.clientChannelType())
                 .eventLoopGroup(EventLoops.CLIENT)
                 .directExecutor()
+                // The kernel backs off too: a longer attempt would miss a host that has returned.
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 // The router must see failures, since it chooses the server of the retry.
                 .disableRetry()
                 // The environment's proxy variables are for HTTP.
@@ -123,7 +119,8 @@ public final class Channels implements AutoCloseable {
     @Override
     public void close() {
         wire.close();
-        List<ManagedChannel> all = List.copyOf(control.values());
+        List<ManagedChannel> all =
+                control.values().stream().map(ReconnectingChannel::managed).toList();
         all.forEach(ManagedChannel::shutdownNow);
         try {
             for (ManagedChannel channel : all) {

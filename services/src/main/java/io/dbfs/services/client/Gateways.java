@@ -2,10 +2,10 @@ package io.dbfs.services.client;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.rpc.ClientNegotiator;
+import io.dbfs.common.rpc.ReconnectingChannel;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FilesGrpc;
 import io.dbfs.files.StatRequest;
-import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -28,7 +28,7 @@ final class Gateways implements AutoCloseable {
     private final LongSupplier nanoTime = System::nanoTime;
     private final List<String> addresses;
     private final Duration timeout;
-    private final Map<String, ManagedChannel> channels = new LinkedHashMap<>();
+    private final Map<String, ReconnectingChannel> channels = new LinkedHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final int messageBytes;
     private final ClientAccess access;
@@ -150,14 +150,16 @@ final class Gateways implements AutoCloseable {
         if (closed.getCount() == 0) {
             throw closedFailure();
         }
-        ManagedChannel channel = channels.computeIfAbsent(
+        ReconnectingChannel channel = channels.computeIfAbsent(
                 address,
-                target -> ClientNegotiator.protect(NettyChannelBuilder.forTarget(target), access.security())
-                        // A gateway whose host is gone does not close its connections.
-                        .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
-                        .keepAliveTimeout(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
-                        .maxInboundMessageSize(MESSAGE_BYTES_MAX)
-                        .build());
+                target -> new ReconnectingChannel(
+                        ClientNegotiator.protect(NettyChannelBuilder.forTarget(target), access.security())
+                                // A gateway whose host is gone does not close its connections.
+                                .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
+                                .keepAliveTimeout(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
+                                .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+                                .build(),
+                        nanoTime));
         return io.grpc.ClientInterceptors.intercept(
                 channel, MetadataUtils.newAttachHeadersInterceptor(access.headers()));
     }
@@ -165,7 +167,7 @@ final class Gateways implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed.countDown();
-        channels.values().forEach(ManagedChannel::shutdownNow);
+        channels.values().forEach(channel -> channel.managed().shutdownNow());
         channels.clear();
     }
 }

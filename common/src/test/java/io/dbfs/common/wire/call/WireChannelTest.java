@@ -178,14 +178,13 @@ class WireChannelTest {
                         .getStatus()
                         .getCode());
         server = RpcServer.start(address, List.of(new Service().bindService()), Runnable::run);
-        channels.resetBackoff(address);
         String answer = null;
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (answer == null && System.nanoTime() < deadline) {
             try {
                 answer = call(0, 2, CallOptions.DEFAULT);
             } catch (StatusRuntimeException e) {
-                channels.resetBackoff(address);
+                assertEquals(Status.Code.UNAVAILABLE, e.getStatus().getCode());
             }
         }
         assertEquals("2", answer);
