@@ -7,9 +7,9 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.ForwardingFileSystem;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.test.harness.Await;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 
 /** Passes everything on to another filesystem, whose disk can be slow, full or broken for a time. Thread-safe. */
 final class ImpairedFileSystem extends ForwardingFileSystem {
@@ -28,16 +28,9 @@ final class ImpairedFileSystem extends ForwardingFileSystem {
     private void change() {
         switch (state) {
             case GOOD -> {}
-            case SLOW -> pause();
+            case SLOW -> Await.timePassesUntil(System.nanoTime() + SLOW_NANOS);
             case FULL -> throw new FsException(Errno.ENOSPC);
             case BROKEN -> throw new FsException(Errno.EIO);
-        }
-    }
-
-    private static void pause() {
-        long end = System.nanoTime() + SLOW_NANOS;
-        while (System.nanoTime() - end < 0) {
-            LockSupport.parkNanos(end - System.nanoTime());
         }
     }
 

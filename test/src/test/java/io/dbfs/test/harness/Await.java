@@ -12,6 +12,13 @@ public final class Await {
 
     private Await() {}
 
+    /** For the duration of a fault, never for a result: returns when {@link System#nanoTime} has reached this value. */
+    public static void timePassesUntil(long endNanos) {
+        while (System.nanoTime() - endNanos < 0) {
+            LockSupport.parkNanos(endNanos - System.nanoTime());
+        }
+    }
+
     /** Returns when the condition holds; fails with what was awaited when it does not within four times the given time. */
     public static void until(String what, Duration within, Callable<Boolean> condition) {
         Duration limit = within.multipliedBy(BUSY_HOST_FACTOR);

@@ -2,10 +2,9 @@ package io.dbfs.test.history;
 
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.KeepLocksRequest;
+import io.dbfs.test.harness.Await;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 
 /** Delays some commits that were made under a lock until its lease has ended: the mount cannot renew it meanwhile. */
 final class LateCommits extends MessageInterceptor {
@@ -14,7 +13,7 @@ final class LateCommits extends MessageInterceptor {
     private final long delayNanos;
     private final boolean fenced;
     private final AtomicInteger commits = new AtomicInteger();
-    private volatile boolean isCutOff;
+    private volatile long cutOffUntilNanos = System.nanoTime();
 
     /**
      * @param delay longer than the lease
@@ -27,22 +26,17 @@ final class LateCommits extends MessageInterceptor {
 
     @Override
     protected Object send(Object sent) {
+        if (sent instanceof KeepLocksRequest) {
+            // Losing only the replies would not do: the cluster would still extend the lease.
+            Await.timePassesUntil(cutOffUntilNanos);
+        }
         if (!(sent instanceof ContentsOperation operation) || !operation.hasFence()) {
             return sent;
         }
         if (commits.incrementAndGet() % LATE_OF == 0) {
-            isCutOff = true;
-            long end = System.nanoTime() + delayNanos;
-            while (System.nanoTime() - end < 0) {
-                LockSupport.parkNanos(end - System.nanoTime());
-            }
-            isCutOff = false;
+            cutOffUntilNanos = System.nanoTime() + delayNanos;
+            Await.timePassesUntil(cutOffUntilNanos);
         }
         return fenced ? operation : operation.toBuilder().clearFence().build();
-    }
-
-    @Override
-    protected Optional<Object> receive(Object request, Object received) {
-        return isCutOff && request instanceof KeepLocksRequest ? Optional.empty() : Optional.of(received);
     }
 }
