@@ -47,7 +47,7 @@ use_java() {
 
 has_libfuse2() { [[ -n $(compgen -G '/lib/*/libfuse.so.2' || compgen -G '/usr/lib/*/libfuse.so.2' || compgen -G '/usr/lib*/libfuse.so.2') ]]; }
 
-# missing_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|rpm|browser|containers|kubernetes|search]...: prints the names of missing packages, one per line.
+# missing_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|rpm|browser|containers|kubernetes|search|clocks]...: prints the names of missing packages, one per line.
 missing_packages() {
   local need
   for need in "$@"; do
@@ -113,6 +113,7 @@ missing_packages() {
         [[ -x /usr/lib/cni/bridge ]] || echo containernetworking-plugins
         command -v jq >/dev/null || echo jq
         ;;
+      clocks) compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null || echo libfaketime ;;
       browser) command -v chromium >/dev/null || echo chromium ;;
       python) command -v python3 >/dev/null || echo python3 ;;
       search)
@@ -140,7 +141,7 @@ missing_programs() {
   compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || echo postgresql
 }
 
-# require_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|rpm|browser|containers|kubernetes|search]...: installs missing packages, or prints what to install.
+# require_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|rpm|browser|containers|kubernetes|search|clocks]...: installs missing packages, or prints what to install.
 # Sets JAVA_HOME, with a compiler if something is to be built.
 require_packages() {
   local missing compiler=''

@@ -8,5 +8,7 @@ public enum DiskState {
     /** ENOSPC for writes. */
     FULL,
     /** EIO for reads, writes and syncs. */
-    BROKEN
+    BROKEN,
+    /** Syncs succeed and do nothing. No system survives that: it is for planted mistakes. */
+    IGNORING_SYNCS
 }

@@ -113,6 +113,10 @@ public final class DbfsCommand {
 
     /** @param classes flags that say where the classes are */
     static ProcessBuilder builder(List<String> classes, int heapMegabytes, List<String> arguments) {
+        return builder(classes, "io.dbfs.cli.Dbfs", heapMegabytes, arguments);
+    }
+
+    static ProcessBuilder builder(List<String> classes, String mainClass, int heapMegabytes, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
@@ -123,7 +127,7 @@ public final class DbfsCommand {
                 "-Dsun.jnu.encoding=UTF-8",
                 "-Dcom.google.protobuf.use_unsafe_pre22_gencode=true"));
         command.addAll(classes);
-        command.add("io.dbfs.cli.Dbfs");
+        command.add(mainClass);
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -155,22 +156,17 @@ public final class NetworkHost implements AutoCloseable {
         return Descriptors.in(enter(), mount());
     }
 
-    /** Starts the main method of a test class on this host, with pipes to it; ends with the host at the latest. */
-    public Process program(Class<?> program, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(enter());
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx" + SERVER_HEAP_MEGABYTES + "m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                program.getName()));
-        command.addAll(List.of(arguments));
-        return new ProcessBuilder(command)
-                .redirectError(
-                        directory.resolve(program.getSimpleName() + ".log").toFile())
-                .start();
+    /**
+     * A main class of the product or the tests as a process that has only the network of this host, so that the test can signal it and
+     * replace its disk. Not started; close it.
+     */
+    public ServerProcess process(String name, Path log, Map<String, String> environment, String mainClass, String... arguments) {
+        return new ServerProcess(name, log, () -> {
+            ProcessBuilder builder = DbfsCommand.builder(SharedClasses.flagsWithTests(), mainClass, SERVER_HEAP_MEGABYTES, List.of(arguments));
+            builder.command().addAll(0, List.of("nsenter", "--target=" + first.pid(), "--net", "--uts"));
+            builder.environment().putAll(environment);
+            return builder;
+        });
     }
 
     /**

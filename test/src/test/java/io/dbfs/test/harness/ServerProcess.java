@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One {@code dbfs} process, a JVM of its own, that can be killed, paused and started again. */
@@ -14,16 +15,18 @@ public final class ServerProcess implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(3);
 
     private final String name;
-    private final List<String> arguments;
+    private final Supplier<ProcessBuilder> command;
     private final Path log;
-    private final int heapMegabytes;
     private @Nullable Process process;
 
     ServerProcess(String name, Path log, int heapMegabytes, List<String> arguments) {
+        this(name, log, () -> DbfsCommand.builder(heapMegabytes, arguments));
+    }
+
+    ServerProcess(String name, Path log, Supplier<ProcessBuilder> command) {
         this.name = name;
         this.log = log;
-        this.heapMegabytes = heapMegabytes;
-        this.arguments = List.copyOf(arguments);
+        this.command = command;
     }
 
     public String name() {
@@ -32,7 +35,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Starts it, or starts it again. */
     public void start() {
-        ProcessBuilder builder = DbfsCommand.builder(heapMegabytes, arguments)
+        ProcessBuilder builder = command.get()
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         try {

@@ -28,6 +28,14 @@ final class SharedClasses {
         return FLAGS;
     }
 
+    /** The same for a program of the tests. An archive stays valid if the class path is extended at its end. */
+    static List<String> flagsWithTests() {
+        List<String> flags = new ArrayList<>(FLAGS);
+        int last = flags.size() - 1;
+        flags.set(last, flags.get(last) + File.pathSeparator + CLASS_PATH);
+        return flags;
+    }
+
     private static List<String> flagsOfThisRun() {
         URL command = SharedClasses.class.getClassLoader().getResource("io/dbfs/cli/Dbfs.class");
         if (command == null || !command.getProtocol().equals("jar")) {

@@ -41,6 +41,11 @@ final class AnswerPositions extends MessageInterceptor {
         return answer == null ? new Cached(0) : answer;
     }
 
+    /** Whether the group has accepted a change since {@link #begin}. */
+    synchronized boolean hasChanged(Group group) {
+        return changed.contains(group);
+    }
+
     /** The change that was made counts, then one that was refused, then what was read. */
     private synchronized void add(Group group, LogPosition position, boolean isRefused) {
         boolean isEntry = position.getCommand() > 0;
@@ -83,7 +88,7 @@ final class AnswerPositions extends MessageInterceptor {
             return operation.toBuilder().setWithLogPosition(true).build();
         }
         if (request instanceof ContentsOperation operation
-                && (operation.hasAppend()
+                && (operation.hasAppend() || operation.hasClone()
                         || operation.getCommit().getExtentsCount() > 0
                         || operation.getSetContents().hasSize())) {
             return operation.toBuilder().setWithLogPosition(true).build();

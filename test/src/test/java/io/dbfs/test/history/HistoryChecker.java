@@ -30,6 +30,9 @@ final class HistoryChecker {
     private static Optional<HistoryViolation> check(Group group, Collection<RecordedCall> history) {
         List<RecordedCall> calls =
                 history.stream().filter(call -> call.kind().group() == group).toList();
+        if (group == Group.JOURNALS) {
+            return JournalCheck.check(calls);
+        }
         LogOrder order = new LogOrder(calls);
         return order.contradiction().or(() -> {
             Replay replay = new Replay(order, calls);

@@ -11,6 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Histories made by hand: right ones, and ones with a mistake that a system could make. */
 final class HistoryCheckerTest {
@@ -20,7 +22,7 @@ final class HistoryCheckerTest {
     void callsOfOneProcessAreRight() {
         change(0, 1, "5", CallKind.CREATE, "/a");
         change(2, 2, "EEXIST", CallKind.CREATE, "/a");
-        change(4, 3, "ok", CallKind.LINK, "/a", "/b");
+        change(4, 3, "ok", CallKind.LINK, "5", "/b");
         change(6, 4, "ok", CallKind.RENAME, "/a", "/b");
         read(8, 4, "5", CallKind.LOOKUP, "/a");
         change(10, 5, "ok", CallKind.UNLINK, "/a");
@@ -176,6 +178,38 @@ final class HistoryCheckerTest {
             read(4 * i + 2, i, i % 2 == 0 ? "x" : "", CallKind.READ, file);
         }
         assertRight();
+    }
+
+    @Test
+    void manyOverwrittenCallsWithoutAnAnswerOnOneFileAreCheckedFast() {
+        for (int i = 0; i < 50; i++) {
+            call("p2", 4 * i, 4 * i + 1, new Missing(), "", CallKind.WRITE, "5", "0", Character.toString('A' + i));
+            change(4 * i + 2, i, "ok", CallKind.WRITE, "5", "0", "z");
+        }
+
+        assertRight();
+    }
+
+    @Test
+    void aLinkFailsIfACallWithoutAnAnswerHasRemovedTheLastName() {
+        RecordedCall made = change(0, 1, "5", CallKind.CREATE, "/a");
+        RecordedCall link = change(4, 3, "ENOENT", CallKind.LINK, "5", "/b");
+        assertWrong(link, "ok", made);
+
+        call("p2", 2, 3, new Missing(), "", CallKind.UNLINK, "/a");
+        assertRight();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ab,true", "abc,true", "abcd,true", "a,false", "abd,false", "abcde,false", "EIO,false"})
+    void aJournalKeepsWhatWasSyncedAndAPrefixOfTheRest(String left, boolean isRight) {
+        call("p1", 0, 1, new Cached(0), "ok", CallKind.JOURNAL_WRITE, "5", "0", "ab");
+        call("p1", 2, 3, new Cached(0), "ok", CallKind.JOURNAL_FSYNC, "5");
+        call("p1", 4, 5, new Cached(0), "ok", CallKind.JOURNAL_WRITE, "5", "2", "cd");
+        call("p1", 6, 7, new Missing(), "", CallKind.JOURNAL_FSYNC, "5");
+        call("p2", 8, 9, new Cached(0), left, CallKind.JOURNAL_READ, "5");
+
+        assertEquals(isRight, HistoryChecker.check(history).isEmpty());
     }
 
     @Test

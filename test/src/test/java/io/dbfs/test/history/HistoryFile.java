@@ -48,7 +48,7 @@ final class HistoryFile {
         return history;
     }
 
-    private static String line(RecordedCall call) {
+    static String line(RecordedCall call) {
         Stream<String> fields = Stream.of(
                 call.process(),
                 Long.toString(call.startNanos()),
@@ -63,7 +63,7 @@ final class HistoryFile {
                 .collect(Collectors.joining("\t"));
     }
 
-    private static RecordedCall call(String line) {
+    static RecordedCall call(String line) {
         List<String> fields = Arrays.stream(line.split("\t", -1))
                 .map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8))
                 .toList();

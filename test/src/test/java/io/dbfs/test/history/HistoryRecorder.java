@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +19,13 @@ import java.util.function.IntSupplier;
 
 /** Runs random programs at once, and judges what they record. */
 final class HistoryRecorder {
-    private static final int SECONDS = 15;
+    /** Where failed runs leave their histories and logs. */
+    static final Path KEPT = Path.of("target", "histories");
 
     private final int programs;
     private final long seed;
     private final Function<String, RecordedMount> mounts;
-    private final AtomicInteger calls = new AtomicInteger();
+    private final CallRecords records = new CallRecords();
     private final AtomicBoolean hasFailed = new AtomicBoolean();
 
     HistoryRecorder(int programs, long seed, Function<String, RecordedMount> mounts) {
@@ -60,7 +60,7 @@ final class HistoryRecorder {
         AtomicBoolean goesOn = new AtomicBoolean(true);
         return record(() -> goesOn::get, () -> {
             try {
-                faults.make(() -> hasFailed.get() ? Integer.MAX_VALUE : calls.get());
+                faults.make(() -> hasFailed.get() ? Integer.MAX_VALUE : records.size());
             } finally {
                 goesOn.set(false);
             }
@@ -74,18 +74,18 @@ final class HistoryRecorder {
     private List<RecordedCall> record(Limits limits, Runnable meanwhile) throws InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(programs);
         try {
-            List<Future<List<RecordedCall>>> parts = new ArrayList<>();
+            List<Future<?>> parts = new ArrayList<>();
             for (int i = 0; i < programs; i++) {
-                RandomProgram program = new RandomProgram("p" + i, seed + i, mounts, calls);
+                int number = i;
                 BooleanSupplier goesOn = limits.next();
-                parts.add(threads.submit(() -> run(program, goesOn)));
+                parts.add(threads.submit(() -> run(number, goesOn)));
             }
             meanwhile.run();
-            List<RecordedCall> history = new ArrayList<>();
-            for (Future<List<RecordedCall>> part : parts) {
-                history.addAll(part.get());
+            for (Future<?> part : parts) {
+                part.get();
             }
-            return history;
+            FinalReads.run(mounts, records, records.journals());
+            return records.history();
         } catch (ExecutionException e) {
             throw new AssertionError("seed " + seed + ": a program has failed", e.getCause());
         } finally {
@@ -94,12 +94,11 @@ final class HistoryRecorder {
     }
 
     /** A program that fails ends the others. */
-    private List<RecordedCall> run(RandomProgram program, BooleanSupplier goesOn) {
+    private void run(int number, BooleanSupplier goesOn) {
         boolean hasEnded = false;
         try {
-            List<RecordedCall> history = program.run(() -> !hasFailed.get() && goesOn.getAsBoolean());
+            RandomProgram.run("p" + number, seed * programs + number, mounts, records, () -> !hasFailed.get() && goesOn.getAsBoolean());
             hasEnded = true;
-            return history;
         } finally {
             hasFailed.compareAndSet(false, !hasEnded);
         }
@@ -110,11 +109,6 @@ final class HistoryRecorder {
         return Long.getLong("dbfs.history.seed", new SecureRandom().nextInt(Integer.MAX_VALUE));
     }
 
-    /** How long programs work under faults: {@code -Ddbfs.history.seconds}. */
-    static Duration duration() {
-        return Duration.ofSeconds(Long.getLong("dbfs.history.seconds", SECONDS));
-    }
-
     /** See {@link #requireRight(List, long)}. */
     void requireRight(List<RecordedCall> history) throws IOException {
         requireRight(history, seed);
@@ -122,13 +116,16 @@ final class HistoryRecorder {
 
     /** Fails with the story of what is wrong, if anything is; the history is kept then. */
     static void requireRight(List<RecordedCall> history, long seed) throws IOException {
-        System.out.println("seed " + seed + ": " + history.size() + " calls");
+        long unanswered = history.stream().filter(call -> !call.isAnswered()).count();
+        System.out.println("seed " + seed + ": " + history.size() + " calls, " + unanswered + " without an answer");
+        // Written first, so that it is also kept if the checker gives up.
+        Path kept = Files.createTempFile(Files.createDirectories(KEPT), seed + "-", ".history");
+        HistoryFile.write(kept, history);
         Optional<HistoryViolation> violation = HistoryChecker.check(history);
         if (violation.isPresent()) {
-            Path kept = Files.createDirectories(Path.of("target", "histories")).resolve(Long.toString(seed));
-            HistoryFile.write(kept, history);
             throw new AssertionError("seed " + seed + ", to check it again: scripts/history " + kept.toAbsolutePath()
                     + "\n" + ViolationStory.of(history, violation.get()));
         }
+        Files.delete(kept);
     }
 }

@@ -39,10 +39,8 @@ final class LogOrder {
         startsBefore[0] = Long.MIN_VALUE;
         for (int i = 0; i < calls.size(); i++) {
             startsBefore[i + 1] = Math.max(startsBefore[i], calls.get(i).startNanos());
-            if (calls.get(i).kind().changes() && !calls.get(i).isRefused()) {
-                for (String object : calls.get(i).objects()) {
-                    changes.computeIfAbsent(object, first -> new TreeSet<>()).add(i);
-                }
+            for (String object : calls.get(i).changedObjects()) {
+                changes.computeIfAbsent(object, first -> new TreeSet<>()).add(i);
             }
         }
     }

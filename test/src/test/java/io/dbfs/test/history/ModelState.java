@@ -2,11 +2,12 @@ package io.dbfs.test.history;
 
 import io.dbfs.common.Errno;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
  * A plain model of what the calls do to one group: which inode each path leads to, or what each file holds and who has locked it.
- * Directories are there from the start and stay.
+ * The parents of all paths are there from the start and stay; directories that calls make stay empty.
  */
 final class ModelState {
     static final String OK = "ok";
@@ -29,19 +30,25 @@ final class ModelState {
     String apply(RecordedCall call) {
         String object = call.arguments().get(0);
         return switch (call.kind()) {
-            case CREATE -> create(object, call.result());
+            case CREATE, MAKE -> create(object, call.result(), typeSuffix(call));
             case LOOKUP -> values.getOrDefault(path(object), Errno.ENOENT.name());
             case LINK -> link(object, call.arguments().get(1));
-            case UNLINK -> values.remove(path(object)) == null ? Errno.ENOENT.name() : OK;
-            case RENAME -> rename(object, call.arguments().get(1));
-            case WRITE ->
+            case UNLINK -> remove(object, false);
+            case RMDIR -> remove(object, true);
+            case RENAME, RENAME_NOREPLACE -> rename(object, call.arguments().get(1), call.kind() == CallKind.RENAME);
+            case EXCHANGE -> exchange(object, call.arguments().get(1));
+            case CLONE -> cloneCharacter(call.arguments());
+            case OPEN -> OK;
+            case JOURNAL_WRITE, JOURNAL_FLUSH, JOURNAL_FSYNC, JOURNAL_READ ->
+                throw new IllegalArgumentException("call: " + call.kind() + " (expected: one of a Raft group)");
+            case WRITE, WRITE_OPEN ->
                 write(
                         object,
                         Integer.parseInt(call.arguments().get(1)),
                         call.arguments().get(2));
             case APPEND -> write(object, text(object).length(), call.arguments().get(1));
             case TRUNCATE -> truncate(object, Integer.parseInt(call.arguments().get(1)));
-            case READ -> text(object);
+            case READ, READ_OPEN -> text(object);
             case LOCK -> lock(object, call.arguments().get(1));
             case WRITE_LOCKED ->
                 call.arguments().get(1).equals(values.get(locked(object)))
@@ -54,33 +61,85 @@ final class ModelState {
         };
     }
 
-    private String create(String path, String inode) {
+    /** What follows the id of the inode that this call makes. */
+    static String typeSuffix(RecordedCall call) {
+        return call.kind() == CallKind.MAKE ? ":" + call.arguments().get(1) : "";
+    }
+
+    private String create(String path, String inode, String typeSuffix) {
         if (values.containsKey(path(path))) {
             return Errno.EEXIST.name();
         }
-        boolean isNew = inode.matches("\\d.*") && values.putIfAbsent("inode " + inode, path) == null;
+        boolean isNew = inode.matches("\\d[^:]*" + typeSuffix) && values.putIfAbsent("inode " + inode.replace(typeSuffix, ""), path) == null;
         values.put(path(path), inode);
         return isNew ? inode : "the id of a new inode";
     }
 
-    private String link(String from, String to) {
-        String inode = values.get(path(from));
+    private String link(String inode, String to) {
+        if (values.containsKey(path(to))) {
+            return Errno.EEXIST.name();
+        }
+        if (!values.containsValue(inode)) {
+            return Errno.ENOENT.name();
+        }
+        values.put(path(to), inode);
+        return OK;
+    }
+
+    private String remove(String path, boolean asDirectory) {
+        String inode = values.get(path(path));
         if (inode == null) {
             return Errno.ENOENT.name();
         }
-        return values.putIfAbsent(path(to), inode) == null ? OK : Errno.EEXIST.name();
+        if (isDirectory(inode) != asDirectory) {
+            return (asDirectory ? Errno.ENOTDIR : Errno.EISDIR).name();
+        }
+        values.remove(path(path));
+        return OK;
     }
 
     /** Two names of one file both stay, as POSIX has it. */
-    private String rename(String from, String to) {
+    private String rename(String from, String to, boolean replaces) {
         String inode = values.get(path(from));
+        String target = values.get(path(to));
         if (inode == null) {
             return Errno.ENOENT.name();
         }
-        if (!inode.equals(values.put(path(to), inode))) {
-            values.remove(path(from));
+        if (target != null && !replaces) {
+            return Errno.EEXIST.name();
         }
+        if (inode.equals(target)) {
+            return OK;
+        }
+        String result = target == null ? OK : remove(to, isDirectory(inode));
+        if (result.equals(OK)) {
+            values.remove(path(from));
+            values.put(path(to), inode);
+        }
+        return result;
+    }
+
+    private String exchange(String one, String other) {
+        String first = values.get(path(one));
+        String second = values.get(path(other));
+        if (first == null || second == null) {
+            return Errno.ENOENT.name();
+        }
+        values.put(path(one), second);
+        values.put(path(other), first);
         return OK;
+    }
+
+    private static boolean isDirectory(String inode) {
+        return inode.endsWith(":directory");
+    }
+
+    private String cloneCharacter(List<String> arguments) {
+        String source = text(arguments.get(0));
+        int from = Integer.parseInt(arguments.get(2));
+        return from < source.length()
+                ? write(arguments.get(1), Integer.parseInt(arguments.get(3)), source.substring(from, from + 1))
+                : OK;
     }
 
     private String write(String inode, int offset, String written) {

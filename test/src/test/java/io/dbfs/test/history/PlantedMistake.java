@@ -23,6 +23,8 @@ import java.util.function.UnaryOperator;
 enum PlantedMistake {
     /** Names are looked up in a cache that misses invalidations. */
     NAMES_CACHED_FOR_EVER(port(CachedNames::new)),
+    /** The mount's own cache misses one invalidation. */
+    MISSED_INVALIDATION(() -> MountLayers.network(new MissedInvalidations())),
     /** Some reads return what the file held when this mount read it first. */
     OLD_CONTENTS(port(OldContents::new)),
     /** Some appends are made twice, as by a retry that is not recognized. */

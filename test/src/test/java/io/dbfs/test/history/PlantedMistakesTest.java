@@ -1,9 +1,12 @@
 package io.dbfs.test.history;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
+import io.dbfs.test.disk.DiskState;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
@@ -11,6 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -20,6 +24,8 @@ final class PlantedMistakesTest {
     private static final int PROGRAMS = 3;
     private static final int STEPS = 60;
     private static final int RUNS_MAX = 10;
+    private static final int NODES = 3;
+    private static final int CALLS_BEFORE_FAULT = 600;
 
     private static MemorySystem memory;
 
@@ -37,12 +43,62 @@ final class PlantedMistakesTest {
     @EnumSource
     @Tag("long")
     void isFoundWithinTenRuns(PlantedMistake mistake) throws Exception {
-        boolean isFound = false;
-        for (int seed = 1; !isFound && seed <= RUNS_MAX; seed++) {
-            isFound = HistoryChecker.check(recorder(seed, mistake::layers).record(2 * STEPS))
-                    .isPresent();
+        requireFound(mistake.name(), seed -> recorder(seed, mistake::layers).record(2 * STEPS));
+    }
+
+    /** The supernode's disks ignore syncs, so its replies leave before its log is durable. */
+    @Test
+    @Tag("long")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void aReplyBeforeTheLogIsSyncedIsFound(@TempDir Path scratch) throws Exception {
+        requireFound("UNSYNCED_LOG", seed -> {
+            try (FaultySystem system = start(scratch, seed, "")) {
+                FaultyRun run = new FaultyRun(system, seed, 1);
+                for (FaultyHost host : system.hosts()) {
+                    host.servers().stream()
+                            .filter(server -> server.name().startsWith("supernode"))
+                            .forEach(server -> host.impair(server, DiskState.IGNORING_SYNCS));
+                }
+                return recordUntil(Fault.POWER_LOSS_OF_ALL, system, run);
+            }
+        });
+    }
+
+    @Test
+    @Tag("long")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void aChunkAcknowledgedByOneNodeIsFound(@TempDir Path scratch) throws Exception {
+        requireFound("ONE_REPLICA", seed -> {
+            try (FaultySystem system = start(scratch, seed, "replicas: 1\nmin_replicas: 1\n")) {
+                return recordUntil(Fault.FLIPPED_BITS, system, new FaultyRun(system, seed, PROGRAMS));
+            }
+        });
+    }
+
+    private static FaultySystem start(Path scratch, long seed, String nodeSettings) throws IOException {
+        return new FaultySystem(Files.createDirectory(scratch.resolve("run" + seed)), seed, NODES, nodeSettings);
+    }
+
+    private static List<RecordedCall> recordUntil(Fault fault, FaultySystem system, FaultyRun run) throws IOException {
+        long enough = run.calls() + CALLS_BEFORE_FAULT;
+        system.await("the programs make calls", () -> run.calls() >= enough);
+        run.inject(fault);
+        return run.finish();
+    }
+
+    private interface Recording {
+        List<RecordedCall> record(long seed) throws Exception;
+    }
+
+    private static void requireFound(String mistake, Recording recording) throws Exception {
+        for (int seed = 1; seed <= RUNS_MAX; seed++) {
+            Optional<HistoryViolation> violation = HistoryChecker.check(recording.record(seed));
+            if (violation.isPresent()) {
+                System.out.println(mistake + " is found in run " + seed + ": " + violation.get());
+                return;
+            }
         }
-        assertTrue(isFound, mistake + " is not found within " + RUNS_MAX + " runs");
+        throw new AssertionError(mistake + " is not found within " + RUNS_MAX + " runs");
     }
 
     @Test

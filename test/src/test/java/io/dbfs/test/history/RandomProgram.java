@@ -1,158 +1,157 @@
 package io.dbfs.test.history;
 
 import io.dbfs.common.FsException;
-import io.dbfs.test.history.CallKind.Group;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
-/**
- * A program that makes random calls and records them, on a few names and files that all programs share. It goes on with a new mount
- * after a call without an answer. Used by one thread.
- */
+/** A program that makes random calls on a mount and records them, on a few names and files that all programs share. Used by one thread. */
 final class RandomProgram {
-    static final List<String> NAMES = List.of("a", "b", "c");
-    /** Made once and never removed; one of them is written under locks only. */
+    /** Made once and never removed; the first one is written under locks only. */
     static final List<String> FILES = List.of("locked", "shared-1", "shared-2", "shared-3");
 
-    private static final List<CallKind> KINDS = List.of(
-            CallKind.CREATE,
-            CallKind.CREATE,
-            CallKind.UNLINK,
-            CallKind.RENAME,
-            CallKind.LOOKUP,
-            CallKind.LOOKUP,
-            CallKind.WRITE,
-            CallKind.WRITE,
-            CallKind.APPEND,
-            CallKind.TRUNCATE,
-            CallKind.READ,
-            CallKind.READ,
-            CallKind.READ,
-            CallKind.LOCK,
-            CallKind.WRITE_LOCKED);
     private static final int TEXT_MAX = 3;
     private static final int OFFSET_MAX = 8;
 
-    private final String name;
+    private final RecordedMount mount;
     private final SplittableRandom random;
-    private final Function<String, RecordedMount> mounts;
-    private final AtomicInteger calls;
-    private final List<RecordedCall> history = new ArrayList<>();
-    private List<String> files = List.of();
+    private final Consumer<RecordedCall> records;
+    private final List<String> files;
+    private final String journal;
+    private int journalLength;
+    private boolean hasLock;
+    private Optional<String> openFile = Optional.empty();
+
+    private RandomProgram(RecordedMount mount, SplittableRandom random, Consumer<RecordedCall> records) {
+        this.mount = mount;
+        this.random = random;
+        this.records = records;
+        this.files = FILES.stream().map(mount::file).toList();
+        this.journal = mount.file("journal-" + mount.process());
+    }
 
     /**
+     * Makes calls while that is wanted. Unmounts and mounts again after a call without an answer, and when the journal is full.
+     *
      * @param mounts mounts anew, for a process of this name
-     * @param calls counts what all programs have done
      */
-    RandomProgram(String name, long seed, Function<String, RecordedMount> mounts, AtomicInteger calls) {
-        this.name = name;
-        this.random = new SplittableRandom(seed);
-        this.mounts = mounts;
-        this.calls = calls;
-    }
-
-    /** Makes calls while that is wanted, and then reads everything. Returns the records. */
-    List<RecordedCall> run(BooleanSupplier goesOn) {
-        int life = 0;
-        while (goesOn.getAsBoolean()) {
-            use(name + "." + life++, mount -> {
-                while (mount.isUsable() && goesOn.getAsBoolean()) {
-                    step(mount);
+    static void run(String name, long seed, Function<String, RecordedMount> mounts, Consumer<RecordedCall> records, BooleanSupplier goesOn) {
+        SplittableRandom random = new SplittableRandom(seed);
+        for (int life = 0; goesOn.getAsBoolean(); life++) {
+            try (RecordedMount mount = mounts.apply(name + "." + life)) {
+                RandomProgram program = new RandomProgram(mount, random, records);
+                while (mount.isUsable() && program.journalLength + TEXT_MAX < OpenText.UNITS_MAX && goesOn.getAsBoolean()) {
+                    program.step();
                 }
-            });
-        }
-        use(name + ".end", this::readAll);
-        return history;
-    }
-
-    private interface Work {
-        void on(RecordedMount mount);
-    }
-
-    private void use(String process, Work work) {
-        RecordedMount mount;
-        try {
-            mount = mounts.apply(process);
-        } catch (FsException unreachable) {
-            // Within the mount's own timeout; the next one tries again.
-            return;
-        }
-        try {
-            files = FILES.stream().map(mount::file).toList();
-            work.on(mount);
-        } catch (FsException unreachable) {
-            // Only calls that are not recorded fail like this.
-            return;
-        } finally {
-            history.addAll(mount.end());
-        }
-    }
-
-    private void readAll(RecordedMount mount) {
-        for (String each : NAMES) {
-            String inode = call(mount, CallKind.LOOKUP, each);
-            readNew(mount, inode);
-        }
-        files.forEach(file -> call(mount, CallKind.READ, file));
-    }
-
-    private void step(RecordedMount mount) {
-        CallKind kind = KINDS.get(random.nextInt(KINDS.size()));
-        if (kind.group() == Group.NAMES) {
-            String result = call(
-                    mount,
-                    kind,
-                    IntStream.range(0, kind.arguments())
-                            .mapToObj(i -> NAMES.get(random.nextInt(NAMES.size())))
-                            .toArray(String[]::new));
-            if (kind == CallKind.CREATE && isInode(result)) {
-                call(mount, CallKind.WRITE, result, "0", text());
-            } else if (kind == CallKind.LOOKUP) {
-                readNew(mount, result);
+            } catch (FsException unreachable) {
+                // Only calls that are not recorded fail like this, after the mount's timeout; the next mount tries again.
             }
-            return;
         }
-        String locked = files.get(0);
-        String shared = files.get(1 + random.nextInt(files.size() - 1));
-        switch (kind) {
-            case WRITE -> call(mount, kind, shared, Integer.toString(random.nextInt(OFFSET_MAX)), text());
-            case APPEND -> call(mount, kind, shared, text());
-            case TRUNCATE -> call(mount, kind, shared, Integer.toString(random.nextInt(OFFSET_MAX / 2)));
-            case READ -> call(mount, kind, random.nextInt(4) == 0 ? locked : shared);
-            case LOCK -> call(mount, mount.hasLocked(locked) ? CallKind.UNLOCK : kind, locked, mount.process());
-            default -> {
-                if (mount.hasLocked(locked)) {
-                    call(mount, kind, locked, mount.process(), text());
-                }
+    }
+
+    private void step() {
+        switch (random.nextInt(15)) {
+            case 0, 1, 2, 3 -> changeName();
+            case 4, 5 -> lookUp();
+            case 6, 7, 8 -> changeContents();
+            case 9, 10 -> call(CallKind.READ, oneOf(files));
+            case 11, 12 -> useLock();
+            case 13 -> openFile.ifPresent(this::useOpenFile);
+            default -> extendJournal();
+        }
+    }
+
+    private void changeName() {
+        String path = oneOf(SharedNames.PATHS);
+        String other = oneOf(SharedNames.PATHS);
+        switch (random.nextInt(12)) {
+            case 0, 1, 2 -> create(path);
+            case 3 -> call(CallKind.MAKE, path, oneOf(SharedNames.TYPES));
+            case 4, 5, 6 -> call(CallKind.UNLINK, path);
+            case 7 -> call(CallKind.RMDIR, path);
+            case 8, 9 -> call(CallKind.RENAME, path, other);
+            case 10 -> call(CallKind.RENAME_NOREPLACE, path, other);
+            default -> call(CallKind.EXCHANGE, path, other);
+        }
+    }
+
+    /** Only its creator writes a new file and keeps it open: what others write is promised for the next open only. */
+    private void create(String path) {
+        String file = call(CallKind.CREATE, path);
+        if (SharedNames.isFile(file)) {
+            call(CallKind.WRITE, file, "0", text());
+            if (random.nextInt(openFile.isEmpty() ? 1 : 4) == 0 && call(CallKind.OPEN, file).equals(ModelState.OK)) {
+                openFile = Optional.of(file);
             }
         }
     }
 
     /** A name must not lead to contents that the file never had. */
-    private void readNew(RecordedMount mount, String found) {
-        if (isInode(found)) {
-            call(mount, CallKind.READ, found);
+    private void lookUp() {
+        String file = call(CallKind.LOOKUP, oneOf(SharedNames.PATHS));
+        if (SharedNames.isFile(file)) {
+            call(CallKind.READ, file);
+            if (random.nextBoolean()) {
+                call(CallKind.LINK, file, oneOf(SharedNames.PATHS));
+            }
         }
     }
 
-    private static boolean isInode(String result) {
-        return result.matches("\\d+");
+    private void changeContents() {
+        String file = oneOf(files.subList(1, files.size()));
+        switch (random.nextInt(5)) {
+            case 0, 1 -> call(CallKind.WRITE, file, below(OFFSET_MAX), text());
+            case 2 -> call(CallKind.APPEND, file, text());
+            case 3 -> call(CallKind.TRUNCATE, file, below(OFFSET_MAX / 2));
+            default ->
+                files.stream()
+                        .filter(source -> !source.equals(file) && OpenText.unitBytes(source) == OpenText.unitBytes(file))
+                        .findFirst()
+                        .ifPresent(source -> call(CallKind.CLONE, source, file, below(TEXT_MAX), below(OFFSET_MAX)));
+        }
     }
 
-    private String call(RecordedMount mount, CallKind kind, String... arguments) {
-        if (!mount.isUsable()) {
-            return "";
+    private void useLock() {
+        String file = files.get(0);
+        if (hasLock) {
+            call(CallKind.WRITE_LOCKED, file, mount.process(), text());
+            call(CallKind.UNLOCK, file, mount.process());
+            hasLock = false;
+        } else {
+            hasLock = call(CallKind.LOCK, file, mount.process()).equals(ModelState.OK);
         }
-        RecordedCall call = mount.call(kind, List.of(arguments));
-        history.add(call);
-        calls.incrementAndGet();
-        return call.result();
+    }
+
+    private void useOpenFile(String file) {
+        if (random.nextBoolean()) {
+            call(CallKind.WRITE_OPEN, file, below(OFFSET_MAX), text());
+        }
+        call(CallKind.READ_OPEN, file);
+    }
+
+    private void extendJournal() {
+        String text = text();
+        call(CallKind.JOURNAL_WRITE, journal, Integer.toString(journalLength), text);
+        journalLength += text.length();
+        if (random.nextBoolean()) {
+            call(random.nextBoolean() ? CallKind.JOURNAL_FSYNC : CallKind.JOURNAL_FLUSH, journal);
+        }
+    }
+
+    private String call(CallKind kind, String... arguments) {
+        return mount.isUsable() ? mount.call(records, kind, List.of(arguments)).result() : "";
+    }
+
+    private String oneOf(List<String> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    private String below(int bound) {
+        return Integer.toString(random.nextInt(bound));
     }
 
     private String text() {

@@ -8,7 +8,7 @@ import java.util.List;
  * A call of a program, as it was recorded.
  *
  * @param process who made it, one call at a time
- * @param result empty if the answer is missing
+ * @param result if the answer is missing, the error that the program got instead, or empty
  * @param startNanos on a monotonic clock that all processes share
  * @param endNanos when the result was there, or the process gave up
  */
@@ -33,6 +33,22 @@ record RecordedCall(
 
     List<String> objects() {
         return kind.objects(arguments);
+    }
+
+    /** The objects that caches have to invalidate before the call returns. */
+    List<String> changedObjects() {
+        if (!kind.changes() || isRefused()) {
+            return List.of();
+        }
+        return kind == CallKind.CLONE ? List.of(arguments.get(1)) : objects();
+    }
+
+    boolean isAnswered() {
+        return !(source instanceof AnswerSource.Missing);
+    }
+
+    RecordedCall withSource(AnswerSource other) {
+        return new RecordedCall(process, kind, arguments, result, startNanos, endNanos, other);
     }
 
     /** Whether the result is an errno. What is refused changes nothing. */

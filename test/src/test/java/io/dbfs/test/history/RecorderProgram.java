@@ -1,35 +1,35 @@
 package io.dbfs.test.history;
 
+import io.dbfs.test.harness.Await;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
- * A random program as a process of its own. Arguments: its name, the seed, the supernode processes (separated by commas), the directory in
- * the system, and the file for its history. Makes calls until its standard input ends.
+ * A mount and its program as a process of its own, which can be killed and paused. Arguments: its name, the supernode processes (separated
+ * by commas), and the directory of its {@link RecorderFiles}. It serves many histories, because starting a JVM is expensive.
  */
 final class RecorderProgram {
     private RecorderProgram() {}
 
     public static void main(String[] arguments) throws IOException {
-        RecordedSystem system = new RecordedSystem(List.of(arguments[2].split(",")), arguments[3], false);
-        RandomProgram program = new RandomProgram(
-                arguments[0],
-                Long.parseLong(arguments[1]),
-                process -> system.mount(process, MountLayers.NONE),
-                new AtomicInteger());
-        CompletableFuture<Integer> end = CompletableFuture.supplyAsync(RecorderProgram::awaitEndOfInput);
-        HistoryFile.write(Path.of(arguments[4]), program.run(() -> !end.isDone()));
-        System.exit(0);
-    }
-
-    private static int awaitEndOfInput() {
-        try {
-            return System.in.read();
-        } catch (IOException e) {
-            return -1;
+        RecorderFiles files = new RecorderFiles(Path.of(arguments[2]));
+        String name = arguments[0] + "." + ProcessHandle.current().pid();
+        while (true) {
+            Await.until("a task", Duration.ofDays(1), files::hasTask);
+            List<String> task = files.task();
+            RecordedSystem system = new RecordedSystem(List.of(arguments[1].split(",")), task.get(1), true);
+            Function<String, RecordedMount> mounts = process -> system.mount(process, MountLayers.NONE);
+            if (task.get(0).equals(RecorderFiles.RANDOM_CALLS)) {
+                // After a restart it makes other calls than before.
+                long seed = Long.parseLong(task.get(2)) + files.recordedBytes();
+                RandomProgram.run(name, seed, mounts, files::append, files::goesOn);
+            } else {
+                FinalReads.run(mounts, files::append, task.subList(2, task.size()));
+            }
+            files.finishTask();
         }
     }
 }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,13 +40,14 @@ final class Replay {
                 .collect(Collectors.groupingBy(order::firstGap));
         this.strayInodes = results(calls, CallKind.LOOKUP);
         strayInodes.removeAll(results(calls, CallKind.CREATE));
+        strayInodes.removeAll(results(calls, CallKind.MAKE));
     }
 
     private static Set<String> results(Collection<RecordedCall> calls, CallKind kind) {
         return calls.stream()
                 .filter(call -> call.kind() == kind)
                 .map(RecordedCall::result)
-                .filter(result -> result.matches("\\d+"))
+                .filter(result -> result.matches("\\d.*"))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -88,7 +88,7 @@ final class Replay {
 
     private Optional<HistoryViolation> readCaches(int gap) {
         for (RecordedCall call : union(Hypothesis::unread)) {
-            branch(call.objects());
+            branch(call);
             hypotheses.stream()
                     .filter(each -> each.unread().contains(call) && wouldBeRight(each.state(), call))
                     .forEach(each -> each.unread().remove(call));
@@ -104,7 +104,7 @@ final class Replay {
     }
 
     private Optional<HistoryViolation> make(RecordedCall call) {
-        branch(call.objects());
+        branch(call);
         return keep(call, each -> each.state().apply(call));
     }
 
@@ -123,37 +123,40 @@ final class Replay {
         if (kept.isEmpty()) {
             return Optional.of(new HistoryViolation(call, String.join(" or ", others)));
         }
-        hypotheses = kept.size() == 1 ? kept : List.copyOf(new LinkedHashSet<>(kept));
+        hypotheses = kept.size() == 1 ? kept : new Hypotheses(kept).toList();
         return Optional.empty();
     }
 
-    /** Adds what comes of calls without an answer that are made now, in any order, if they can matter to these objects. */
-    private void branch(List<String> objects) {
-        Set<RecordedCall> related = related(objects);
+    /** Adds what comes of calls without an answer that are made now, in any order, if they can matter to this one. */
+    private void branch(RecordedCall answered) {
+        Set<RecordedCall> related = related(answered);
         if (related.isEmpty()) {
             return;
         }
-        Set<Hypothesis> found = new LinkedHashSet<>(hypotheses);
+        Hypotheses found = new Hypotheses(hypotheses);
         Deque<Hypothesis> left = new ArrayDeque<>(hypotheses);
         while (!left.isEmpty()) {
             Hypothesis from = left.remove();
             from.unmade().stream()
                     .filter(related::contains)
                     .flatMap(call -> successes(call).flatMap(result -> from.after(call, result).stream()))
-                    .filter(next -> !next.state().equals(from.state()) && found.add(next))
+                    .filter(found::add)
                     .forEach(left::add);
             if (found.size() > HYPOTHESES_MAX) {
                 throw new IllegalStateException("states that calls without an answer can have led to: more than "
                         + HYPOTHESES_MAX + "; record fewer such calls on the same objects");
             }
         }
-        hypotheses = List.copyOf(found);
+        hypotheses = found.toList();
     }
 
-    private Set<RecordedCall> related(List<String> objects) {
+    private Set<RecordedCall> related(RecordedCall answered) {
         Set<RecordedCall> unmade = union(Hypothesis::unmade);
+        if (answered.kind() == CallKind.LINK || unmade.stream().anyMatch(call -> call.kind() == CallKind.LINK)) {
+            return unmade;
+        }
         Set<RecordedCall> related = new HashSet<>();
-        Set<String> reached = new HashSet<>(objects);
+        Set<String> reached = new HashSet<>(answered.objects());
         boolean grows = !unmade.isEmpty();
         while (grows) {
             grows = false;
@@ -169,8 +172,8 @@ final class Replay {
 
     /** The results that it can have had if it changed anything. */
     private Stream<String> successes(RecordedCall call) {
-        return call.kind() == CallKind.CREATE
-                ? Stream.concat(strayInodes.stream(), Stream.of(call.startNanos() + " of " + call.process()))
+        return call.kind().makesInode()
+                ? Stream.concat(strayInodes.stream(), Stream.of(call.startNanos() + " of " + call.process() + ModelState.typeSuffix(call)))
                 : Stream.of(ModelState.OK);
     }
 

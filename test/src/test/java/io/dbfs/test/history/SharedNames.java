@@ -1,0 +1,105 @@
+package io.dbfs.test.history;
+
+import io.dbfs.common.Caller;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.Name;
+import io.dbfs.common.fs.FileSystem;
+import io.dbfs.common.fs.FileSystem.RenameMode;
+import java.util.List;
+import java.util.Locale;
+
+/** Makes a program's calls on the names in the directory of a history, and in one directory below it. */
+final class SharedNames {
+    private static final String BELOW = "sub";
+
+    /** The paths that all programs compete for. */
+    static final List<String> PATHS = List.of("a", "b", BELOW + "/c", BELOW + "/d");
+    /** Of {@link CallKind#MAKE}. */
+    static final List<String> TYPES = List.of("directory", "symlink", "fifo");
+
+    private static final int REGULAR_FILE = 0100644;
+    private static final int FIFO = 010644;
+    private static final int DIRECTORY_MODE = 0755;
+
+    private final FileSystem fileSystem;
+    private final InodeId top;
+    private final InodeId below;
+
+    /** Makes the directories if they are missing. */
+    SharedNames(FileSystem fileSystem, String directory) {
+        this.fileSystem = fileSystem;
+        this.top = findOrMake(InodeId.ROOT, directory, "directory");
+        this.below = findOrMake(top, BELOW, "directory");
+    }
+
+    /** The id of the file of this name, which is made if it is missing. */
+    String file(String name) {
+        return Long.toUnsignedString(findOrMake(top, name, "file").value());
+    }
+
+    static InodeId inode(String file) {
+        return InodeId.of(Long.parseUnsignedLong(file));
+    }
+
+    /** Whether a result is the id of a regular file. */
+    static boolean isFile(String result) {
+        return result.matches("\\d+");
+    }
+
+    /** Returns the result as {@link CallKind} has it, or fails as the filesystem does. */
+    String run(CallKind kind, List<String> arguments) {
+        String path = arguments.get(0);
+        String last = arguments.get(arguments.size() - 1);
+        switch (kind) {
+            case CREATE, MAKE -> {
+                return describe(make(parent(path), name(path), kind == CallKind.MAKE ? last : "file"));
+            }
+            case LOOKUP -> {
+                return describe(fileSystem.lookup(Caller.ROOT, parent(path), name(path)));
+            }
+            case LINK -> fileSystem.link(Caller.ROOT, inode(arguments.get(0)), parent(last), name(last));
+            case UNLINK -> fileSystem.unlink(Caller.ROOT, parent(path), name(path));
+            case RMDIR -> fileSystem.removeDirectory(Caller.ROOT, parent(path), name(path));
+            case RENAME -> rename(path, last, RenameMode.REPLACE);
+            case RENAME_NOREPLACE -> rename(path, last, RenameMode.NO_REPLACE);
+            case EXCHANGE -> rename(path, last, RenameMode.EXCHANGE);
+            default -> throw new IllegalArgumentException("call: " + kind + " (expected: one on names)");
+        }
+        return ModelState.OK;
+    }
+
+    private InodeId findOrMake(InodeId parent, String name, String type) {
+        try {
+            return make(parent, Name.of(name), type).attributes().inode();
+        } catch (FsException exists) {
+            return fileSystem.lookup(Caller.ROOT, parent, Name.of(name)).attributes().inode();
+        }
+    }
+
+    private FileSystem.Entry make(InodeId parent, Name name, String type) {
+        return switch (type) {
+            case "directory" -> fileSystem.makeDirectory(Caller.ROOT, parent, name, DIRECTORY_MODE);
+            case "symlink" -> fileSystem.makeSymlink(Caller.ROOT, parent, name, new byte[] {'a'});
+            case "fifo" -> fileSystem.makeNode(Caller.ROOT, parent, name, FIFO, 0);
+            default -> fileSystem.makeNode(Caller.ROOT, parent, name, REGULAR_FILE, 0);
+        };
+    }
+
+    private void rename(String from, String to, RenameMode mode) {
+        fileSystem.rename(Caller.ROOT, parent(from), name(from), parent(to), name(to), mode);
+    }
+
+    private InodeId parent(String path) {
+        return path.contains("/") ? below : top;
+    }
+
+    private static Name name(String path) {
+        return Name.of(path.substring(path.indexOf('/') + 1));
+    }
+
+    private static String describe(FileSystem.Entry entry) {
+        String type = entry.attributes().type().name().toLowerCase(Locale.ROOT);
+        return Long.toUnsignedString(entry.attributes().inode().value()) + (TYPES.contains(type) ? ":" + type : "");
+    }
+}
