@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -19,7 +18,8 @@ final class FaultyRun {
     private static final int FAULTS_AT_ONCE_MAX = 3;
     private static final Duration BETWEEN_FAULTS_MAX = Duration.ofSeconds(1);
     private static final Duration FAULT_MAX = Duration.ofSeconds(8);
-    private static final int CALM_CALLS_MAX = 200;
+    private static final Duration CALM_MAX = Duration.ofSeconds(8);
+    private static final int CALM_CALLS_MIN = 30;
     private static final long RECORDED_BYTES_PER_CALL = 150;
     private static final List<Duration> CLOCK_OFFSETS = List.of(Duration.ZERO, Duration.ofSeconds(10), Duration.ofMinutes(5), Duration.ofHours(3), Duration.ofDays(400));
 
@@ -38,25 +38,27 @@ final class FaultyRun {
             recorder.files().assign(RecorderFiles.RANDOM_CALLS, directory(), List.of(Long.toString(random.nextLong())));
         }
         system.mend();
-        system.await("the programs begin", () -> calls() > 0);
+        system.await("the programs begin", () -> calls() >= CALM_CALLS_MIN);
     }
 
-    /** Rounds of random faults that overlap. Between two rounds the system has to answer calls. */
+    /** Rounds of random faults that overlap, at least one. Between two rounds the system has to answer calls. */
     void injectFaults(Duration duration) throws IOException {
         long end = System.nanoTime() + duration.toNanos();
-        BooleanSupplier isOver = () -> System.nanoTime() - end >= 0;
-        while (true) {
-            long next = calls() + 1 + random.nextInt(CALM_CALLS_MAX);
-            system.await("the programs go on", () -> calls() >= next || isOver.getAsBoolean());
-            if (isOver.getAsBoolean()) {
-                return;
-            }
+        do {
             for (int left = 1 + random.nextInt(FAULTS_AT_ONCE_MAX); left > 0; left--) {
                 inject(Fault.random(random));
-                Await.timePassesUntil(System.nanoTime() + random.nextLong((left > 1 ? BETWEEN_FAULTS_MAX : FAULT_MAX).toNanos()));
+                Await.timePassesUntil(Math.min(end, within(left > 1 ? BETWEEN_FAULTS_MAX : FAULT_MAX)));
             }
             system.mend();
-        }
+            long next = calls() + CALM_CALLS_MIN;
+            system.await("the programs go on", () -> calls() >= next || System.nanoTime() >= end);
+            Await.timePassesUntil(Math.min(end, within(CALM_MAX)));
+        } while (System.nanoTime() < end);
+    }
+
+    /** A random moment from now on. */
+    private long within(Duration limit) {
+        return System.nanoTime() + random.nextLong(limit.toNanos());
     }
 
     /** About how many calls have been made. */

@@ -75,11 +75,13 @@ final class FaultySystem implements AutoCloseable {
         }
     }
 
+    /** With the default election timeout, so many processes on one busy machine do little but elect leaders. */
     private String member(String name, int host, int port, int members) {
         return """
                 address: %s:%d
                 members: [%s]
                 data: %s
+                election_timeout: 2s
                 """.formatted(address(host), port, addresses(port, members), directory.resolve(name));
     }
 
