@@ -10,6 +10,7 @@
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-names</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cluster</artifactId><scope>test</scope></dependency>

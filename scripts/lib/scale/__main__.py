@@ -28,7 +28,7 @@ against each of these dimensions:
   mounts     2 to 16 mounts; all but the two that work have listed the directories
 
 Writes the figures to docs/figures/scale.json, draws them beside it, and prints a table for docs/performance.md. What is not measured keeps
-its older figures. A million files take about half an hour to create. DBFS=LAUNCHER measures another build."""
+its older figures. A million files take some minutes to create. DBFS=LAUNCHER measures another build."""
 DIMENSIONS = ("files", "directory", "nodes", "clusters", "mounts")
 IDLE_SECONDS = 2
 
@@ -88,7 +88,8 @@ def measure(dimension, values, quick):
                 for _ in range(value if shape else 1):
                     measure_point(system, None, quick)
             if dimension == "files":
-                operations.fill_system(system.mounts[0], max(0, value - system.files()))
+                with system.leasing_mount() as filler:
+                    operations.fill_system(filler, max(0, value - system.files()))
                 before = system.files()
             while dimension == "mounts" and len(system.mounts) < value:
                 system.add_mount()

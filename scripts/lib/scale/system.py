@@ -36,13 +36,24 @@ class System:
     def __exit__(self, *_):
         self.stop()
 
-    def add_mount(self):
+    def add_mount(self, *arguments):
         """Returns once files can be created in it."""
         mount = self._home / f"mount{len(self.mounts)}"
-        mount.mkdir()
+        mount.mkdir(exist_ok=True)
         self.mounts.append(mount)
-        self._launch("mount", "mount", self._supernode, str(mount))
+        self._launch("mount", "mount", self._supernode, str(mount), *arguments)
         self._await(f"{mount} to be usable", lambda: os.path.ismount(mount) and is_writable(mount))
+
+    @contextlib.contextmanager
+    def leasing_mount(self):
+        """One more mount for some time, with directory leases: it creates many files faster."""
+        self.add_mount("-o", "leases=true")
+        yield self.mounts[-1]
+        _, process = self._processes[-1]
+        process.terminate()
+        process.wait(STOP_SECONDS)
+        self._processes.pop()
+        self.mounts.pop()
 
     def cpu_seconds(self):
         """CPU time that all processes have used so far."""

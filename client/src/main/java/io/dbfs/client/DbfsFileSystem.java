@@ -41,7 +41,6 @@ import io.dbfs.client.write.WriteServices;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
-import io.dbfs.common.FsException;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
@@ -60,23 +59,15 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The filesystem of one mount. Delegates each call of the port to the component that implements it. */
 public final class DbfsFileSystem implements FileSystem {
     /** Abandoned chunks are collected for this long and then reported in one request. */
     private static final Duration ABANDONED_DELAY = Duration.ofSeconds(1);
-
-    private static final Duration STATISTICS_POLL = Duration.ofMillis(100);
-    private static final Logger LOG = LoggerFactory.getLogger(DbfsFileSystem.class);
 
     private final MountThreads threads;
     private final AttributeService stats;
@@ -114,7 +105,7 @@ public final class DbfsFileSystem implements FileSystem {
         this.threads = services.threads();
         this.operationTimeout = config.operationTimeout();
         LongSupplier nanoTime = services.time().monotonic();
-        NamesClient supernode = services.connection().names();
+        NamesClient supernode = services.names();
         Session session = services.connection().session();
         this.tree = session.tree();
         Watches watches = services.connection().watches();
@@ -130,7 +121,7 @@ public final class DbfsFileSystem implements FileSystem {
         EofPageGuard eofPages = new EofPageGuard(notices, nanoTime);
         this.stats = new AttributeService(
                 supernode,
-                services.connection()::cluster,
+                services.clusters(),
                 inodes,
                 open,
                 eofPages,
@@ -147,7 +138,7 @@ public final class DbfsFileSystem implements FileSystem {
         operations.reportAlso(locks::slow);
         this.statistics = new StatfsCache(supernode, nanoTime);
         this.homes = new HomeClusters(
-                services.connection()::cluster,
+                services.clusters(),
                 services.transports(),
                 statistics::isReleasing,
                 this::runSoon,
@@ -240,31 +231,7 @@ public final class DbfsFileSystem implements FileSystem {
      * leader have received every report. Returns false on timeout.
      */
     public boolean awaitStatistics(Duration timeout) throws InterruptedException {
-        CompletableFuture<Void> complete = new CompletableFuture<>();
-        ScheduledFuture<?> asking = threads.timer()
-                .scheduleWithFixedDelay(
-                        () -> threads.workers().execute(() -> {
-                            try {
-                                if (statistics.isComplete()) {
-                                    complete.complete(null);
-                                }
-                            } catch (FsException e) {
-                                LOG.debug("statistics: {}", e.getMessage());
-                            }
-                        }),
-                        0,
-                        STATISTICS_POLL.toMillis(),
-                        TimeUnit.MILLISECONDS);
-        try {
-            complete.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            return true;
-        } catch (TimeoutException e) {
-            return false;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("completes with nothing else", e);
-        } finally {
-            asking.cancel(false);
-        }
+        return statistics.awaitComplete(timeout, threads.timer(), threads.workers());
     }
 
     /**
@@ -293,6 +260,13 @@ public final class DbfsFileSystem implements FileSystem {
     /** Validity of the caches; tests use it to wait for the invalidation streams. */
     CacheValidity validity() {
         return validity;
+    }
+
+    /** Drops all cached names and inodes, here and in the kernel, after changes were lost. */
+    void invalidateNames() {
+        validity.names().everythingChanged();
+        inodes.clear();
+        nameNotices.all();
     }
 
     /** Receives invalidations. */
@@ -535,7 +509,7 @@ public final class DbfsFileSystem implements FileSystem {
 
     @Override
     public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
-        // A name operation is in the supernode's synced log before it is acknowledged.
+        names.sync(directory);
     }
 
     @Override

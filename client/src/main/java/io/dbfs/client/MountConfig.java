@@ -24,6 +24,7 @@ import java.util.List;
  * @param readsHostFiles whether to use short-circuit local reads for nodes on this host that offer them
  * @param accessTimes when reading a file updates its atime
  * @param directoryTimes when listing a directory updates its atime
+ * @param shipDelay changes under directory leases are sent to the supernode after this; 0: the mount takes no leases
  */
 // Not grouped: one component per configuration key.
 public record MountConfig(
@@ -41,7 +42,11 @@ public record MountConfig(
         long blockCacheBytes,
         boolean readsHostFiles,
         AccessTimes accessTimes,
-        AccessTimes directoryTimes) {
+        AccessTimes directoryTimes,
+        Duration shipDelay) {
+
+    /** Of a mount that takes directory leases. */
+    public static final Duration SHIP_DELAY = Duration.ofMillis(100);
     /** The least that each of the buffers needs. */
     public static final long BUFFER_BYTES_MIN = 4L << 20;
 
@@ -61,6 +66,7 @@ public record MountConfig(
         requirePositive("commitDelay", commitDelay);
         requireNotNegative("attributeValidity", attributeValidity);
         requireNotNegative("entryValidity", entryValidity);
+        requireNotNegative("shipDelay", shipDelay);
         requireBuffer("writeBufferBytes", writeBufferBytes);
         requireBuffer("readAheadBytes", readAheadBytes);
         requireBuffer("blockCacheBytes", blockCacheBytes);
@@ -83,7 +89,8 @@ public record MountConfig(
                 16L << 20,
                 true,
                 AccessTimes.RELATIVE,
-                AccessTimes.RELATIVE);
+                AccessTimes.RELATIVE,
+                Duration.ZERO);
     }
 
     /** The same with another limit of prefetched data of one open file. */
@@ -103,7 +110,8 @@ public record MountConfig(
                 blockCacheBytes,
                 readsHostFiles,
                 accessTimes,
-                directoryTimes);
+                directoryTimes,
+                shipDelay);
     }
 
     WriteLimits writeLimits() {

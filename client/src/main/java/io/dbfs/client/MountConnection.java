@@ -8,6 +8,8 @@ import io.dbfs.client.connection.Connection;
 import io.dbfs.client.connection.MountIdentity;
 import io.dbfs.client.connection.RetryPolicy;
 import io.dbfs.client.inflight.OperationsInFlight;
+import io.dbfs.client.lease.DirectoryLeases;
+import io.dbfs.client.lease.LeaseOptions;
 import io.dbfs.client.operations.RemoteInvalidations;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.ClusterId;
@@ -19,6 +21,7 @@ import io.dbfs.common.rpc.Channels;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +34,14 @@ final class MountConnection implements AutoCloseable {
     private final MountThreads threads = new MountThreads();
     private final ConcurrentLinkedQueue<ChunkTransport> transports = new ConcurrentLinkedQueue<>();
 
-    private MountConnection(Channels channels, Connection connection) {
+    private final @Nullable DirectoryLeases leases;
+
+    private MountConnection(MountConfig config, Channels channels, Connection connection) {
+        // Clusters would want a capability for each new file, which only the supernode can give.
+        this.leases = config.shipDelay().isZero() || channels.isLimited()
+                ? null
+                : new DirectoryLeases(
+                        connection, new LeaseOptions(config.shipDelay(), config.operationTimeout(), System::nanoTime));
         this.channels = channels;
         this.connection = connection;
     }
@@ -49,9 +59,14 @@ final class MountConnection implements AutoCloseable {
             channels.close();
             throw e;
         }
-        MountConnection mount = new MountConnection(channels, connection);
+        MountConnection mount = new MountConnection(config, channels, connection);
         MountServices services = new MountServices(
-                connection, cluster -> mount.transport(config, cluster), TimeSource.SYSTEM, mount.threads);
+                connection,
+                mount.leases == null ? connection.names() : mount.leases.names(),
+                mount.leases == null ? connection::cluster : mount.leases,
+                cluster -> mount.transport(config, cluster),
+                TimeSource.SYSTEM,
+                mount.threads);
         DbfsFileSystem fileSystem = new DbfsFileSystem(services, config, mount);
         mount.start(config, fileSystem);
         return fileSystem;
@@ -68,6 +83,9 @@ final class MountConnection implements AutoCloseable {
             connection
                     .watches()
                     .start(changes.ofNames(), changes::contentsOf, threads.watchTimer(), threads.connectors());
+        }
+        if (leases != null) {
+            leases.start(fileSystem::invalidateNames);
         }
         fileSystem.atimes().start(threads.timer(), threads.workers());
     }
@@ -115,6 +133,9 @@ final class MountConnection implements AutoCloseable {
 
     @Override
     public void close() {
+        if (leases != null) {
+            leases.close();
+        }
         threads.closeRequests();
         connection.close();
         threads.closeStreams();

@@ -1,7 +1,9 @@
 package io.dbfs.client;
 
 import io.dbfs.client.chunk.ChunkTransport;
+import io.dbfs.client.connection.Clusters;
 import io.dbfs.client.connection.Connection;
+import io.dbfs.client.connection.NamesClient;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.TimeSource;
 import java.util.function.Function;
@@ -9,7 +11,14 @@ import java.util.function.Function;
 /**
  * What a mount's filesystem depends on.
  *
+ * @param names those of {@code connection}, or the same under directory leases
+ * @param clusters as {@code names}
  * @param transports creates the transport to a cluster's nodes; called once per cluster
  */
 record MountServices(
-        Connection connection, Function<ClusterId, ChunkTransport> transports, TimeSource time, MountThreads threads) {}
+        Connection connection,
+        NamesClient names,
+        Clusters clusters,
+        Function<ClusterId, ChunkTransport> transports,
+        TimeSource time,
+        MountThreads threads) {}

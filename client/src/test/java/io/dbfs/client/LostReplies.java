@@ -42,7 +42,7 @@ final class LostReplies implements ClientInterceptor {
             return replaced(call);
         }
         boolean lose = period > 0
-                && method.getFullMethodName().endsWith("/Execute")
+                && method.getFullMethodName().matches(".*/(Execute|ShipJournal|AcquireLease)")
                 && executed.incrementAndGet() % period == 0;
         return lose ? lost(call) : call;
     }

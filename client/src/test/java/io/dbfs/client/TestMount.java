@@ -234,7 +234,10 @@ public final class TestMount {
         Map<String, Long> calls = new LinkedHashMap<>();
         counts.get().forEach((method, count) -> {
             long made = count - before.getOrDefault(method, 0L);
-            if (made > 0 && !method.contains("Sessions/") && !method.contains("Changes/")) {
+            if (made > 0
+                    && !method.contains("Sessions/")
+                    && !method.contains("Changes/")
+                    && !method.contains("KeepLeases")) {
                 calls.put(method.replace("dbfs.v1.", ""), made);
             }
         });

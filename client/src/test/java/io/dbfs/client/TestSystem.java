@@ -25,6 +25,7 @@ import io.dbfs.proto.PairStatus;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.proto.SecurityGrpc.SecurityBlockingStub;
+import io.dbfs.proto.StatRequest;
 import io.dbfs.supernode.SupernodeServer;
 import io.grpc.ClientInterceptor;
 import java.io.IOException;
@@ -169,6 +170,18 @@ public final class TestSystem implements AutoCloseable {
                 .getClustersList();
     }
 
+    /** Whether the cluster has a record of this inode. */
+    boolean hasContents(long inode) {
+        try (Channels admin = channels(ADMIN)) {
+            return ContentsGrpc.newBlockingStub(
+                            admin.control(clusters(admin).get(0).getLeader()))
+                    .withDeadlineAfter(10, TimeUnit.SECONDS)
+                    .stat(StatRequest.newBuilder().addInodes(inode).build())
+                    .getFiles(0)
+                    .getExists();
+        }
+    }
+
     /** Whether the cluster that copies has the last version of a file. */
     boolean isCopied(InodeId file) {
         try (Channels admin = channels(ADMIN)) {
@@ -267,6 +280,31 @@ public final class TestSystem implements AutoCloseable {
             Duration operationTimeout,
             long writeBufferBytes,
             ClientInterceptor... interceptors) {
+        return mount(identity, validity, commitDelay, operationTimeout, writeBufferBytes, Duration.ZERO, interceptors);
+    }
+
+    /** Like {@link #patientMount}, with directory leases whose journal is shipped only when it has to be. */
+    TestMount leasingMount(ClientInterceptor... interceptors) {
+        TestMount mount = mount(
+                MOUNT,
+                Duration.ofHours(1),
+                Duration.ofHours(1),
+                Duration.ofSeconds(40),
+                16 << 20,
+                Duration.ofHours(1),
+                interceptors);
+        mount.awaitStreams();
+        return mount;
+    }
+
+    private TestMount mount(
+            PeerIdentity identity,
+            Duration validity,
+            Duration commitDelay,
+            Duration operationTimeout,
+            long writeBufferBytes,
+            Duration shipDelay,
+            ClientInterceptor... interceptors) {
         RpcCounter counter = new RpcCounter();
         MountConfig defaults = MountConfig.of(List.of(supernode.address()), "/mnt", "localhost", "test");
         MountConfig config = new MountConfig(
@@ -284,7 +322,8 @@ public final class TestSystem implements AutoCloseable {
                 4 << 20,
                 true,
                 AccessTimes.RELATIVE,
-                AccessTimes.RELATIVE);
+                AccessTimes.RELATIVE,
+                shipDelay);
         BackgroundCalls background = new BackgroundCalls();
         Channels channels = channels(
                 identity,

@@ -78,6 +78,12 @@ public final class MountSettings {
             Boolean.toString(DEFAULTS.readsHostFiles()),
             "Short-circuit local reads: nodes of this host pass open chunk files on to a mount that runs as root or as their own user. false: chunks are always read over the network.");
 
+    static final Setting<Boolean> LEASES = Setting.of(
+            "leases",
+            SettingType.flag(),
+            "false",
+            "Directory leases: names and small new files are changed in memory, and are durable after `fsync` or about 100 ms later. Ignored with `sync` or `dirsync`, and by mounts of an export.");
+
     public static final Schema SCHEMA = new Schema(
             "mount",
             List.of(
@@ -93,6 +99,7 @@ public final class MountSettings {
                     READ_AHEAD,
                     BLOCK_CACHE,
                     READ_HOST_FILES,
+                    LEASES,
                     SecurityDirectory.SETTING,
                     MetricsEndpoint.SETTING,
                     LogFormat.SETTING));
@@ -116,6 +123,7 @@ public final class MountSettings {
                 settings.get(BLOCK_CACHE),
                 settings.get(READ_HOST_FILES),
                 options.accessTimes(),
-                options.directoryTimes());
+                options.directoryTimes(),
+                settings.get(LEASES) && !options.synchronous() ? MountConfig.SHIP_DELAY : Duration.ZERO);
     }
 }

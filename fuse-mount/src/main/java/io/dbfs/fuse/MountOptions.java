@@ -129,6 +129,11 @@ public record MountOptions(
         return flags.contains("ro");
     }
 
+    /** Whether changes of names have to be durable when their calls return. */
+    public boolean synchronous() {
+        return flags.contains("sync") || flags.contains("dirsync");
+    }
+
     /** Whether other users may access the mount. */
     public boolean allowsOthers(boolean root) {
         return allowOther.orElse(root && defaultPermissions);

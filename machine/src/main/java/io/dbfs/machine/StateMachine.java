@@ -26,6 +26,11 @@ public interface StateMachine {
      */
     <O> O decide(Transaction state, Command<O> command);
 
+    /** Whether a retry of the command gets this outcome again. If not, the command must have changed nothing, and is decided anew. */
+    default boolean isFinal(Object outcome) {
+        return true;
+    }
+
     /**
      * Changes the state for a new feature level, once, before the first command of that level. Takes constant time: records of
      * earlier levels are converted as they are used.

@@ -26,12 +26,14 @@ import io.dbfs.names.operation.SetXattr;
 import io.dbfs.names.operation.TouchInodes;
 import io.dbfs.names.operation.Unlink;
 import io.dbfs.names.security.SecurityCommands;
+import io.dbfs.names.state.LeaseTable;
 import io.dbfs.names.state.NameIndex;
 import io.dbfs.names.state.NamesTransaction;
 import io.dbfs.names.state.Orphans;
 import io.dbfs.proto.EndSessionOutcome;
 import io.dbfs.proto.IndexNamesOutcome;
 import io.dbfs.proto.Inode;
+import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import io.dbfs.proto.NamesCommand;
@@ -62,6 +64,7 @@ public final class NamesMachine implements StateMachine {
             case RESERVE_INODES -> ReservedInodes.getDefaultInstance();
             case INDEX_NAMES -> IndexNamesOutcome.getDefaultInstance();
             case SECURITY -> SecurityOutcome.getDefaultInstance();
+            case LEASE -> JournalReply.getDefaultInstance();
             case COMMAND_NOT_SET -> throw new IllegalStateException("command of a newer version");
         };
     }
@@ -69,7 +72,9 @@ public final class NamesMachine implements StateMachine {
     @Override
     public <O> O decide(Transaction state, Command<O> command) {
         NamesCommand message = (NamesCommand) ((MessageCommand<?, ?>) command).message();
-        MessageLite outcome = decide(state, message);
+        MessageLite outcome = message.hasLease()
+                ? new LeaseCommands(state).apply(message.getLease())
+                : decideFor(LeaseTable.NOBODY, state, message);
         return command.typed(
                 message.getOperation().getOperation().getWithLogPosition()
                                 && state.at().level() >= FeatureLevel.LOCAL_DECISIONS
@@ -78,6 +83,11 @@ public final class NamesMachine implements StateMachine {
                                         .setLogPosition(LogPositions.of(state.at()))
                                         .build()
                         : outcome);
+    }
+
+    @Override
+    public boolean isFinal(Object outcome) {
+        return !(outcome instanceof NameOutcome named) || named.getAwaitedLeasesCount() == 0;
     }
 
     @Override
@@ -93,9 +103,23 @@ public final class NamesMachine implements StateMachine {
         transaction.flush();
     }
 
-    private static MessageLite decide(Transaction state, NamesCommand command) {
+    /** @param journal whose operation this is, or {@link LeaseTable#NOBODY} */
+    static MessageLite decideFor(long journal, Transaction state, NamesCommand command) {
         NamesTransaction transaction =
-                new NamesTransaction(state, command.getOperation().getNewInode());
+                new NamesTransaction(state, command.getOperation().getNewInode(), journal);
+        MessageLite outcome = attempt(transaction, command);
+        if (transaction.conflicts().isEmpty() || !(command.hasOperation() || command.hasSetPolicy())) {
+            return outcome;
+        }
+        // Also after a failure, which may be due to names that the holder has changed.
+        state.discard();
+        return NameOutcome.newBuilder()
+                .setRefusal(Refusals.of(Errno.EAGAIN, "a mount holds a directory lease"))
+                .addAllAwaitedLeases(transaction.conflicts())
+                .build();
+    }
+
+    private static MessageLite attempt(NamesTransaction transaction, NamesCommand command) {
         try {
             if (!command.hasOperation() || !transaction.decidesLocally()) {
                 transaction.createRoot(command.getRootOwner());
@@ -104,7 +128,7 @@ public final class NamesMachine implements StateMachine {
             transaction.flush();
             return outcome;
         } catch (FsException refused) {
-            state.discard();
+            transaction.state().discard();
             return refusal(command, Refusals.of(refused));
         }
     }
@@ -145,6 +169,7 @@ public final class NamesMachine implements StateMachine {
                 command.getDeleteOrphans()
                         .getInodesList()
                         .forEach(inode -> Orphans.delete(transaction, new InodeId(inode)));
+            case LEASE -> throw new IllegalArgumentException("a command on leases has transactions of its own");
             case COMMAND_NOT_SET -> throw new IllegalStateException("command of a newer version");
         }
         return NameOutcome.getDefaultInstance();

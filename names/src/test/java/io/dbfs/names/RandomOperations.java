@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** Random operations on names, valid and invalid ones, on few inodes and names. */
-final class RandomOperations {
+public final class RandomOperations {
     private static final int KINDS = 9;
     private static final List<ByteString> INVALID = List.of(
             ByteString.EMPTY,
@@ -37,12 +37,12 @@ final class RandomOperations {
     private final List<Long> inodes = new ArrayList<>(List.of(1L));
     private final List<Long> directories = new ArrayList<>(List.of(1L));
 
-    RandomOperations(SplittableRandom random) {
+    public RandomOperations(SplittableRandom random) {
         this.random = random;
     }
 
     /** Later operations are also about the inode that this one created. */
-    void add(NameOutcome outcome) {
+    public void add(NameOutcome outcome) {
         if (outcome.getCreated()) {
             add(inodes, outcome.getInode());
             if (outcome.getInode().getType() == InodeType.DIRECTORY) {
@@ -59,7 +59,7 @@ final class RandomOperations {
         }
     }
 
-    NameOperation.Builder next() {
+    public NameOperation.Builder next() {
         NameOperation.Builder operation = NameOperation.newBuilder();
         return switch (random.nextInt(KINDS)) {
             case 0 ->

@@ -16,6 +16,7 @@ import io.dbfs.supernode.check.NamespaceChecksService;
 import io.dbfs.supernode.export.SessionOwners;
 import io.dbfs.supernode.gateway.ExportedNames;
 import io.dbfs.supernode.gateway.HealthChecksService;
+import io.dbfs.supernode.gateway.LeasesService;
 import io.dbfs.supernode.gateway.NamesService;
 import io.dbfs.supernode.gateway.RegistryService;
 import io.dbfs.supernode.gateway.SessionsService;
@@ -75,6 +76,7 @@ final class Supernode implements AutoCloseable {
     private final SessionOwners owners;
     private final InvalidationSubscribers subscribers;
     private final WatchService watching;
+    private final LeasesService directoryLeases;
     private final ChangeLogService changeLog;
     private final BackupService backup;
     private final LeaderContact leaderContact;
@@ -130,6 +132,7 @@ final class Supernode implements AutoCloseable {
         releases = new ReleaseWorker(namespace, registry, dropper);
         owners = new SessionOwners(namespace);
         subscribers = new InvalidationSubscribers(nanoTime);
+        directoryLeases = new LeasesService(namespace, registry, subscribers, disk::exhausted, InstantSource.system());
         watching = new WatchService(
                 subscribers,
                 session -> owners.require(session).thenCompose(own -> group.readBarrier()),
@@ -207,6 +210,7 @@ final class Supernode implements AutoCloseable {
                                 namespace, new NamesService(namespace, registry, orphans, subscribers, disk::exhausted))
                         .bindService(),
                 watching.bindService(),
+                directoryLeases.bindService(),
                 changeLog.bindService(),
                 new SessionsService(namespace, leases, keeper, orphans, owners, profiles).bindService(),
                 ServerInterceptors.intercept(
@@ -243,6 +247,7 @@ final class Supernode implements AutoCloseable {
             registry.clear();
         }
         keeper.tick();
+        directoryLeases.tick();
         orphans.tick();
         releases.tick();
         backup.tick();

@@ -155,7 +155,8 @@ public final class StatusJson {
                 mount.getMountPoint(),
                 mount.getVersion(),
                 led ? silent ? "suspect" : "healthy" : UNKNOWN,
-                led ? mount.getSilentMillis() : null);
+                led ? mount.getSilentMillis() : null,
+                mount.getLeases());
     }
 
     private static NodeView node(NodeStatus node) {
@@ -264,5 +265,6 @@ public final class StatusJson {
             String mountPoint,
             String version,
             String health,
-            @Nullable Long silentMillis) {}
+            @Nullable Long silentMillis,
+            int leases) {}
 }

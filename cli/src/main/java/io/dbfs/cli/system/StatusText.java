@@ -163,12 +163,13 @@ public record StatusText(Ansi colours) {
         if (mounts.isEmpty()) {
             return "  none\n";
         }
-        AlignedTable table = new AlignedTable("HOST", "MOUNT POINT", "LAST SEEN", "VERSION");
+        AlignedTable table = new AlignedTable("HOST", "MOUNT POINT", "LAST SEEN", "VERSION", "LEASES");
         mounts.forEach(mount -> table.row(
                 mount.getHost(),
                 mount.getMountPoint(),
                 led ? ago(mount.getSilentMillis()) : "unknown",
-                mount.getVersion()));
+                mount.getVersion(),
+                Integer.toString(mount.getLeases())));
         return table.toString();
     }
 

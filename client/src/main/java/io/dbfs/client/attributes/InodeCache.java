@@ -175,6 +175,11 @@ public final class InodeCache implements ContentsCache {
         return before > now || (before == now && old.stamp() > received.stamp());
     }
 
+    /** Drops all inodes. Needed when changes were lost, because older replies never replace newer ones. */
+    public void clear() {
+        inodes.invalidateAll();
+    }
+
     /** Drops the inode. */
     void forget(InodeId inode) {
         inodes.invalidate(inode);

@@ -22,7 +22,8 @@ final class ContentsCodec {
                 outcome.getAppendedAt(),
                 outcome.getClonedBytes(),
                 outcome.getCloneComplete(),
-                outcome.getTouchedList().stream().map(InodeCodec::contents).toList());
+                outcome.getTouchedList().stream().map(InodeCodec::contents).toList(),
+                outcome.getAcceptsInitialize());
     }
 
     /** Converts the operation without its id; {@code fence}: null when the file is not locked. */
@@ -35,6 +36,10 @@ final class ContentsCodec {
         }
         if (command instanceof ContentsCommand.Commit commit) {
             operation.setCommit(commit(commit));
+        } else if (command instanceof ContentsCommand.Initialize initialize) {
+            initialize
+                    .commits()
+                    .forEach(commit -> operation.getInitializeBuilder().addFiles(commit(commit)));
         } else if (command instanceof ContentsCommand.Append append) {
             operation.setAppend(append(append));
         } else if (command instanceof ContentsCommand.SetAttributes set) {

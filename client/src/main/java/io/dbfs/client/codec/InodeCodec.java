@@ -10,11 +10,11 @@ import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.Inode;
 
 /** Converts inodes and their attributes. */
-final class InodeCodec {
+public final class InodeCodec {
     private InodeCodec() {}
 
     /** Converts an inode of the supernode. */
-    static Identity identity(Inode inode) {
+    public static Identity identity(Inode inode) {
         int home = inode.getHomeCluster();
         return new Identity(
                 new InodeId(inode.getId()),

@@ -58,11 +58,16 @@ public final class NameCalls {
         return RemoteCall.of(NamesGrpc.getExecuteMethod(), operation.build(), io.dbfs.proto.NameOutcome::getRefusal)
                 .map(outcome -> {
                     pass(outcome.getInode(), outcome.getCapability(), granted);
-                    return new NameOutcome(
-                            outcome.hasInode() ? InodeCodec.identity(outcome.getInode()) : null,
-                            outcome.getCreated(),
-                            identities(outcome.getAlsoChangedList().stream()));
+                    return outcome(outcome);
                 });
+    }
+
+    /** Converts an outcome without a refusal. */
+    public static NameOutcome outcome(io.dbfs.proto.NameOutcome outcome) {
+        return new NameOutcome(
+                outcome.hasInode() ? InodeCodec.identity(outcome.getInode()) : null,
+                outcome.getCreated(),
+                identities(outcome.getAlsoChangedList().stream()));
     }
 
     private static void pass(Inode file, ByteString capability, Granted granted) {
@@ -157,13 +162,16 @@ public final class NameCalls {
     private static RemoteCall<DirectoryPage> readDirectory(ReadDirectoryRequest.Builder request) {
         boolean withInodes = request.getWithInodes();
         return RemoteCall.of(NamesGrpc.getReadDirectoryMethod(), request.build(), ReadDirectoryReply::getRefusal)
-                .map(reply -> new DirectoryPage(
-                        reply.getParent() == 0 ? InodeId.ROOT : new InodeId(reply.getParent()),
-                        reply.getEntriesList().stream().map(NameCalls::entry).toList(),
-                        withInodes
-                                ? identities(reply.getEntriesList().stream().map(entry -> entry.getInode()))
-                                : List.of(),
-                        reply.getEnd()));
+                .map(reply -> page(reply, withInodes));
+    }
+
+    /** Converts a reply without a refusal. */
+    public static DirectoryPage page(ReadDirectoryReply reply, boolean withInodes) {
+        return new DirectoryPage(
+                reply.getParent() == 0 ? InodeId.ROOT : new InodeId(reply.getParent()),
+                reply.getEntriesList().stream().map(NameCalls::entry).toList(),
+                withInodes ? identities(reply.getEntriesList().stream().map(entry -> entry.getInode())) : List.of(),
+                reply.getEnd());
     }
 
     private static DirectoryEntry entry(io.dbfs.proto.DirectoryEntry entry) {

@@ -22,10 +22,11 @@ import io.dbfs.proto.TouchInodesOperation;
 import io.dbfs.proto.UnlinkOperation;
 
 /** Converts commands that change the namespace. */
-final class NameCommandCodec {
+public final class NameCommandCodec {
     private NameCommandCodec() {}
 
-    static NameOperation.Builder toProto(Caller caller, NameCommand command) {
+    /** The operation without its id. */
+    public static NameOperation.Builder toProto(Caller caller, NameCommand command) {
         NameOperation.Builder operation = NameOperation.newBuilder().setCaller(toProto(caller));
         return command instanceof NameCommand.OfEntry entry
                 ? setEntry(operation, caller, entry)
@@ -134,7 +135,7 @@ final class NameCommandCodec {
     }
 
     /** Wraps the bytes without a copy; the array is not shared. */
-    static ByteString bytes(Name name) {
+    public static ByteString bytes(Name name) {
         return UnsafeByteOperations.unsafeWrap(name.toBytes());
     }
 }

@@ -60,6 +60,11 @@ public final class Connection implements AutoCloseable {
                 groups::retries);
     }
 
+    /** Sends requests to the supernode's leader. */
+    public GroupCalls supernode() {
+        return groups.supernode();
+    }
+
     /** The namespace. */
     public NamesClient names() {
         return names;

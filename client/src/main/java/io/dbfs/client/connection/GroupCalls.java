@@ -96,6 +96,11 @@ public final class GroupCalls {
         return call(call, deadlineNanos());
     }
 
+    /** The same with a timeout that may be shorter. */
+    public <R> R call(RemoteCall<R> call, Duration timeout) {
+        return call(call, Math.min(deadlineNanos(), deadlineNanos(timeout)));
+    }
+
     /**
      * Sends a request to the leader and returns its reply.
      *

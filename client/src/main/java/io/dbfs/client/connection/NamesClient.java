@@ -23,6 +23,12 @@ public interface NamesClient {
     /** Applies a command exactly once, however often it is sent. */
     NameOutcome execute(Caller caller, NameCommand command);
 
+    /**
+     * Returns when all commands so far are durable, which they are at once without directory leases. Fails with EIO if one that changed this inode
+     * was lost.
+     */
+    default void sync(InodeId inode) {}
+
     Identity lookup(Caller caller, InodeId parent, Name name);
 
     /** The parent of a directory. */

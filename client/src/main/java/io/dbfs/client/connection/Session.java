@@ -176,8 +176,7 @@ public final class Session implements AutoCloseable {
     public void close() {
         closed = true;
         try {
-            long deadline = Math.min(supernode.deadlineNanos(), supernode.deadlineNanos(CLOSE_TIMEOUT));
-            Object unused = supernode.call(SessionCalls.close(id), deadline);
+            Object unused = supernode.call(SessionCalls.close(id), CLOSE_TIMEOUT);
         } catch (FsException e) {
             LOG.warn("the supernode does not reply; session {} will time out: {}", id, e.getMessage());
         }

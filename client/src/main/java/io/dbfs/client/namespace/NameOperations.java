@@ -68,6 +68,11 @@ public final class NameOperations {
         }
     }
 
+    /** As {@link NamesClient#sync}. */
+    public void sync(InodeId inode) {
+        names.sync(inode);
+    }
+
     /** Called before a file is opened whose extents are not cached. */
     public void opening(InodeId file) {
         ahead.opening(file);

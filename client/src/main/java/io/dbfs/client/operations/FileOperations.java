@@ -267,9 +267,10 @@ public final class FileOperations {
     }
 
     /** Makes everything durable. Fails only with errors allowed for fsync(2), which excludes ETIMEDOUT. */
-    private static void sync(OpenFile file, WriteErrors.Cursor errors) {
+    private void sync(OpenFile file, WriteErrors.Cursor errors) {
         try {
             file.writer().flush(true);
+            names.sync(file.inode());
             file.errors().check(errors);
         } catch (FsException e) {
             throw e.errno() == Errno.ETIMEDOUT ? new FsException(Errno.EIO, String.valueOf(e.getMessage()), e) : e;
@@ -290,6 +291,8 @@ public final class FileOperations {
 
     public PendingLock lock(LockOwner owner, Lock lock, boolean waits) {
         OpenFile file = handles.get(owner.handle()).file();
+        // The cluster grants a lock with the file's attributes, so it must have what was deferred under a lease.
+        names.sync(file.inode());
         PendingLock pending = locks.lock(file, files.home(file), owner, lock, waits);
         if (!handles.isOpen(owner.handle())) {
             // Released between the calls above, because the program was killed.
@@ -331,6 +334,7 @@ public final class FileOperations {
                 failures.add(e);
             }
         });
+        names.sync(InodeId.ROOT);
         if (!failures.isEmpty()) {
             throw failures.get(0);
         }

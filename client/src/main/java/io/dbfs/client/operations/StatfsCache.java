@@ -5,12 +5,23 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem.Statistics;
 import io.dbfs.common.model.FilesystemUsage;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Caches the result of statvfs(3) for a second. Thread-safe. */
 public final class StatfsCache {
+    private static final Logger LOG = LoggerFactory.getLogger(StatfsCache.class);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final NamesClient names;
@@ -40,8 +51,37 @@ public final class StatfsCache {
         return statistics;
     }
 
+    /** Asks until the statistics cover the whole system; false on timeout. */
+    public boolean awaitComplete(Duration timeout, ScheduledExecutorService timer, Executor workers)
+            throws InterruptedException {
+        CompletableFuture<Void> complete = new CompletableFuture<>();
+        ScheduledFuture<?> asking = timer.scheduleWithFixedDelay(
+                () -> workers.execute(() -> {
+                    try {
+                        if (isComplete()) {
+                            complete.complete(null);
+                        }
+                    } catch (FsException e) {
+                        LOG.debug("statistics: {}", e.getMessage());
+                    }
+                }),
+                0,
+                POLL.toMillis(),
+                TimeUnit.MILLISECONDS);
+        try {
+            complete.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("completes with nothing else", e);
+        } finally {
+            asking.cancel(false);
+        }
+    }
+
     /** Whether the supernode has reports from all nodes, and there is at least one. Sends a request. */
-    public boolean isComplete() {
+    private boolean isComplete() {
         FilesystemUsage reply = names.statFilesystem();
         return !reply.partial() && reply.totalBytes() > 0;
     }

@@ -145,8 +145,8 @@ final class ContentsRules {
             case SET_CONTENTS -> requireWrite(request, request.getSetContents().getInode(), caller);
             case CLONE -> requireClone(request, request.getClone(), caller);
             case TOUCH -> checked.setTouch(readable(request, caller));
-            // The supernode alone knows which files are gone.
-            case DROP, OPERATION_NOT_SET ->
+            // The supernode alone knows which files are gone, and limited mounts get no leases.
+            case DROP, INITIALIZE, OPERATION_NOT_SET ->
                 throw new FsException(Errno.EACCES, caller + " may not do this: " + request.getOperationCase());
         }
         if (request.hasOp()) {

@@ -127,6 +127,7 @@ public final class ContentsMachine implements StateMachine {
         Fence.check(state, operation);
         return switch (operation.getOperationCase()) {
             case COMMIT -> ExtentCommit.apply(state, operation.getCommit());
+            case INITIALIZE -> ExtentCommit.apply(state, operation.getInitialize());
             case APPEND -> Append.apply(state, operation.getAppend());
             case SET_CONTENTS -> SetContents.apply(state, operation.getSetContents());
             case DROP -> Drop.apply(state, operation.getDrop());

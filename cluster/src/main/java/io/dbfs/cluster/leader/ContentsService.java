@@ -10,12 +10,14 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.rpc.Refusals;
 import io.dbfs.common.watch.InvalidationSubscribers;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.AbandonChunksReply;
 import io.dbfs.proto.AbandonChunksRequest;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.AssessLossReply;
 import io.dbfs.proto.AssessLossRequest;
+import io.dbfs.proto.CommitOperation;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.ContentsOutcome;
@@ -66,11 +68,15 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
     public void execute(ContentsOperation request, StreamObserver<ContentsOutcome> observer) {
         // The client caches the file's attributes after changing it, so it needs later invalidations.
         subscribers.watch(request.getOp().getClient(), changed(request));
+        boolean hasRoom = leader.hasRoom();
         replies.send(
                 "execute " + request.getOperationCase(),
-                propose(request)
+                propose(request, hasRoom)
                         .thenCompose(outcome -> invalidate(request, outcome))
-                        .thenCompose(outcome -> copy(request, outcome)),
+                        .thenCompose(outcome -> copy(request, outcome))
+                        .thenApply(outcome -> outcome.toBuilder()
+                                .setAcceptsInitialize(hasRoom && knowsInitialize())
+                                .build()),
                 refusal -> ContentsOutcome.newBuilder().setRefusal(refusal).build(),
                 observer);
     }
@@ -174,13 +180,14 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
     }
 
     /** Refuses operations that this version does not know: in the log they would halt every replica. */
-    private CompletableFuture<ContentsOutcome> propose(ContentsOperation request) {
-        if (request.getOperationCase() == ContentsOperation.OperationCase.OPERATION_NOT_SET) {
+    private CompletableFuture<ContentsOutcome> propose(ContentsOperation request, boolean hasRoom) {
+        if (request.getOperationCase() == ContentsOperation.OperationCase.OPERATION_NOT_SET
+                || (request.hasInitialize() && !knowsInitialize())) {
             return CompletableFuture.completedFuture(ContentsOutcome.newBuilder()
                     .setRefusal(Refusals.of(Errno.EOPNOTSUPP, "operation unknown to this version"))
                     .build());
         }
-        if (growsTheState(request) && !leader.hasRoom()) {
+        if (growsTheState(request) && !hasRoom) {
             return CompletableFuture.completedFuture(ContentsOutcome.newBuilder()
                     .setRefusal(Refusals.of(Errno.ENOSPC, "the leader's disk is full up to its reserve"))
                     .build());
@@ -210,6 +217,10 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
     private static List<Long> changed(ContentsOperation request) {
         return switch (request.getOperationCase()) {
             case COMMIT -> List.of(request.getCommit().getInode());
+            case INITIALIZE ->
+                request.getInitialize().getFilesList().stream()
+                        .map(CommitOperation::getInode)
+                        .toList();
             case APPEND -> List.of(request.getAppend().getInode());
             case SET_CONTENTS -> List.of(request.getSetContents().getInode());
             case DROP -> request.getDrop().getInodesList();
@@ -222,7 +233,14 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
         };
     }
 
-    /** Whether the operation adds data to the replicated state, which every node stores. */
+    private boolean knowsInitialize() {
+        return group.group().featureLevel() >= FeatureLevel.LOCAL_DECISIONS;
+    }
+
+    /**
+     * Whether the operation adds data to the replicated state, which every node stores. The first contents of leased files may use the reserve,
+     * because their programs have closed them already.
+     */
     private static boolean growsTheState(ContentsOperation request) {
         if (request.hasClone()) {
             return true;

@@ -49,6 +49,7 @@ record PartialContents(StateReader whole, Transaction part) {
     private static LongStream inodes(ContentsOperation operation) {
         return switch (operation.getOperationCase()) {
             case COMMIT -> LongStream.of(operation.getCommit().getInode());
+            case INITIALIZE -> operation.getInitialize().getFilesList().stream().mapToLong(file -> file.getInode());
             case APPEND -> LongStream.of(operation.getAppend().getInode());
             case SET_CONTENTS -> LongStream.of(operation.getSetContents().getInode());
             case DROP -> operation.getDrop().getInodesList().stream().mapToLong(id -> id);

@@ -52,6 +52,18 @@ public sealed interface ContentsCommand {
         }
     }
 
+    /** The first commits of files that were created under a directory lease, with inline bytes only. Idempotent. */
+    record Initialize(List<Commit> commits) implements ContentsCommand {
+        public Initialize {
+            commits = List.copyOf(commits);
+        }
+
+        @Override
+        public List<InodeId> files() {
+            return commits.stream().map(Commit::inode).toList();
+        }
+    }
+
     /** write(2) under O_APPEND: the extents begin at offset 0, which is the file's end when this is applied. */
     record Append(InodeId inode, NewData data) implements ContentsCommand {
         @Override

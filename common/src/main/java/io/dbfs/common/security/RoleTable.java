@@ -81,6 +81,10 @@ public final class RoleTable {
                     row("Sessions/OpenSession", MOUNT, GATEWAY),
                     row("Sessions/KeepAlive", MOUNT, GATEWAY),
                     row("Sessions/CloseSession", MOUNT, GATEWAY),
+                    row("Leases/OpenJournal", MOUNT),
+                    row("Leases/AcquireLease", MOUNT),
+                    row("Leases/ShipJournal", MOUNT),
+                    row("Leases/KeepLeases", MOUNT),
                     row("Changes/Watch", MOUNT, GATEWAY),
                     // Nodes of a mirror copy what has changed in the other cluster.
                     row("ChangeLog/Follow", SUPERNODE, GATEWAY, NODE),

@@ -173,6 +173,22 @@ final class InvalidationSubscriber {
         return done;
     }
 
+    /** Any name of the directory and these inodes may change without notice. Completes when the mount has dropped the names. */
+    synchronized CompletableFuture<Void> directoryLeased(long directory, Collection<Long> covered) {
+        boolean caches = names.mayCacheOthers() || names.contains(directory);
+        if (ended) {
+            return caches ? leaseRunsOut() : DONE;
+        }
+        note(covered, List.of());
+        if (caches && !everything) {
+            directories.add(directory);
+        }
+        CompletableFuture<Void> done = caches ? nextReplyIsTaken() : DONE;
+        limit();
+        flush();
+        return done;
+    }
+
     @GuardedBy("this")
     private boolean cachesAny(Collection<ChangedEntry> changed) {
         for (ChangedEntry name : changed) {

@@ -57,6 +57,21 @@ public final class InvalidationSubscribers {
     }
 
     /**
+     * A mount has got the lease of a directory, which covers these inodes. Completes when no other mount serves names of the directory from its
+     * cache.
+     */
+    public CompletableFuture<Void> directoryLeased(long directory, Collection<Long> inodes, long holder) {
+        return notifyOthers(holder, true, watcher -> watcher.directoryLeased(directory, inodes));
+    }
+
+    /** Anything that this session has cached may be stale. */
+    public void invalidateAll(long session) {
+        watchers.stream()
+                .filter(watcher -> watcher.session() == session)
+                .forEach(InvalidationSubscriber::everythingChanged);
+    }
+
+    /**
      * The session is about to read names of these directories. Each later change of a name there waits for it. To be called
      * before reading.
      */

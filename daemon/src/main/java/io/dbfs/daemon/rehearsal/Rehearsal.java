@@ -75,7 +75,8 @@ public final class Rehearsal {
                 MountConfig.BUFFER_BYTES_MIN,
                 false,
                 AccessTimes.NEVER,
-                AccessTimes.NEVER);
+                AccessTimes.NEVER,
+                Duration.ZERO);
     }
 
     private static void require(String what, int expected, int actual) {

@@ -35,8 +35,10 @@ final class CommandProcessor {
             }
         }
         O outcome = decide(changes, proposal);
-        IdempotencyTable.store(
-                changes, proposal, client, proposal.command().outcomes().encode(outcome));
+        if (machine.isFinal(outcome)) {
+            IdempotencyTable.store(
+                    changes, proposal, client, proposal.command().outcomes().encode(outcome));
+        }
         return Optional.of(outcome);
     }
 

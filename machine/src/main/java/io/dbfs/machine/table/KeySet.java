@@ -28,7 +28,7 @@ public final class KeySet<K> {
     }
 
     /** Whether a key of the state belongs to this set. */
-    boolean owns(byte[] key) {
+    public boolean owns(byte[] key) {
         return key.length > 0 && key[0] == tag;
     }
 

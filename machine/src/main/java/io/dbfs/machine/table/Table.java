@@ -31,6 +31,16 @@ public final class Table<K, V> {
         return keys.owns(key) ? Optional.of(values.decode(value)) : Optional.empty();
     }
 
+    /** Whether a key of the state belongs to this table. */
+    public boolean owns(byte[] key) {
+        return keys.owns(key);
+    }
+
+    /** Decodes a key that it {@link #owns}. */
+    public K keyOf(byte[] key) {
+        return keys.decode(key);
+    }
+
     public boolean contains(StateReader state, K key) {
         return keys.contains(state, key);
     }

@@ -32,13 +32,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 
 /** Reads the namespace from a state. As thread-safe as the state, which the caller closes. */
 public final class NamesReader {
     private final StateReader state;
 
+    private final Consumer<Inode> observer;
+
     public NamesReader(StateReader state) {
+        this(state, inode -> {});
+    }
+
+    private NamesReader(StateReader state, Consumer<Inode> observer) {
         this.state = state;
+        this.observer = observer;
+    }
+
+    /** Reads the same state, and passes on each inode that is read by its id. */
+    public NamesReader observed(Consumer<Inode> by) {
+        return new NamesReader(state, by);
+    }
+
+    /** Directory leases and their holders. */
+    public LeaseTable leases() {
+        return new LeaseTable(state);
+    }
+
+    /** The names of a file other than the one in its record. */
+    public List<NamesTables.Link> furtherLinks(InodeId file) {
+        List<NamesTables.Link> links = new ArrayList<>();
+        NamesTables.LINKS.scan(state, new NamesTables.Link(file.value(), 0, 0), 1, links::add);
+        return links;
     }
 
     /** Counters of the whole namespace; all zero before the first command. */
@@ -65,7 +90,9 @@ public final class NamesReader {
 
     /** An inode, including one that lost its last name but is still open. */
     public Optional<Inode> inode(InodeId id) {
-        return NamesTables.INODES.get(state, id);
+        Optional<Inode> inode = NamesTables.INODES.get(state, id);
+        inode.ifPresent(observer);
+        return inode;
     }
 
     /** At most {@code limit} inodes with ids above {@code after}, in order. */

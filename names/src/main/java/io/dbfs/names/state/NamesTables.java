@@ -9,9 +9,11 @@ import io.dbfs.machine.table.KeySet;
 import io.dbfs.machine.table.Singleton;
 import io.dbfs.machine.table.Table;
 import io.dbfs.proto.ClusterPairsRecord;
+import io.dbfs.proto.DirectoryLeaseRecord;
 import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.FindingMutesRecord;
 import io.dbfs.proto.Inode;
+import io.dbfs.proto.JournalState;
 import io.dbfs.proto.NameIndexRecord;
 import io.dbfs.proto.NamespaceRecord;
 import io.dbfs.proto.OrphanRecord;
@@ -71,6 +73,13 @@ public final class NamesTables {
     /** Findings of the health checks that are hidden for some time. */
     public static final Singleton<FindingMutesRecord> FINDING_MUTES =
             new Singleton<>(17, Codec.of(FindingMutesRecord.parser()));
+
+    /** Of mounts that hold leases, by id. */
+    public static final Table<Long, JournalState> JOURNALS = new Table<>(18, ID, Codec.of(JournalState.parser()));
+
+    /** By inode, see {@link LeaseTable}. */
+    public static final Table<Long, DirectoryLeaseRecord> LEASES =
+            new Table<>(19, ID, Codec.of(DirectoryLeaseRecord.parser()));
 
     private NamesTables() {}
 

@@ -39,13 +39,26 @@ public final class NamesTransaction {
 
     private final Set<InodeId> removed = new HashSet<>();
     private final Cookies cookies;
+    private final LeaseConflicts conflicts;
+    private final long now;
     private long newInode;
 
     /** @param newInode id of the inode that the command may create; 0: the next one of the namespace */
     public NamesTransaction(Transaction state, long newInode) {
+        this(state, newInode, LeaseTable.NOBODY);
+    }
+
+    /** @param journal whose operation this is, or {@link LeaseTable#NOBODY} */
+    public NamesTransaction(Transaction state, long newInode, long journal) {
         this.state = state;
-        this.reader = new NamesReader(state);
-        this.before = reader.namespace();
+        NamesReader names = new NamesReader(state);
+        this.before = names.namespace();
+        this.conflicts = new LeaseConflicts(names.leases(), holder -> holder == journal);
+        this.reader = before.getJournals() == 0 ? names : names.observed(conflicts);
+        // A mount's time may be ahead of a new leader's, and caches rely on ctimes that never go back.
+        this.now = journal == LeaseTable.NOBODY
+                ? Math.max(state.at().timeNanos(), before.getJournalTimeNanos())
+                : state.at().timeNanos();
         this.namespace = before.toBuilder();
         this.cookies = new Cookies(state.at());
         this.newInode = newInode;
@@ -100,7 +113,12 @@ public final class NamesTransaction {
 
     /** Time of the command, in nanoseconds since the epoch. */
     public long now() {
-        return state.at().timeNanos();
+        return now;
+    }
+
+    /** Leases that forbid the use of an inode that was read so far. If there is one, the command must not take effect. */
+    public Set<Long> conflicts() {
+        return conflicts.leases();
     }
 
     /** Whether orphans and ids are decided without the state of the whole namespace. */

@@ -118,9 +118,14 @@ public final class Orphans {
     private static void release(NamesTransaction transaction, Inode inode) {
         transaction.remove(inode);
         if (inode.getType() == InodeType.REGULAR) {
-            NamesTables.RELEASES.add(transaction.state(), new Pair(inode.getHomeCluster(), inode.getId()));
-            NamespaceRecord.Builder namespace = transaction.namespace();
-            namespace.setReleasesPending(namespace.getReleasesPending() + 1);
+            releaseContents(transaction, inode.getHomeCluster(), inode.getId());
         }
+    }
+
+    /** Queues what a cluster may have of an inode for deletion. At most once for each pair. */
+    public static void releaseContents(NamesTransaction transaction, int cluster, long inode) {
+        NamesTables.RELEASES.add(transaction.state(), new Pair(cluster, inode));
+        NamespaceRecord.Builder namespace = transaction.namespace();
+        namespace.setReleasesPending(namespace.getReleasesPending() + 1);
     }
 }

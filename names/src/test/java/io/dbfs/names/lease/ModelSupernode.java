@@ -1,356 +1,200 @@
 package io.dbfs.names.lease;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.rpc.Refusals;
+import io.dbfs.names.JournalRules;
+import io.dbfs.names.state.LeaseConflicts;
+import io.dbfs.names.state.LeaseTable;
+import io.dbfs.proto.AcquireLeaseRequest;
+import io.dbfs.proto.EntryRecord;
+import io.dbfs.proto.HomeOffer;
 import io.dbfs.proto.InodeType;
+import io.dbfs.proto.JournalBatch;
+import io.dbfs.proto.JournalReply;
+import io.dbfs.proto.JournalState;
+import io.dbfs.proto.LeaseCommand;
+import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
-import io.dbfs.proto.StampedNameOperation;
+import io.dbfs.proto.OpenJournalRequest;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** The supernode: what its replicas agree on, and what only their leader knows. */
+/** The supernode with its real state machine and recalls, and one cluster. A request that has to wait is not answered, and is repeated. */
 final class ModelSupernode {
-    /** A silent session ends after this time if another one waits for its leases. */
-    private static final long REVOKE_MILLIS = 3_000;
+    private static final long TICK_MILLIS = 250;
 
-    private static final long SESSION_MILLIS = 10_000;
-    /** How long a mount may use what it has cached, after the last answered ping; with a margin for clocks. */
+    /** How long a mount may use names that it has cached, with a margin for clocks. */
     private static final long CACHE_MILLIS = 850;
 
-    private static final long COOLDOWN_MILLIS = 1_000;
-    private static final long FIRST_DIRECT_ID = 1_000_000_000;
+    final ModelNames names = ModelNames.create();
+    final Reference reference = new Reference(names);
+    final List<ModelMount> mounts = new ArrayList<>();
 
-    /** The answer to a session that has ended. */
-    static final Object ENDED = new Object();
+    /** Files whose contents the cluster has. */
+    final Set<Long> contents = new HashSet<>();
 
     private final Simulation simulation;
     private final Mistake mistake;
-    private final Reference reference;
-    private final Map<Integer, ModelMount> hosts;
+    private final Map<Object, NameOutcome> outcomes = new HashMap<>();
+    private LeaseRecalls recalls;
 
-    // Replicated.
-    final NamesCopy names = NamesCopy.whole();
-    private final Map<Long, Holder> leases = new TreeMap<>();
-    private final Map<Integer, SessionState> sessions = new TreeMap<>();
-    private long commits;
-    private long ids = FIRST_DIRECT_ID;
-    private int lastSession;
-
-    // Of the leader.
-    private final Map<Integer, Long> heardMillis = new HashMap<>();
-    /** By directory and session: when the session has last read a name there, counted in commits and reads. */
-    private final Map<Long, Map<Integer, Long>> caches = new HashMap<>();
-
-    private final Map<Long, Long> cooldownUntil = new HashMap<>();
-    private List<Waiting> waiting = new ArrayList<>();
-    /** Numbers of changes that wait for the caches of other mounts. */
-    private final Set<Long> unsettled = new HashSet<>();
-
-    private long leaderSinceMillis = -CACHE_MILLIS;
-    private int term;
-    private long leaderSinceCommit;
-    private final Map<Integer, Long> knownSince = new HashMap<>();
-
-    /** A lease by its session; {@code number} is unique, and 0 for a directory that was created under a lease. */
-    private record Holder(int session, long number) {}
-
-    private static final class SessionState {
-        final int host;
-        long applied;
-        /** The part of its journal that programs know to be durable. */
-        long synced;
-
-        final Map<Long, Object> answers = new HashMap<>();
-
-        SessionState(int host) {
-            this.host = host;
-        }
-    }
-
-    private record Waiting(int session, long number, ModelRequest request, Consumer<Object> answer) {}
-
-    /** A lease with the number of its commit. */
-    record Granted(long number, NamesCopy contents) {}
-
-    ModelSupernode(Simulation simulation, Mistake mistake, Reference reference, Map<Integer, ModelMount> hosts) {
+    ModelSupernode(Simulation simulation, Mistake mistake) {
         this.simulation = simulation;
         this.mistake = mistake;
-        this.reference = reference;
-        this.hosts = hosts;
+        recalls = new LeaseRecalls(simulation::nanos);
         simulation.after(0, this::tick);
-    }
-
-    int openSession(int host) {
-        sessions.put(++lastSession, new SessionState(host));
-        heardMillis.put(lastSession, simulation.millis());
-        return lastSession;
-    }
-
-    /** Returns since when what the session has cached is known here: a number that grows; -1 when the session has ended. */
-    long ping(int session) {
-        heardMillis.put(session, simulation.millis());
-        return sessions.containsKey(session) ? knownSince.getOrDefault(session, leaderSinceCommit) : -1;
     }
 
     /** Another process leads: it knows what is replicated, and nothing else. */
     void elect() {
-        term++;
-        simulation.note(() -> "supernode: another leader");
-        leaderSinceMillis = simulation.millis();
-        heardMillis.clear();
-        caches.clear();
-        cooldownUntil.clear();
-        unsettled.clear();
-        knownSince.clear();
-        leaderSinceCommit = ++commits;
-        waiting = new ArrayList<>();
-    }
-
-    /** Repeated until it is answered. */
-    void execute(int session, long number, ModelRequest request, Consumer<Object> answer) {
-        SessionState state = sessions.get(session);
-        if (state == null) {
-            answer.accept(ENDED);
-        } else if (unsettled.contains(number)) {
-            // The first attempt will be answered.
-            return;
-        } else if (state.answers.containsKey(number) && mistake != Mistake.RETRY_ACTS_TWICE) {
-            // An earlier leader may have been told that mounts have dropped the old names, or not.
-            simulation.after(
-                    Math.max(0, leaderSinceMillis + CACHE_MILLIS - simulation.millis()),
-                    () -> answer.accept(state.answers.get(number)));
-        } else if (waiting.stream().noneMatch(other -> other.session == session && other.number == number)) {
-            waiting.add(new Waiting(session, number, request, answer));
-            proceed();
+        simulation.note(() -> "another leader");
+        recalls = new LeaseRecalls(simulation::nanos);
+        if (mistake == Mistake.NEW_LEADER_REVOKES_AT_ONCE) {
+            table().journals().forEach(this::revoke);
         }
     }
 
-    /** Executes what no lease is in the way of. */
-    private void proceed() {
-        for (Waiting next : List.copyOf(waiting)) {
-            if (!sessions.containsKey(next.session)) {
-                waiting.remove(next);
-                next.answer.accept(ENDED);
-            } else if (next.request.directories(names).stream().noneMatch(leases::containsKey)) {
-                waiting.remove(next);
-                run(next);
-            }
-        }
-    }
-
-    private void run(Waiting next) {
-        if (next.request instanceof ModelRequest.Lookup lookup) {
-            caches.computeIfAbsent(lookup.directory(), any -> new HashMap<>()).put(next.session, ++commits);
-            next.answer.accept(reference.looked(lookup, lookup.answer(names)));
-        } else if (next.request instanceof ModelRequest.Lease lease) {
-            lease(next, lease.directory());
-        } else if (next.request instanceof ModelRequest.Change change) {
-            change(next, change);
-        }
-    }
-
-    private void change(Waiting next, ModelRequest.Change change) {
-        List<Long> directories = change.directories(names);
-        long timeNanos = simulation.millis() * 1_000_000;
-        StampedNameOperation stamped = change.stamped(++ids);
-        NameOutcome outcome = names.apply(stamped, timeNanos);
-        simulation.note(() -> "supernode: " + stamped.getOperation() + "by session " + next.session);
-        commits++;
-        session(next.session).answers.put(next.number, outcome);
-        Runnable acknowledged = reference.changed(stamped, timeNanos, outcome);
-        unsettled.add(next.number);
-        awaitCaches(directories, next.session, () -> {
-            unsettled.remove(next.number);
-            acknowledged.run();
-            next.answer.accept(outcome);
-        });
-    }
-
-    private void lease(Waiting next, long directory) {
-        boolean refused =
-                names.inode(directory).isEmpty() || simulation.millis() < cooldownUntil.getOrDefault(directory, 0L);
-        if (refused) {
-            next.answer.accept(0L);
-            return;
-        }
-        Runnable grant = () -> {
-            boolean busy = leases.containsKey(directory)
-                    || !sessions.containsKey(next.session)
-                    || names.inode(directory).isEmpty()
-                    || readers(directory).stream().anyMatch(other -> other != next.session)
-                    || waiting.stream()
-                            .anyMatch(other -> other.request.directories(names).contains(directory));
-            if ((busy && mistake != Mistake.GRANT_BEFORE_CACHES_ARE_DROPPED) || leases.containsKey(directory)) {
-                next.answer.accept(0L);
-                return;
-            }
-            leases.put(directory, new Holder(next.session, ++commits));
-            simulation.note(() -> "supernode: leases " + directory + " to session " + next.session + " as " + commits);
-            NamesCopy contents = new NamesCopy();
-            names.copyDirectory(directory, contents);
-            next.answer.accept(new Granted(commits, contents));
-        };
-        if (mistake == Mistake.GRANT_BEFORE_CACHES_ARE_DROPPED) {
-            grant.run();
-        } else {
-            awaitCaches(List.of(directory), next.session, grant);
-        }
-    }
-
-    /** Runs {@code then} when no other mount serves names of these directories from its cache. */
-    private void awaitCaches(List<Long> directories, int except, Runnable then) {
-        Set<Integer> awaited = new HashSet<>();
-        directories.forEach(directory -> awaited.addAll(readers(directory)));
-        awaited.remove(except);
-        awaitDropped(directories, awaited, term, leaderSinceMillis + CACHE_MILLIS, then);
-    }
-
-    private Set<Integer> readers(long directory) {
-        return caches.getOrDefault(directory, Map.of()).keySet();
-    }
-
-    /** A session has dropped what it had read before a certain moment. */
-    private void dropped(int session, List<Long> directories, long commit) {
-        for (long directory : directories) {
-            caches.getOrDefault(directory, new HashMap<>())
-                    .computeIfPresent(session, (any, read) -> read <= commit ? null : read);
-        }
-    }
-
-    private void awaitDropped(List<Long> directories, Set<Integer> awaited, int since, long grace, Runnable then) {
-        if (term != since) {
-            return;
-        }
-        awaited.removeIf(session -> {
-            boolean silent = simulation.millis() > heard(session) + CACHE_MILLIS;
-            if (silent) {
-                // It has to drop everything before it trusts its cache again.
-                knownSince.put(session, ++commits);
-            }
-            return silent || !sessions.containsKey(session);
-        });
-        if (awaited.isEmpty() && simulation.millis() >= grace) {
-            then.run();
-            return;
-        }
-        for (int session : awaited) {
-            ModelMount mount = mountOf(session);
-            long commit = commits;
-            simulation.send(
-                    session(session).host,
-                    () -> mount.drop(session, directories, () -> {
-                        dropped(session, directories, commit);
-                        awaited.remove(session);
-                    }));
-        }
-        simulation.after(10, () -> awaitDropped(directories, awaited, since, grace, then));
-    }
-
-    /** Applies what follows the applied part of a session's journal. Returns its new length; -1 when the session has ended. */
-    long ship(int session, List<JournalEntry> entries) {
-        SessionState state = sessions.get(session);
-        if (state == null && mistake != Mistake.ENDED_SESSION_IS_SERVED) {
-            return -1;
-        }
-        long applied = state == null ? 0 : state.applied;
-        for (JournalEntry entry : entries) {
-            boolean follows = entry.number() == applied + 1
-                    || (mistake == Mistake.BATCH_WITHOUT_PREDECESSOR && entry.number() > applied);
-            if (follows) {
-                NameOutcome outcome = names.apply(entry.operation(), entry.timeNanos());
-                reference.require(entry.outcome().equals(outcome), () -> "predicted " + entry + "was " + outcome);
-                if (outcome.getCreated()
-                        && outcome.getInode().getParent() != 0
-                        && names.entries(outcome.getInode().getId()).isEmpty()
-                        && outcome.getInode().getType() == InodeType.DIRECTORY) {
-                    leases.put(outcome.getInode().getId(), new Holder(session, 0));
-                }
-                commits++;
-                applied = entry.number();
-            }
-        }
-        if (state != null) {
-            state.applied = applied;
-        }
-        return applied;
-    }
-
-    /** The session does not hold the lease of this number any more. */
-    void giveBack(int session, long directory, long number) {
-        if (leases.remove(directory, new Holder(session, number))) {
-            simulation.note(() -> "supernode: has " + directory + " back from session " + session);
-            commits++;
-            cooldownUntil.put(directory, simulation.millis() + COOLDOWN_MILLIS);
-            proceed();
-        }
-    }
-
-    /** A program's fsync has returned. */
-    void synced(int session, long length) {
-        SessionState state = sessions.get(session);
-        if (state != null) {
-            state.synced = Math.max(state.synced, length);
-        }
+    LeaseTable table() {
+        return names.reader().leases();
     }
 
     private void tick() {
-        for (Waiting next : List.copyOf(waiting)) {
-            for (long directory : next.request.directories(names)) {
-                Holder holder = leases.get(directory);
-                if (holder != null) {
-                    recall(directory, holder);
+        recalls.expired(names.reader()).forEach(this::revoke);
+        simulation.after(TICK_MILLIS, this::tick);
+    }
+
+    private void revoke(JournalState journal) {
+        JournalReply unused = apply(LeaseCommand.newBuilder().setRevoke(journal.getId()));
+        reference.revoked(journal.getId());
+    }
+
+    private JournalReply apply(LeaseCommand.Builder command) {
+        simulation.note(() -> "commit " + command);
+        JournalReply reply = names.apply(command);
+        recalls.update(table());
+        return reply.toBuilder().addHomes(HomeOffer.newBuilder().setUsual(1)).build();
+    }
+
+    void execute(Object id, NameOperation operation, Consumer<NameOutcome> answer) {
+        NameOutcome outcome = outcomes.get(id);
+        if (outcome == null) {
+            List<JournalState> journals = mistake == Mistake.IDS_GIVEN_TWICE ? table().journals() : List.of();
+            outcome = names.apply(
+                    operation, journals.isEmpty() ? 0 : journals.get(0).getNextInode());
+            if (ModelNames.MACHINE.isFinal(outcome)) {
+                simulation.note(() -> "commit " + operation);
+                reference.changed(operation, outcome);
+                outcomes.put(id, outcome);
+                // Invalidations of direct changes are not what is modelled here.
+                JournalRules.changed(outcome).forEach(inode -> mounts.forEach(mount -> mount.drop(inode.getId())));
+            } else if (mistake == Mistake.CONFLICT_IS_REMEMBERED) {
+                outcomes.put(id, outcome);
+            }
+        }
+        if (isFree(outcome.getAwaitedLeasesList())) {
+            answer.accept(outcome);
+        }
+    }
+
+    void list(long session, long directory, Consumer<List<EntryRecord>> answer) {
+        LeaseConflicts conflicts = LeaseConflicts.ofReader(table(), session);
+        Object listing = ModelNames.list(names.reader().observed(conflicts), directory);
+        if (mistake == Mistake.READ_IGNORES_LEASES || isFree(conflicts.leases())) {
+            // Otherwise another program of the same mount has made changes since this call began.
+            if (table().journals().stream()
+                    .noneMatch(own -> own.getSession() == session && reference.isAhead(own.getId()))) {
+                reference.listed(directory, listing);
+            }
+            answer.accept(names.reader().entriesAfter(new InodeId(directory), 0, Integer.MAX_VALUE));
+        }
+    }
+
+    private boolean isFree(Collection<Long> conflicts) {
+        var unused = recalls.recall(table(), conflicts);
+        return conflicts.isEmpty();
+    }
+
+    JournalReply open(long session) {
+        return apply(LeaseCommand.newBuilder()
+                .setOpen(OpenJournalRequest.newBuilder().setSession(session)));
+    }
+
+    void acquire(long journal, long lease, Consumer<JournalReply> answer) {
+        JournalReply reply = refusing(() -> {
+            JournalState unused = recalls.renew(table(), journal);
+            if (recalls.isCoolingDown(lease)) {
+                throw new FsException(Errno.EBUSY);
+            }
+            return apply(LeaseCommand.newBuilder()
+                    .setGrant(
+                            AcquireLeaseRequest.newBuilder().setJournal(journal).setInode(lease)));
+        });
+        if (reply.hasRefusal()) {
+            answer.accept(reply);
+            return;
+        }
+        JournalReply granted = reply.toBuilder()
+                .setNames(LeasedRecords.read(names.reader(), lease))
+                .build();
+        Set<ModelMount> awaited = new HashSet<>(mounts);
+        simulation.after(
+                mistake == Mistake.GRANT_BEFORE_CACHES_ARE_DROPPED ? 0 : CACHE_MILLIS, () -> answer.accept(granted));
+        mounts.forEach(mount -> simulation.send(mount.host, () -> {
+            mount.drop(lease);
+            simulation.send(mount.host, () -> {
+                if (awaited.remove(mount) && awaited.isEmpty()) {
+                    answer.accept(granted);
                 }
+            });
+        }));
+    }
+
+    JournalReply keep(long journal) {
+        return refusing(() -> JournalReply.newBuilder()
+                .setJournal(recalls.renew(table(), journal))
+                .addAllRecalled(recalls.recalled(journal))
+                .build());
+    }
+
+    JournalReply ship(JournalBatch batch) {
+        return refusing(() -> {
+            JournalState before = table().journal(batch.getJournal());
+            JournalReply reply = apply(LeaseCommand.newBuilder()
+                    .setBatch(
+                            mistake == Mistake.BATCH_WITHOUT_PREDECESSOR
+                                    ? batch.toBuilder()
+                                            .setAfter(before.getApplied())
+                                            .build()
+                                    : batch));
+            assertEquals("", reply.getRefusal().getMessage());
+            for (long id = before.getNextInode(); id < reply.getJournal().getNextInode(); id++) {
+                names.reader()
+                        .inode(new InodeId(id))
+                        .ifPresent(inode -> assertTrue(
+                                inode.getType() != InodeType.REGULAR || contents.contains(inode.getId()),
+                                "a name without contents"));
             }
+            return reply;
+        });
+    }
+
+    private static JournalReply refusing(Supplier<JournalReply> request) {
+        try {
+            return request.get();
+        } catch (FsException e) {
+            return JournalReply.newBuilder().setRefusal(Refusals.of(e)).build();
         }
-        for (int session : List.copyOf(sessions.keySet())) {
-            if (simulation.millis() - heard(session) > SESSION_MILLIS) {
-                end(session);
-            }
-        }
-        simulation.after(20, this::tick);
-    }
-
-    private void recall(long directory, Holder holder) {
-        if (simulation.millis() - heard(holder.session) > REVOKE_MILLIS) {
-            end(holder.session);
-        } else {
-            ModelMount mount = mountOf(holder.session);
-            simulation.send(session(holder.session).host, () -> mount.recall(holder.session, directory, holder.number));
-        }
-    }
-
-    private SessionState session(int session) {
-        return Objects.requireNonNull(sessions.get(session));
-    }
-
-    private ModelMount mountOf(int session) {
-        return Objects.requireNonNull(hosts.get(session(session).host));
-    }
-
-    private long heard(int session) {
-        long heard = heardMillis.getOrDefault(session, 0L);
-        return mistake == Mistake.NEW_LEADER_REVOKES_AT_ONCE ? heard : Math.max(leaderSinceMillis, heard);
-    }
-
-    /** Ends a session: what it has not shipped is lost. */
-    private void end(int session) {
-        SessionState ended = session(session);
-        sessions.remove(session);
-        reference.require(ended.applied >= ended.synced, () -> "session " + session + " lost what it had synced");
-        simulation.note(() -> "supernode: ends session " + session);
-        leases.values().removeIf(holder -> holder.session == session);
-        reference.lost();
-        proceed();
-    }
-
-    /** The length of the applied part of a session's journal. */
-    long applied(int session) {
-        SessionState state = sessions.get(session);
-        return state == null ? Long.MAX_VALUE : state.applied;
     }
 }

@@ -1,108 +1,109 @@
 package io.dbfs.names.lease;
 
-import com.google.protobuf.ByteString;
-import io.dbfs.names.lease.ModelRequest.Lookup;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.common.InodeId;
+import io.dbfs.names.JournalRules;
+import io.dbfs.proto.EntryRecord;
+import io.dbfs.proto.JournalState;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
-import io.dbfs.proto.StampedNameOperation;
-import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * The one namespace that all mounts are to see: each change is made here in the moment in which it is decided, wherever that is. Fails as
- * soon as an answer differs.
+ * The one namespace that all mounts are to see: each change is made here when it is decided, wherever that is. Fails as soon as an answer
+ * differs. It has no leases, so what equals it has no cycle and no id twice.
  */
 final class Reference {
-    private NamesCopy names = NamesCopy.whole();
-    /** What names led to before changes that are not acknowledged yet: a cache may still say so. */
-    private final List<Old> old = new ArrayList<>();
+    /** Of open journals, also those of mounts that have crashed. */
+    private final Map<Long, LeaseHolder> holders = new TreeMap<>();
 
-    private Supplier<NamesCopy> supernode = () -> names;
-    private Supplier<Collection<List<JournalEntry>>> journals = List::of;
+    private final Set<Long> ids = new HashSet<>();
+    private final ModelNames supernode;
+    private ModelNames names;
 
-    private record Old(Object change, Lookup name, long inode) {}
-
-    /** @param ofMounts what the mounts of living sessions have not shipped */
-    void watch(Supplier<NamesCopy> ofSupernode, Supplier<Collection<List<JournalEntry>>> ofMounts) {
-        supernode = ofSupernode;
-        journals = ofMounts;
+    Reference(ModelNames supernode) {
+        this.supernode = supernode;
+        names = supernode.withoutLeases();
     }
 
-    void require(boolean holds, Supplier<String> what) {
-        if (!holds) {
-            throw new AssertionError(what.get().replaceAll("\\s+", " "));
+    void opened(LeaseHolder holder) {
+        if (isOpen(holder)) {
+            holders.put(holder.journal().id(), holder);
         }
     }
 
-    /** A change was decided. Returns what to run once its program knows. */
-    Runnable changed(StampedNameOperation operation, long timeNanos, NameOutcome outcome) {
-        Object change = new Object();
-        for (Lookup name : namesOf(operation.getOperation())) {
-            old.add(new Old(change, name, name.answer(names)));
-        }
-        NameOutcome expected = names.apply(operation, timeNanos);
-        require(outcome.equals(expected), () -> operation + "was " + outcome + "expected " + expected);
-        return () -> old.removeIf(value -> value.change == change);
+    boolean isOpen(LeaseHolder holder) {
+        return supernode.reader().leases().journals().stream()
+                .anyMatch(open -> open.getId() == holder.journal().id());
     }
 
-    private static List<Lookup> namesOf(NameOperation operation) {
-        return switch (operation.getOperationCase()) {
-            case CREATE ->
-                List.of(name(
-                        operation.getCreate().getParent(), operation.getCreate().getName()));
-            case UNLINK ->
-                List.of(name(
-                        operation.getUnlink().getParent(), operation.getUnlink().getName()));
-            case REMOVE_DIRECTORY ->
-                List.of(name(
-                        operation.getRemoveDirectory().getParent(),
-                        operation.getRemoveDirectory().getName()));
-            case RENAME ->
-                List.of(
-                        name(
-                                operation.getRename().getParent(),
-                                operation.getRename().getName()),
-                        name(
-                                operation.getRename().getNewParent(),
-                                operation.getRename().getNewName()));
-            default -> List.of();
-        };
+    /** Whether the supernode lacks entries of this journal. */
+    boolean isAhead(long journal) {
+        LeaseHolder holder = holders.get(journal);
+        return holder != null
+                && holder.journal().length()
+                        > supernode.reader().leases().journal(journal).getApplied();
     }
 
-    private static Lookup name(long directory, ByteString name) {
-        return new Lookup(directory, name.toStringUtf8());
+    void changed(NameOperation operation, NameOutcome outcome) {
+        long id = outcome.getInode().getId();
+        assertTrue(!outcome.getCreated() || ids.add(id), "an id is used twice");
+        assertEquals(visible(names.apply(operation, id)), visible(outcome), operation::toString);
     }
 
-    /** The supernode, or the holder of a lease, has looked a name up. */
-    long looked(Lookup lookup, long answer) {
-        long expected = lookup.answer(names);
-        require(answer == expected, () -> lookup + " is " + answer + ", expected " + expected);
-        return answer;
+    private static List<Object> visible(NameOutcome outcome) {
+        return List.of(
+                outcome.getRefusal().getErrno(),
+                JournalRules.changed(outcome).stream()
+                        .map(ModelNames::withoutTimes)
+                        .toList());
     }
 
-    /** A mount has answered from its cache. */
-    void cached(Lookup lookup, long answer) {
-        require(
-                answer == lookup.answer(names)
-                        || old.stream().anyMatch(value -> value.name.equals(lookup) && value.inode == answer),
-                () -> lookup + " is " + answer + " in a cache, expected " + lookup.answer(names));
+    void listed(long directory, Object listing) {
+        assertEquals(ModelNames.list(names.reader(), directory), listing, () -> "listing of " + directory);
     }
 
-    /** A session has ended, and what it had not shipped is lost. The others' directories are their own: in any order it is the same. */
-    void lost() {
-        names = NamesCopy.of(supernode.get());
-        for (List<JournalEntry> journal : journals.get()) {
-            for (JournalEntry entry : journal) {
-                NameOutcome again = names.apply(entry.operation(), entry.timeNanos());
-                require(again.equals(entry.outcome()), () -> entry + "is now " + again);
+    void cached(long directory, List<EntryRecord> entries) {
+        assertEquals(entries(directory), entries, "cached names");
+    }
+
+    List<EntryRecord> entries(long directory) {
+        return names.reader().entriesAfter(new InodeId(directory), 0, Integer.MAX_VALUE);
+    }
+
+    /** What a revoked journal had not shipped is taken back. The journals of all others must apply as before, in any order. */
+    void revoked(long journal) {
+        holders.remove(journal);
+        names = supernode.withoutLeases();
+        holders.forEach((id, holder) -> {
+            JournalState known = supernode.reader().leases().journal(id);
+            long number = holder.journal().applied();
+            long inode = known.getNextInode();
+            for (LeaseJournal.Pending pending : holder.journal().pending()) {
+                if (++number > known.getApplied() && pending.entry().hasDecided()) {
+                    NameOutcome again = names.apply(pending.entry().getDecided().getOperation(), inode);
+                    assertEquals(pending.entry().getDecided().getDigest(), JournalRules.digest(again));
+                    inode += again.getCreated() ? 1 : 0;
+                }
             }
-        }
+        });
     }
 
-    /** Whether the supernode knows everything. */
+    /** Once all is quiet, the supernode has every change. */
     void requireShipped() {
-        require(names.dump().equals(supernode.get().dump()), () -> "the supernode lacks changes");
+        assertEquals(names.dump(), supernode.dump());
+        supernode
+                .reader()
+                .leases()
+                .journals()
+                .forEach(journal -> assertEquals(
+                        journal.getLeases(),
+                        supernode.reader().leases().heldBy(journal.getId()).size()));
     }
 }

@@ -39,6 +39,10 @@ final class Simulation {
         return millis;
     }
 
+    long nanos() {
+        return millis * 1_000_000;
+    }
+
     void after(long delayMillis, Runnable action) {
         // Events of the same moment happen in any order.
         events.add(new Event(millis + delayMillis, random.nextLong(), action));

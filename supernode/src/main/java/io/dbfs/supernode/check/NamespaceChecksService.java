@@ -41,7 +41,7 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
     @Override
     public void readTree(ReadTreeRequest request, StreamObserver<ReadTreeReply> client) {
         send(
-                namespace.read(names -> TreeReads.read(names, request)),
+                namespace.readCurrent(0, names -> TreeReads.read(names, request)),
                 client,
                 failure -> ReadTreeReply.newBuilder()
                         .setRefusal(namespace.refusal("read tree", failure))
@@ -121,7 +121,7 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
         boolean isKnown = names.inode(inode)
                 .filter(known -> known.getHomeCluster() == cluster.value())
                 .isPresent();
-        return !isKnown && !names.isReleasing(cluster, inode);
+        return !isKnown && !names.isReleasing(cluster, inode) && !names.leases().isReserved(inode);
     }
 
     private static <R> void send(CompletableFuture<R> reply, StreamObserver<R> client, Function<Throwable, R> refuse) {

@@ -44,7 +44,7 @@ public final class ExportRequests {
             requireRange(range);
         }
         return namespace
-                .read(names -> locate(names, request.getPath()))
+                .readCurrent(0, names -> locate(names, request.getPath()))
                 .thenCompose(root -> namespace.security(SecurityCommand.newBuilder()
                         .setAddExport(AddExportCommand.newBuilder()
                                 .setName(request.getName())
@@ -69,6 +69,7 @@ public final class ExportRequests {
                 "one that begins with /");
         InodeId current = InodeId.ROOT;
         for (ByteString name : names(path)) {
+            Inode unused = names.directory(current);
             Optional<EntryRecord> entry = names.entry(current, name);
             current = entry.map(found -> new InodeId(found.getInode()))
                     .orElseThrow(() -> new FsException(

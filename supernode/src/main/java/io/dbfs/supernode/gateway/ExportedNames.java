@@ -1,7 +1,7 @@
 package io.dbfs.supernode.gateway;
 
-import com.google.protobuf.ByteString;
 import io.dbfs.common.InodeId;
+import io.dbfs.names.NameReads;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.FindNamesReply;
 import io.dbfs.proto.FindNamesRequest;
@@ -43,7 +43,6 @@ import java.util.function.ToLongFunction;
  * cost nothing more. A directory that is moved out of the export while a request is served may still be reached by it. No method blocks.
  */
 public final class ExportedNames extends NamesGrpc.NamesImplBase {
-    private static final ByteString PARENT = ByteString.copyFromUtf8("..");
 
     private final Namespace namespace;
     private final NamesService service;
@@ -107,7 +106,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
                     scope.requireSession(asked.getNamesCachedBy());
                     scope.require(asked.getParent());
                     // The directory of the export is its own parent, as the root of the tree is.
-                    boolean leadsOut = asked.getName().equals(PARENT) && scope.isRoot(asked.getParent());
+                    boolean leadsOut = asked.getName().equals(NameReads.PARENT) && scope.isRoot(asked.getParent());
                     return leadsOut ? asked.toBuilder().setName(NameReads.SELF).build() : asked;
                 },
                 service::lookup,

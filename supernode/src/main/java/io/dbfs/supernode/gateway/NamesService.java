@@ -5,6 +5,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.watch.InvalidationSubscribers;
 import io.dbfs.machine.NotLeaderException;
+import io.dbfs.names.NameReads;
 import io.dbfs.names.operation.HomeChoice;
 import io.dbfs.proto.FindNamesReply;
 import io.dbfs.proto.FindNamesRequest;
@@ -139,8 +140,9 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
         subscribers.watchNames(request.getNamesCachedBy(), List.of(request.getParent()));
         NamesReplies.send(
                 request.getWithLogPosition()
-                        ? namespace.readWithPosition((names, at) -> NameReads.lookup(names, request, at))
-                        : namespace.read(names -> NameReads.lookup(names, request)),
+                        ? namespace.readWithPosition(
+                                request.getNamesCachedBy(), (names, at) -> NameReads.lookup(names, request, at))
+                        : namespace.readCurrent(request.getNamesCachedBy(), names -> NameReads.lookup(names, request)),
                 client,
                 failure -> InodeReply.newBuilder()
                         .setRefusal(refusal("lookup in " + request.getParent(), failure))
@@ -150,7 +152,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     @Override
     public void getInodes(GetInodesRequest request, StreamObserver<GetInodesReply> client) {
         NamesReplies.send(
-                namespace.read(names -> NameReads.getInodes(names, request)),
+                namespace.readCurrent(0, names -> NameReads.getInodes(names, request)),
                 client,
                 failure -> GetInodesReply.newBuilder()
                         .setRefusal(refusal("get " + request.getIdsCount() + " inodes", failure))
@@ -160,7 +162,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     @Override
     public void readLink(ReadLinkRequest request, StreamObserver<ReadLinkReply> client) {
         NamesReplies.send(
-                namespace.read(names -> NameReads.readLink(names, request)),
+                namespace.readCurrent(0, names -> NameReads.readLink(names, request)),
                 client,
                 failure -> ReadLinkReply.newBuilder()
                         .setRefusal(refusal("readlink " + request.getInode(), failure))
@@ -172,7 +174,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
         subscribers.watch(request.getWatchedBy(), List.of(request.getDirectory()));
         subscribers.watchNames(request.getNamesCachedBy(), List.of(request.getDirectory()));
         NamesReplies.send(
-                namespace.read(names -> NameReads.readDirectory(names, request)),
+                namespace.readCurrent(request.getNamesCachedBy(), names -> NameReads.readDirectory(names, request)),
                 client,
                 failure -> ReadDirectoryReply.newBuilder()
                         .setRefusal(refusal("readdir " + request.getDirectory(), failure))
@@ -182,7 +184,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     @Override
     public void getXattr(GetXattrRequest request, StreamObserver<GetXattrReply> client) {
         NamesReplies.send(
-                namespace.read(names -> NameReads.getXattr(names, request)),
+                namespace.readCurrent(0, names -> NameReads.getXattr(names, request)),
                 client,
                 failure -> GetXattrReply.newBuilder()
                         .setRefusal(refusal("getxattr " + request.getInode(), failure))
@@ -192,7 +194,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     @Override
     public void listXattrs(ListXattrsRequest request, StreamObserver<ListXattrsReply> client) {
         NamesReplies.send(
-                namespace.read(names -> NameReads.listXattrs(names, request)),
+                namespace.readCurrent(0, names -> NameReads.listXattrs(names, request)),
                 client,
                 failure -> ListXattrsReply.newBuilder()
                         .setRefusal(refusal("listxattr " + request.getInode(), failure))

@@ -18,6 +18,7 @@ import io.dbfs.supernode.replica.Namespace;
 import io.dbfs.supernode.session.SessionLeases;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,7 +125,12 @@ public final class SystemStatus {
             reply.addClusters(
                     Pairs.describe(registry.status(new ClusterId(cluster.getId()), cluster.getName()), names));
         }
-        names.sessions().forEach((id, session) -> reply.addMounts(mount(id, session)));
+        Map<Long, Integer> held = new HashMap<>();
+        names.leases()
+                .journals()
+                .forEach(journal -> held.merge(journal.getSession(), journal.getLeases(), Integer::sum));
+        names.sessions()
+                .forEach((id, session) -> reply.addMounts(mount(id, session, held.getOrDefault(id.value(), 0))));
         return reply.build();
     }
 
@@ -136,8 +142,9 @@ public final class SystemStatus {
                 .orElse(Protection.PROTECTION_OFF);
     }
 
-    private MountStatus mount(SessionId id, SessionRecord session) {
+    private MountStatus mount(SessionId id, SessionRecord session, int directoryLeases) {
         return MountStatus.newBuilder()
+                .setLeases(directoryLeases)
                 .setSession(id.value())
                 .setHost(session.getHost())
                 .setMountPoint(session.getMountPoint())

@@ -19,6 +19,7 @@ import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.ReservedIds;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.UnknownOutcomeException;
+import io.dbfs.names.lease.LeaseRecalls;
 import io.dbfs.names.operation.HomeChoice;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.ChangeSupernodesCommand;
@@ -29,6 +30,8 @@ import io.dbfs.proto.EndSessionCommand;
 import io.dbfs.proto.EndSessionOutcome;
 import io.dbfs.proto.IndexNamesCommand;
 import io.dbfs.proto.IndexNamesOutcome;
+import io.dbfs.proto.JournalReply;
+import io.dbfs.proto.LeaseCommand;
 import io.dbfs.proto.LogPosition;
 import io.dbfs.proto.MuteFindingsCommand;
 import io.dbfs.proto.NameOperation;
@@ -54,6 +57,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +70,7 @@ public final class Namespace {
     private static final int INODE_RANGE = 1 << 16;
 
     private final ReplicatedGroup group;
+    private final LeaseWaits leases;
     private final UnaryOperator<String> apiAddresses;
     private final io.dbfs.proto.Caller rootOwner;
     /** A range is this process's for ever, whoever leads meanwhile. */
@@ -77,6 +82,7 @@ public final class Namespace {
      */
     public Namespace(ReplicatedGroup group, UnaryOperator<String> apiAddresses, Caller rootOwner) {
         this.group = group;
+        this.leases = new LeaseWaits(group, System::nanoTime);
         this.apiAddresses = apiAddresses;
         this.rootOwner = io.dbfs.proto.Caller.newBuilder()
                 .setUid(rootOwner.uid())
@@ -111,11 +117,37 @@ public final class Namespace {
                 .setNewInode(newInode)
                 .build();
         NamesCommand command = NamesCommand.newBuilder().setOperation(stamped).build();
-        return group.propose(new Proposal<>(
+        return afterRecalls(() -> group.propose(new Proposal<>(
                 id.getClient(),
                 id.getSequence(),
                 id.getAcknowledgedBelow(),
-                new MessageCommand<>(command, NameOutcome.getDefaultInstance())));
+                new MessageCommand<>(command, NameOutcome.getDefaultInstance()))));
+    }
+
+    private CompletableFuture<NameOutcome> afterRecalls(Supplier<CompletableFuture<NameOutcome>> proposal) {
+        return leases.retrying(() -> proposal.get().thenApply(outcome -> {
+            LeaseWaits.requireNone(outcome.getAwaitedLeasesList());
+            return outcome;
+        }));
+    }
+
+    /** Applies a command on leases; a refusal fails the future with an {@link FsException}. */
+    public CompletableFuture<JournalReply> lease(LeaseCommand.Builder command) {
+        if (featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
+            return CompletableFuture.failedFuture(
+                    new FsException(Errno.EOPNOTSUPP, "there are no directory leases before: dbfs upgrade finalize"));
+        }
+        return propose(NamesCommand.newBuilder().setLease(command), JournalReply.getDefaultInstance())
+                .thenApply(reply -> {
+                    leases.update();
+                    Refusals.check(reply.getRefusal());
+                    return reply;
+                });
+    }
+
+    /** What this process knows about leases as the leader of the current term. */
+    public LeaseRecalls recalls() {
+        return leases.recalls();
     }
 
     /** Opens a session; the reply has its id but no lease. */
@@ -217,7 +249,8 @@ public final class Namespace {
 
     /** Sets which home cluster new files in these directories get. From {@link FeatureLevel#LOCAL_DECISIONS} on. */
     public CompletableFuture<Void> setPolicy(SetPolicyCommand policy) {
-        return propose(NamesCommand.newBuilder().setSetPolicy(policy), NameOutcome.getDefaultInstance())
+        return afterRecalls(
+                        () -> propose(NamesCommand.newBuilder().setSetPolicy(policy), NameOutcome.getDefaultInstance()))
                 .thenAccept(outcome -> Refusals.check(outcome.getRefusal()));
     }
 
@@ -249,13 +282,24 @@ public final class Namespace {
         return group.readBarrier().thenApply(passed -> readHere(question));
     }
 
-    /** As {@link #read}, also with the position in the log of the state that is read. */
-    public <R> CompletableFuture<R> readWithPosition(BiFunction<NamesReader, LogPosition, R> question) {
-        return group.readBarrier().thenApply(passed -> {
+    /**
+     * As {@link #read}, and includes what mounts have done under leases: those of the inodes that it reads are recalled first, so the question
+     * may be asked several times. Fails with EAGAIN if that takes seconds.
+     *
+     * @param session that asks, and keeps its leases; 0: none
+     */
+    public <R> CompletableFuture<R> readCurrent(long session, Function<NamesReader, R> question) {
+        return leases.retrying(() -> read(names -> LeaseWaits.answer(names, session, question)));
+    }
+
+    /** As {@link #readCurrent}, also with the position in the log of the state that is read. */
+    public <R> CompletableFuture<R> readWithPosition(long session, BiFunction<NamesReader, LogPosition, R> question) {
+        return leases.retrying(() -> group.readBarrier().thenApply(passed -> {
             try (StateView view = group.view(KvStore.NEWEST)) {
-                return question.apply(new NamesReader(view), LogPositions.of(view));
+                return LeaseWaits.answer(
+                        new NamesReader(view), session, names -> question.apply(names, LogPositions.of(view)));
             }
-        });
+        }));
     }
 
     /** Reads this replica's state, which may be stale. */

@@ -70,7 +70,7 @@ final class LayeringTest {
             .whereLayer("fuse-mount")
             .mayOnlyAccessLayers("common", "native")
             .whereLayer("client")
-            .mayOnlyAccessLayers("proto", "common", "native")
+            .mayOnlyAccessLayers("proto", "common", "native", "names")
             .whereLayer("services")
             .mayOnlyAccessLayers("proto", "common", "client")
             .whereLayer("console")
@@ -115,13 +115,13 @@ final class LayeringTest {
             .resideInAnyPackage("io.grpc..", "java.nio.file..", "java.net..", "java.util.concurrent.atomic..")
             .because("policy is pure, I/O is an adapter");
 
-    /** The frames of chunks and of short-circuit reads are those that nodes use, of io.dbfs.common.bulk. */
+    /** The frames of chunks and of short-circuit reads are those that nodes use, of io.dbfs.common.bulk. Under leases the mount runs the supernode's state machine, whose commands are messages. */
     @ArchTest
     static final ArchRule theClientsCodecAloneKnowsProtobuf = noClasses()
             .that()
             .resideInAPackage("io.dbfs.client..")
             .and()
-            .resideOutsideOfPackages("io.dbfs.client.codec", "io.dbfs.client.chunk")
+            .resideOutsideOfPackages("io.dbfs.client.codec", "io.dbfs.client.chunk", "io.dbfs.client.lease")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.dbfs.proto..")

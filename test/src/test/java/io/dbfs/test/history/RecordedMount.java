@@ -67,7 +67,8 @@ final class RecordedMount implements AutoCloseable {
                 defaults.blockCacheBytes(),
                 false,
                 AccessTimes.NEVER,
-                AccessTimes.NEVER);
+                AccessTimes.NEVER,
+                Duration.ZERO);
         ClientInterceptor[] network =
                 Stream.concat(Stream.of(positions), layers.network().stream()).toArray(ClientInterceptor[]::new);
         mount = DbfsFileSystem.connect(config, new Channels(network));

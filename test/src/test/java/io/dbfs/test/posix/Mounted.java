@@ -24,6 +24,9 @@ public final class Mounted implements AutoCloseable {
     /** Every user gets there, and it is on a disk, which /tmp is not everywhere. */
     private static final Path SCRATCH = Path.of("/var/tmp");
 
+    /** {@code -Ddbfs.leases=true} runs the same tests with directory leases on every mount. */
+    private static final String LEASES = "leases=" + Boolean.getBoolean("dbfs.leases");
+
     private final FileSystemUnderTest fileSystem;
     private final Path scratch;
     private final Path root;
@@ -76,7 +79,7 @@ public final class Mounted implements AutoCloseable {
                     .replaceFirst("^supernode ", "")
                     .replaceFirst("/.*$", "");
             return MountProcess.start(
-                    List.of(supernode), scratch.resolve(name), List.of(), scratch.resolve(name + ".log"));
+                    List.of(supernode), scratch.resolve(name), List.of(LEASES), scratch.resolve(name + ".log"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -116,7 +119,7 @@ public final class Mounted implements AutoCloseable {
                 "--data",
                 scratch.resolve("data").toString(),
                 "-o",
-                "fuse=" + fileSystem.name().toLowerCase(Locale.ROOT),
+                LEASES + ",fuse=" + fileSystem.name().toLowerCase(Locale.ROOT),
                 "--daemon");
         if (up.status() != 0) {
             throw new AssertionError("dbfs up: " + up.out() + up.err());

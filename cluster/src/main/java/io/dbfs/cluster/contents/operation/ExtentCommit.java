@@ -1,7 +1,10 @@
 package io.dbfs.cluster.contents.operation;
 
+import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsState;
 import io.dbfs.cluster.contents.state.ExtentMap;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.CommitOperation;
 import io.dbfs.proto.ContentsOutcome;
@@ -9,6 +12,7 @@ import io.dbfs.proto.Extent;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.FileAttributesOrBuilder;
 import io.dbfs.proto.FileRecord;
+import io.dbfs.proto.InitializeOperation;
 
 /** Commits a batch of written extents to a file. */
 public final class ExtentCommit {
@@ -44,6 +48,22 @@ public final class ExtentCommit {
         }
         Files.touch(attributes, operation.getTimeNanos());
         return Files.save(state, file).build();
+    }
+
+    /** Commits the first contents of new files. A file that has a record got them from an earlier attempt, and may have changed since. */
+    public static ContentsOutcome apply(ContentsState state, InitializeOperation operation) {
+        if (operation.getFilesCount() > ContentsLimits.INITIALIZED_FILES_MAX) {
+            throw new FsException(
+                    Errno.EINVAL,
+                    "files: " + operation.getFilesCount() + " (expected: at most "
+                            + ContentsLimits.INITIALIZED_FILES_MAX + ")");
+        }
+        for (CommitOperation file : operation.getFilesList()) {
+            if (state.file(Files.requireInode(file.getInode())).isEmpty()) {
+                ContentsOutcome unused = apply(state, file);
+            }
+        }
+        return ContentsOutcome.getDefaultInstance();
     }
 
     /** A commit that only reports durability is always allowed. */

@@ -9,6 +9,9 @@ public final class ContentsLimits {
     public static final long FILE_SIZE_BYTES_MAX = FileSize.BYTES_MAX;
     /** Inline bytes in one commit. */
     public static final int COMMIT_INLINE_BYTES_MAX = 1 << 20;
+    /** New files that get their first contents in one commit. */
+    public static final int INITIALIZED_FILES_MAX = 1024;
+
     /** Extents in one commit. */
     public static final int COMMIT_EXTENTS_MAX = 1 << 17;
     /** Extents or attributes in one reply. */

@@ -1,4 +1,4 @@
-package io.dbfs.supernode.gateway;
+package io.dbfs.names;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
@@ -26,16 +26,17 @@ import io.dbfs.proto.ReadLinkRequest;
 import java.util.List;
 
 /** Read-only requests on the namespace. Failures are {@link FsException}s. */
-final class NameReads {
+public final class NameReads {
     private static final int BATCH_MAX = 1000;
     /** The directory itself. */
-    static final ByteString SELF = ByteString.copyFromUtf8(".");
+    public static final ByteString SELF = ByteString.copyFromUtf8(".");
 
-    private static final ByteString PARENT = ByteString.copyFromUtf8("..");
+    /** Its parent. */
+    public static final ByteString PARENT = ByteString.copyFromUtf8("..");
 
     private NameReads() {}
 
-    static InodeReply lookup(NamesReader names, LookupRequest request) {
+    public static InodeReply lookup(NamesReader names, LookupRequest request) {
         Inode directory = names.directory(InodeId.of(request.getParent()));
         if (request.getName().equals(SELF)) {
             return InodeReply.newBuilder().setInode(directory).build();
@@ -47,7 +48,7 @@ final class NameReads {
     }
 
     /** As above, with where in the log that is so: a refusal is as much an answer as an inode. */
-    static InodeReply lookup(NamesReader names, LookupRequest request, LogPosition at) {
+    public static InodeReply lookup(NamesReader names, LookupRequest request, LogPosition at) {
         InodeReply.Builder reply = InodeReply.newBuilder();
         try {
             reply.mergeFrom(lookup(names, request));
@@ -65,7 +66,7 @@ final class NameReads {
                 .orElseThrow(() -> new FsException(Errno.ENOENT));
     }
 
-    static GetInodesReply getInodes(NamesReader names, GetInodesRequest request) {
+    public static GetInodesReply getInodes(NamesReader names, GetInodesRequest request) {
         if (request.getIdsCount() > BATCH_MAX) {
             throw new FsException(
                     Errno.EINVAL, "inodes: " + request.getIdsCount() + " (expected: <= " + BATCH_MAX + ")");
@@ -79,13 +80,13 @@ final class NameReads {
         return reply.build();
     }
 
-    static ReadLinkReply readLink(NamesReader names, ReadLinkRequest request) {
+    public static ReadLinkReply readLink(NamesReader names, ReadLinkRequest request) {
         return ReadLinkReply.newBuilder()
                 .setTarget(names.target(InodeId.of(request.getInode())))
                 .build();
     }
 
-    static ReadDirectoryReply readDirectory(NamesReader names, ReadDirectoryRequest request) {
+    public static ReadDirectoryReply readDirectory(NamesReader names, ReadDirectoryRequest request) {
         InodeId id = InodeId.of(request.getDirectory());
         Inode directory = names.directory(id);
         int limit = limit(request.getLimit());
@@ -105,7 +106,7 @@ final class NameReads {
         return reply.build();
     }
 
-    static GetXattrReply getXattr(NamesReader names, GetXattrRequest request) {
+    public static GetXattrReply getXattr(NamesReader names, GetXattrRequest request) {
         InodeId inode = InodeId.of(request.getInode());
         require(names, inode);
         return names.xattr(inode, request.getName())
@@ -113,7 +114,7 @@ final class NameReads {
                 .orElseThrow(() -> new FsException(Errno.ENODATA));
     }
 
-    static ListXattrsReply listXattrs(NamesReader names, ListXattrsRequest request) {
+    public static ListXattrsReply listXattrs(NamesReader names, ListXattrsRequest request) {
         InodeId inode = InodeId.of(request.getInode());
         if (!require(names, inode).getHasXattrs()) {
             return ListXattrsReply.getDefaultInstance();

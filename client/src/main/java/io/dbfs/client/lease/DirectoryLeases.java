@@ -1,0 +1,104 @@
+package io.dbfs.client.lease;
+
+import io.dbfs.client.connection.Clusters;
+import io.dbfs.client.connection.Connection;
+import io.dbfs.client.connection.ContentsClient;
+import io.dbfs.client.connection.NamesClient;
+import io.dbfs.common.ClusterId;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.names.lease.LeaseHolder;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A mount's view of supernode and clusters under directory leases, with the threads that ship and renew. Thread-safe. */
+public final class DirectoryLeases implements Clusters, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryLeases.class);
+
+    /** After a failure that came at once, such as a refused certificate. */
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final Connection connection;
+    private final NewFiles files;
+    private final LostChanges lost;
+    private final HeldLeases held;
+    private final JournalShipper shipper;
+    private final NamesClient names;
+    private final List<Thread> threads;
+    private final ConcurrentMap<ClusterId, ContentsClient> clusters = new ConcurrentHashMap<>();
+
+    private interface Step {
+        void run() throws InterruptedException;
+    }
+
+    /** Sends no request before a lease is wanted. */
+    public DirectoryLeases(Connection connection, LeaseOptions options) {
+        this.connection = connection;
+        files = new NewFiles(connection::cluster);
+        lost = new LostChanges(connection.names());
+        held = new HeldLeases(files, lost, options);
+        shipper = new JournalShipper(held, files, connection, options.timeout());
+        LeaseRequests requests = new LeaseRequests(held, shipper, connection, options.nanoTime());
+        LeasedChanges changes =
+                new LeasedChanges(connection.names(), held, shipper, requests, new LeaseDemand(options));
+        names = new LeasedNamesClient(connection.names(), held, shipper, changes, lost);
+        threads = List.of(repeating("dbfs-journal", shipper::shipNext), repeating("dbfs-leases", requests::renewNext));
+    }
+
+    private static Thread repeating(String name, Step step) {
+        return DaemonThreads.create(name, () -> {
+            while (!Thread.currentThread().isInterrupted()) {
+                try {
+                    step.run();
+                } catch (InterruptedException closed) {
+                    return;
+                } catch (FsException e) {
+                    if (e.errno() != Errno.EINTR) {
+                        LOG.warn("changes under directory leases wait for the servers: {}", e.getMessage());
+                    }
+                    LockSupport.parkNanos(RETRY_NANOS);
+                }
+            }
+        });
+    }
+
+    /** @param invalidateCaches runs when leases were lost with changes that the caches have; must not block */
+    public void start(Runnable invalidateCaches) {
+        held.onLoss(invalidateCaches);
+        threads.forEach(Thread::start);
+    }
+
+    /** The namespace. */
+    public NamesClient names() {
+        return names;
+    }
+
+    @Override
+    public ContentsClient of(ClusterId cluster) {
+        ContentsClient direct = connection.cluster(cluster);
+        return clusters.computeIfAbsent(cluster, id -> new LeasedContentsClient(id, direct, files, lost));
+    }
+
+    /** Ships the journal and returns all leases. Logs what could not be shipped within the operation timeout. */
+    @Override
+    public void close() {
+        LeaseHolder holder = held.current();
+        try {
+            if (holder != null && shipper.flush()) {
+                threads.forEach(Thread::interrupt);
+                shipper.end(holder);
+            }
+        } catch (FsException e) {
+            held.lose(Objects.requireNonNull(holder), "the mount ends: " + e.getMessage());
+        } finally {
+            threads.forEach(Thread::interrupt);
+        }
+    }
+}

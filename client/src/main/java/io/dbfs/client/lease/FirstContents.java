@@ -1,0 +1,116 @@
+package io.dbfs.client.lease;
+
+import io.dbfs.common.AttributeChange.TimeChange;
+import io.dbfs.common.FileSize;
+import io.dbfs.common.InodeFlags;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.model.ContentsAttributes;
+import io.dbfs.common.model.ContentsCommand;
+import io.dbfs.common.model.ContentsCommand.Commit;
+import io.dbfs.common.model.ContentsCommand.NewData;
+import io.dbfs.common.model.Extent;
+import io.dbfs.common.model.ExtentSource;
+import io.dbfs.common.model.FileExtents;
+import io.dbfs.common.model.Identity;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The contents of a new file that its cluster does not have yet: one commit of inline bytes, and the times that were set since.
+ *
+ * @param commit has both times set
+ */
+record FirstContents(Commit commit) {
+    /** Keeps requests small, and lets one reply have all extents. */
+    private static final int EXTENTS_MAX = 16;
+
+    /** What the first command on a file makes of it; empty if that command is not deferred. */
+    static Optional<FirstContents> of(ContentsCommand command) {
+        if (command instanceof Commit first && isInline(first.data())) {
+            long now = first.data().writtenNanos();
+            return Optional.of(of(
+                    first.inode(),
+                    first.data().extents(),
+                    first.minSizeBytes(),
+                    first.atimeNanos().orElse(now),
+                    first.mtimeNanos().orElse(now),
+                    now));
+        } else if (command instanceof ContentsCommand.Append append) {
+            return of(new Commit(append.inode(), append.data(), 0, OptionalLong.empty(), OptionalLong.empty()));
+        } else if (command instanceof ContentsCommand.SetAttributes set) {
+            Identity file = set.initial();
+            return of(file.inode(), List.of(), 0, file.atimeNanos(), file.mtimeNanos(), 0)
+                    .then(command);
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isInline(NewData data) {
+        return !data.extents().isEmpty()
+                && data.extents().size() <= EXTENTS_MAX
+                && data.extents().stream()
+                        .allMatch(extent ->
+                                extent.source() instanceof ExtentSource.Inline && extent.end() <= FileSize.BYTES_MAX);
+    }
+
+    private static FirstContents of(
+            InodeId inode, List<Extent> extents, long minSize, long atime, long mtime, long ctime) {
+        NewData data = new NewData(List.of(), extents, ctime, ContentsCommand.Durability.NONE);
+        return new FirstContents(new Commit(inode, data, minSize, OptionalLong.of(atime), OptionalLong.of(mtime)));
+    }
+
+    /** The same after one more command; empty unless that only sets times. */
+    Optional<FirstContents> then(ContentsCommand command) {
+        if (!(command instanceof ContentsCommand.SetAttributes set)
+                || set.sizeBytes().isPresent()
+                || set.flags().isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(of(
+                commit.inode(),
+                commit.data().extents(),
+                commit.minSizeBytes(),
+                time(set.atime(), commit.atimeNanos(), set.nowNanos()),
+                time(set.mtime(), commit.mtimeNanos(), set.nowNanos()),
+                Math.max(commit.data().writtenNanos(), set.nowNanos())));
+    }
+
+    private static long time(TimeChange change, OptionalLong before, long nowNanos) {
+        return switch (change.kind()) {
+            case KEEP -> before.orElseThrow();
+            case NOW -> nowNanos;
+            case SET -> change.nanos();
+        };
+    }
+
+    long bytes() {
+        long bytes = 0;
+        for (Extent extent : commit.data().extents()) {
+            bytes += extent.length();
+        }
+        return bytes;
+    }
+
+    /** As the cluster will have them. A batch's extents are sorted and do not overlap. */
+    ContentsAttributes attributes() {
+        List<Extent> extents = commit.data().extents();
+        long end = extents.isEmpty() ? 0 : extents.get(extents.size() - 1).end();
+        return new ContentsAttributes(
+                commit.inode(),
+                true,
+                Math.max(end, commit.minSizeBytes()),
+                extents.isEmpty() ? 0 : 1,
+                commit.atimeNanos().orElseThrow(),
+                commit.mtimeNanos().orElseThrow(),
+                commit.data().writtenNanos(),
+                bytes(),
+                0,
+                InodeFlags.NONE);
+    }
+
+    /** The whole map. */
+    FileExtents extents() {
+        return new FileExtents(attributes(), commit.data().extents(), Long.MAX_VALUE, 0);
+    }
+}

@@ -1,0 +1,183 @@
+package io.dbfs.client.lease;
+
+import io.dbfs.client.inflight.ThreadOperation;
+import io.dbfs.common.ClusterId;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.names.lease.LeaseHolder;
+import io.dbfs.names.lease.NotLeasedException;
+import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.NameOperation;
+import io.dbfs.proto.NameOutcome;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The mount's current {@link LeaseHolder}, shared by programs' threads and those that ship and renew. Every use of a holder is under this
+ * object's lock, and no request is. Thread-safe.
+ */
+final class HeldLeases {
+    private final NewFiles files;
+    private final LostChanges lost;
+    private final LongSupplier nanoTime;
+    private final long delayNanos;
+    private final long timeoutNanos;
+    private Runnable invalidateCaches = () -> {};
+    private @Nullable LeaseHolder holder;
+
+    /** What a holder's journal has up to an entry. */
+    record Mark(LeaseHolder holder, long entry) {}
+
+    HeldLeases(NewFiles files, LostChanges lost, LeaseOptions options) {
+        this.files = files;
+        this.lost = lost;
+        nanoTime = options.nanoTime();
+        delayNanos = options.shipDelay().toNanos();
+        timeoutNanos = options.timeout().toNanos();
+    }
+
+    /** {@code task} does not block. */
+    synchronized void onLoss(Runnable task) {
+        invalidateCaches = task;
+    }
+
+    synchronized @Nullable LeaseHolder current() {
+        return holder;
+    }
+
+    synchronized void begin(LeaseHolder opened) {
+        holder = opened;
+    }
+
+    /** Reads a holder, current or not. */
+    synchronized <R> R get(Supplier<R> question) {
+        return question.get();
+    }
+
+    /** Changes a holder, and wakes those who wait for that. */
+    synchronized void update(Runnable change) {
+        change.run();
+        notifyAll();
+    }
+
+    /** Answers a question about an inode; empty if it needs something that no lease covers. */
+    synchronized <R> Optional<R> read(InodeId inode, Function<NamesReader, R> question) {
+        LeaseHolder valid = awaitValid(inode);
+        try {
+            return valid == null ? Optional.empty() : Optional.of(question.apply(valid.names()));
+        } catch (NotLeasedException elsewhere) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Decides an operation on an inode, or on its entries; empty if there is no lease of it, or the supernode has to decide. Blocks while the
+     * journal is full.
+     *
+     * @throws NotLeasedException if it needs a further lease
+     */
+    synchronized Optional<NameOutcome> decide(InodeId inode, NameOperation operation) {
+        long start = nanoTime.getAsLong();
+        LeaseHolder valid = awaitValid(inode);
+        while (valid != null && valid.isExhausted()) {
+            await("the journal of directory leases", start);
+            valid = awaitValid(inode);
+        }
+        if (valid == null || !valid.canDecide(operation)) {
+            return Optional.empty();
+        }
+        NameOutcome outcome = valid.decide(operation);
+        if (outcome.getCreated() && outcome.getInode().getHomeCluster() != 0) {
+            files.created(
+                    outcome.getInode().getId(), new ClusterId(outcome.getInode().getHomeCluster()));
+        }
+        if (due(valid) > valid.journal().applied()) {
+            notifyAll();
+        }
+        return Optional.of(outcome);
+    }
+
+    /** The holder if it covers the inode. One that lacks a renewal blocks, since the supernode may or may not have revoked it. */
+    private @Nullable LeaseHolder awaitValid(InodeId inode) {
+        long start = nanoTime.getAsLong();
+        while (holder != null && holder.covers(inode.value())) {
+            if (holder.validNanos() > 0) {
+                return holder;
+            }
+            await("a renewal of directory leases", start);
+        }
+        return null;
+    }
+
+    private void await(String what, long startNanos) {
+        long left = startNanos + timeoutNanos - nanoTime.getAsLong();
+        if (left <= 0) {
+            throw new FsException(Errno.ETIMEDOUT, "timed out waiting for " + what);
+        }
+        ThreadOperation operation = ThreadOperation.current();
+        operation.waitFor(what, null);
+        try {
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new FsException(Errno.EINTR, "interrupted while waiting for " + what);
+        } finally {
+            operation.proceed();
+        }
+    }
+
+    /** All that is in the journal now; null if that is nothing. */
+    synchronized @Nullable Mark unshipped() {
+        return holder == null || holder.journal().applied() == holder.journal().length()
+                ? null
+                : new Mark(holder, holder.journal().length());
+    }
+
+    /** Waits until there are leases to renew. */
+    synchronized LeaseHolder awaitActive() throws InterruptedException {
+        while (holder == null || !holder.isActive()) {
+            wait();
+        }
+        return holder;
+    }
+
+    /** Waits until a part of the journal is to be shipped, and returns idle leases meanwhile. */
+    synchronized Mark awaitDue() throws InterruptedException {
+        while (true) {
+            LeaseHolder active = awaitActive();
+            active.giveBackIdle(LeaseOptions.IDLE_DELAYS * delayNanos);
+            long due = due(active);
+            if (due > active.journal().applied()) {
+                return new Mark(active, due);
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, delayNanos / 4);
+        }
+    }
+
+    private long due(LeaseHolder of) {
+        return of.isExhausted() ? of.journal().length() : of.journal().due(nanoTime.getAsLong(), delayNanos);
+    }
+
+    /** A request for this holder has failed. Unless a retry may succeed, its leases are gone, with all that it has not shipped. */
+    void failed(LeaseHolder of, FsException failure) {
+        switch (failure.errno()) {
+            case ETIMEDOUT, EINTR, EIO -> throw failure;
+            default -> lose(of, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    synchronized void lose(LeaseHolder of, String why) {
+        if (of.equals(holder)) {
+            holder = null;
+            lost.add(of.journal(), why);
+            files.clear();
+            invalidateCaches.run();
+            notifyAll();
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.dbfs.client.lease;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.model.Identity;
+import io.dbfs.names.LeaseCommands;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which leases are worth asking for: a grant costs a commit and a listing. Bounded; thread-safe. */
+final class LeaseDemand {
+    private static final int DIRECTORIES_MAX = 16_384;
+    private static final int RUN_MIN = 3;
+
+    /** Listing this many entries costs about as much as a commit. */
+    private static final int ENTRIES_PER_CHANGE = 64;
+
+    private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A walk of a large tree reaches a sub-directory long after its parent. */
+    private static final long EXPECTED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Cache<InodeId, Run> runs = Caffeine.newBuilder()
+            .maximumSize(DIRECTORIES_MAX)
+            .executor(Runnable::run)
+            .build();
+    private final LongSupplier nanoTime;
+    private final long gapNanos;
+
+    /** @param missing changes before the lease is wanted */
+    private record Run(long missing, boolean refused, long untilNanos) {}
+
+    LeaseDemand(LeaseOptions options) {
+        nanoTime = options.nanoTime();
+        gapNanos = options.shipDelay().toNanos() * LeaseOptions.RUN_DELAYS;
+    }
+
+    /** The supernode has changed an entry of this directory for this mount. */
+    void changed(Identity directory) {
+        Run run = current(directory.inode());
+        if ((run == null || !run.refused()) && directory.sizeBytes() <= LeaseCommands.GRANTED_ENTRIES_MAX) {
+            long missing = run == null ? RUN_MIN + directory.sizeBytes() / ENTRIES_PER_CHANGE : run.missing();
+            put(directory.inode(), missing - 1, false, gapNanos);
+        }
+    }
+
+    /** The first change will want the lease: this mount has made the directory, or has the lease of its parent. */
+    void expect(InodeId directory) {
+        if (!wasRefused(directory)) {
+            put(directory, 0, false, EXPECTED_NANOS);
+        }
+    }
+
+    void granted(InodeId lease) {
+        runs.invalidate(lease);
+    }
+
+    void refused(InodeId lease) {
+        put(lease, RUN_MIN, true, REFUSED_NANOS);
+    }
+
+    boolean wants(InodeId directory) {
+        Run run = current(directory);
+        return run != null && run.missing() <= 0;
+    }
+
+    /** Whether asking again would be in vain. */
+    boolean wasRefused(InodeId lease) {
+        Run run = current(lease);
+        return run != null && run.refused();
+    }
+
+    private void put(InodeId lease, long missing, boolean refused, long forNanos) {
+        runs.put(lease, new Run(missing, refused, nanoTime.getAsLong() + forNanos));
+    }
+
+    private @Nullable Run current(InodeId lease) {
+        Run run = runs.getIfPresent(lease);
+        return run != null && run.untilNanos() - nanoTime.getAsLong() > 0 ? run : null;
+    }
+}

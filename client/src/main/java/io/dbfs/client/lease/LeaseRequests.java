@@ -1,0 +1,113 @@
+package io.dbfs.client.lease;
+
+import io.dbfs.client.codec.RemoteCall;
+import io.dbfs.client.connection.Connection;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.names.lease.LeaseHolder;
+import io.dbfs.names.lease.LeaseTimes;
+import io.dbfs.proto.AcquireLeaseRequest;
+import io.dbfs.proto.JournalReply;
+import io.dbfs.proto.KeepLeasesRequest;
+import io.dbfs.proto.LeasedNames;
+import io.dbfs.proto.LeasesGrpc;
+import io.dbfs.proto.OpenJournalRequest;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Acquires and renews leases. Thread-safe; blocks. */
+final class LeaseRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaseRequests.class);
+
+    /** A supernode of release 0.1 never answers this request. Without a journal the mount just has no leases. */
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final long OPEN_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final HeldLeases held;
+    private final JournalShipper shipper;
+    private final Connection connection;
+    private final LongSupplier nanoTime;
+    private long nextOpenNanos;
+
+    LeaseRequests(HeldLeases held, JournalShipper shipper, Connection connection, LongSupplier nanoTime) {
+        this.held = held;
+        this.shipper = shipper;
+        this.connection = connection;
+        this.nanoTime = nanoTime;
+        nextOpenNanos = nanoTime.getAsLong();
+    }
+
+    /** Asks for a lease. Returns what it covers; empty if it was refused. Fails if the supernode does not answer. */
+    Optional<LeasedNames> acquire(long lease) {
+        LeaseHolder holder = open();
+        if (holder == null || !held.get(() -> holder.request(lease))) {
+            return Optional.empty();
+        }
+        try {
+            shipper.flush();
+            long sent = nanoTime.getAsLong();
+            JournalReply reply = connection
+                    .supernode()
+                    .call(RemoteCall.of(
+                            LeasesGrpc.getAcquireLeaseMethod(),
+                            AcquireLeaseRequest.newBuilder()
+                                    .setJournal(holder.journal().id())
+                                    .setInode(lease)
+                                    .build(),
+                            JournalReply::getRefusal));
+            held.update(() -> holder.granted(lease, reply, sent));
+            return Optional.of(reply.getNames());
+        } catch (FsException e) {
+            held.update(() -> holder.notGranted(lease));
+            if (e.errno() != Errno.EBUSY && e.errno() != Errno.E2BIG) {
+                held.failed(holder, e);
+            }
+            return Optional.empty();
+        }
+    }
+
+    private synchronized @Nullable LeaseHolder open() {
+        if (held.current() == null && nanoTime.getAsLong() - nextOpenNanos >= 0) {
+            try {
+                OpenJournalRequest request = OpenJournalRequest.newBuilder()
+                        .setSession(connection.session().id())
+                        .build();
+                JournalReply opened = connection
+                        .supernode()
+                        .call(
+                                RemoteCall.of(LeasesGrpc.getOpenJournalMethod(), request, JournalReply::getRefusal),
+                                OPEN_TIMEOUT);
+                held.begin(new LeaseHolder(opened, nanoTime));
+            } catch (FsException e) {
+                LOG.info("going on without directory leases for now: {}", e.getMessage());
+                nextOpenNanos = nanoTime.getAsLong() + OPEN_PAUSE_NANOS;
+            }
+        }
+        return held.current();
+    }
+
+    /** Waits until there are leases, renews them, and returns those that are recalled. */
+    void renewNext() throws InterruptedException {
+        LeaseHolder holder = held.awaitActive();
+        boolean hasTime = held.get(holder::validNanos) > 2 * LeaseTimes.POLL.toNanos();
+        KeepLeasesRequest request = KeepLeasesRequest.newBuilder()
+                .setJournal(holder.journal().id())
+                .setWaits(hasTime)
+                .build();
+        long sent = nanoTime.getAsLong();
+        try {
+            JournalReply reply = connection
+                    .supernode()
+                    .call(RemoteCall.of(LeasesGrpc.getKeepLeasesMethod(), request, JournalReply::getRefusal));
+            held.update(() -> holder.renewed(reply, sent));
+        } catch (FsException e) {
+            held.failed(holder, e);
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.dbfs.client.lease;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.dbfs.client.codec.NameCalls;
+import io.dbfs.client.codec.NameCommandCodec;
+import io.dbfs.client.connection.NamesClient;
+import io.dbfs.common.Caller;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.model.Identity;
+import io.dbfs.common.model.NameCommand;
+import io.dbfs.common.model.NameOutcome;
+import io.dbfs.common.rpc.Refusals;
+import io.dbfs.names.lease.NotLeasedException;
+import io.dbfs.proto.InodeType;
+import io.dbfs.proto.LeasedNames;
+import io.dbfs.proto.NameOperation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Executes commands under leases where it has or can get them, and at the supernode otherwise. Thread-safe; blocks. */
+record LeasedChanges(
+        NamesClient supernode, HeldLeases held, JournalShipper shipper, LeaseRequests requests, LeaseDemand demand) {
+    /** A rename may need its source's directory, its source and its target. */
+    private static final int FURTHER_LEASES_MAX = 3;
+
+    NameOutcome execute(Caller caller, NameCommand command) {
+        if (command instanceof NameCommand.TouchInodes touch) {
+            return touch(caller, touch);
+        }
+        if (command instanceof NameCommand.OfEntry change
+                && demand.wants(change.entry().parent())) {
+            acquire(change.entry().parent());
+        }
+        return subject(command).flatMap(inode -> decide(inode, caller, command)).orElseGet(() -> send(caller, command));
+    }
+
+    /** An inode that the command needs in any case. */
+    private static Optional<InodeId> subject(NameCommand command) {
+        if (command instanceof NameCommand.OfEntry change) {
+            return Optional.of(change.entry().parent());
+        } else if (command instanceof NameCommand.SetIdentity set) {
+            return Optional.of(set.inode());
+        } else if (command instanceof NameCommand.SetXattr set) {
+            return Optional.of(set.inode());
+        } else if (command instanceof NameCommand.RemoveXattr remove) {
+            return Optional.of(remove.inode());
+        }
+        return Optional.empty();
+    }
+
+    private Optional<NameOutcome> decide(InodeId subject, Caller caller, NameCommand command) {
+        NameOperation operation = NameCommandCodec.toProto(caller, command).build();
+        for (int further = 0; ; further++) {
+            try {
+                return held.decide(subject, operation).map(outcome -> {
+                    Refusals.check(outcome.getRefusal());
+                    return NameCalls.outcome(outcome);
+                });
+            } catch (NotLeasedException missing) {
+                // One more lease is cheaper than the recall of those that are here.
+                if (further == FURTHER_LEASES_MAX || !acquire(new InodeId(missing.inode()))) {
+                    return Optional.empty();
+                }
+            }
+        }
+    }
+
+    @CanIgnoreReturnValue
+    private boolean acquire(InodeId lease) {
+        if (demand.wasRefused(lease)) {
+            return false;
+        }
+        Optional<LeasedNames> granted = requests.acquire(lease.value());
+        if (granted.isEmpty()) {
+            demand.refused(lease);
+            return false;
+        }
+        demand.granted(lease);
+        granted.get().getEntriesList().stream()
+                .filter(entry -> entry.getType() == InodeType.DIRECTORY)
+                .forEach(entry -> demand.expect(new InodeId(entry.getInodeId())));
+        return true;
+    }
+
+    private NameOutcome send(Caller caller, NameCommand command) {
+        shipper.flush();
+        NameOutcome outcome = supernode.execute(caller, command);
+        if (command instanceof NameCommand.OfEntry) {
+            outcome.alsoChanged().stream().filter(Identity::isDirectory).forEach(demand::changed);
+            if (outcome.created() && outcome.inode().isDirectory()) {
+                demand.expect(outcome.inode().inode());
+            }
+        }
+        return outcome;
+    }
+
+    /** Split, because the supernode would recall this mount's own leases. */
+    private NameOutcome touch(Caller caller, NameCommand.TouchInodes touch) {
+        List<Identity> changed = new ArrayList<>();
+        List<NameCommand.TouchInodes.Access> others = new ArrayList<>();
+        for (NameCommand.TouchInodes.Access access : touch.accesses()) {
+            decide(access.inode(), caller, new NameCommand.TouchInodes(List.of(access)))
+                    .ifPresentOrElse(outcome -> changed.addAll(outcome.alsoChanged()), () -> others.add(access));
+        }
+        if (!others.isEmpty()) {
+            changed.addAll(send(caller, new NameCommand.TouchInodes(others)).alsoChanged());
+        }
+        return new NameOutcome(null, false, changed);
+    }
+}

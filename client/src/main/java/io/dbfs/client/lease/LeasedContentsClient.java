@@ -1,0 +1,105 @@
+package io.dbfs.client.lease;
+
+import io.dbfs.client.codec.FilesSnapshot;
+import io.dbfs.client.connection.ContentsClient;
+import io.dbfs.client.connection.LocksClient;
+import io.dbfs.common.ClusterId;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.NodeId;
+import io.dbfs.common.model.ChunkPlacement;
+import io.dbfs.common.model.ContentsAttributes;
+import io.dbfs.common.model.ContentsCommand;
+import io.dbfs.common.model.ContentsOutcome;
+import io.dbfs.common.model.FileExtents;
+import io.dbfs.common.model.PlacementOffer;
+import io.dbfs.common.model.RewrittenChunks;
+import io.dbfs.common.model.lock.LockFence;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A cluster's contents, with those that are deferred under leases. */
+record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files, LostChanges lost)
+        implements ContentsClient {
+    @Override
+    public ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence) {
+        List<InodeId> inodes = command.files();
+        Optional<ContentsOutcome> deferred =
+                fence == null && inodes.size() == 1 ? files.defer(inodes.get(0), command) : Optional.empty();
+        return deferred.orElseGet(() -> {
+            files.store(inodes);
+            if (!(command instanceof ContentsCommand.Touch)) {
+                inodes.forEach(lost::requireExisting);
+            }
+            return files.observed(id, cluster.execute(command, fence));
+        });
+    }
+
+    @Override
+    public FileExtents open(InodeId inode, int extentsMax) {
+        return map(inode, () -> cluster.open(inode, extentsMax));
+    }
+
+    @Override
+    public FileExtents extents(InodeId inode, long offset, long length, int extentsMax) {
+        return map(inode, () -> cluster.extents(inode, offset, length, extentsMax));
+    }
+
+    private FileExtents map(InodeId inode, Supplier<FileExtents> request) {
+        return files.deferred(inode).map(FirstContents::extents).orElseGet(() -> {
+            lost.requireExisting(inode);
+            return request.get();
+        });
+    }
+
+    @Override
+    public List<ContentsAttributes> stat(List<InodeId> inodes) {
+        files.store(deferredOf(inodes));
+        return cluster.stat(inodes);
+    }
+
+    @Override
+    public FilesSnapshot statWithMaps(List<InodeId> inodes, int inlineBytesMax) {
+        files.store(deferredOf(inodes));
+        return cluster.statWithMaps(inodes, inlineBytesMax);
+    }
+
+    /** Seldom any, because the attributes of such files are cached. */
+    private List<InodeId> deferredOf(List<InodeId> inodes) {
+        return inodes.stream()
+                .filter(inode -> files.deferred(inode).isPresent())
+                .toList();
+    }
+
+    @Override
+    public PlacementOffer allocate(int count, int bytes, Collection<NodeId> avoid) {
+        return cluster.allocate(count, bytes, avoid);
+    }
+
+    @Override
+    public void abandonChunks(List<ChunkPlacement> chunks) {
+        cluster.abandonChunks(chunks);
+    }
+
+    @Override
+    public void rewrite(RewrittenChunks chunks) {
+        cluster.rewrite(chunks);
+    }
+
+    @Override
+    public void reportBadReplica(ChunkPlacement chunk, NodeId node, boolean missing) {
+        cluster.reportBadReplica(chunk, node, missing);
+    }
+
+    @Override
+    public void suspect(String server) {
+        cluster.suspect(server);
+    }
+
+    @Override
+    public LocksClient locks() {
+        return cluster.locks();
+    }
+}

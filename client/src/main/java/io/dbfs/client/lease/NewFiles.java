@@ -1,0 +1,150 @@
+package io.dbfs.client.lease;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.dbfs.client.connection.Clusters;
+import io.dbfs.common.ClusterId;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.model.ContentsCommand;
+import io.dbfs.common.model.ContentsOutcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Regular files whose creation is not shipped yet, with their deferred contents. No other mount can know these files, so clusters need not
+ * know about leases. Bounded; thread-safe.
+ */
+final class NewFiles {
+    private static final long BYTES_MAX = 8 << 20;
+    private static final long REQUEST_BYTES = 1 << 20;
+    private static final int REQUEST_FILES_MAX = 1_000;
+
+    private final Clusters clusters;
+
+    /** Those whose last outcome said that they accept deferred contents. */
+    private final Set<ClusterId> accepting = ConcurrentHashMap.newKeySet();
+
+    /** By id, which is the order of their creation. */
+    private final NavigableMap<Long, NewFile> files = new TreeMap<>();
+
+    private long bytes;
+
+    private static final class NewFile {
+        final ClusterId home;
+
+        @Nullable
+        FirstContents contents;
+
+        /** Its contents may be on their way, and must not change. */
+        boolean sealed;
+
+        NewFile(ClusterId home) {
+            this.home = home;
+        }
+    }
+
+    NewFiles(Clusters clusters) {
+        this.clusters = clusters;
+    }
+
+    synchronized void created(long file, ClusterId home) {
+        files.put(file, new NewFile(home));
+    }
+
+    /** Returns the outcome if the command can wait for the journal. */
+    synchronized Optional<ContentsOutcome> defer(InodeId inode, ContentsCommand command) {
+        NewFile file = files.get(inode.value());
+        if (file == null || file.sealed || bytes >= BYTES_MAX || !accepting.contains(file.home)) {
+            return Optional.empty();
+        }
+        FirstContents before = file.contents;
+        return (before == null ? FirstContents.of(command) : before.then(command)).map(after -> {
+            bytes += before == null ? after.bytes() : 0;
+            file.contents = after;
+            return new ContentsOutcome(after.attributes(), 0, 0, false, List.of(), true);
+        });
+    }
+
+    /** Empty if the cluster has all that there is. */
+    synchronized Optional<FirstContents> deferred(InodeId inode) {
+        return Optional.ofNullable(files.get(inode.value())).map(file -> file.contents);
+    }
+
+    /** Notes what a cluster says about its room, and returns the outcome. */
+    @CanIgnoreReturnValue
+    ContentsOutcome observed(ClusterId cluster, ContentsOutcome outcome) {
+        if (outcome.acceptsInitialize()) {
+            accepting.add(cluster);
+        } else {
+            accepting.remove(cluster);
+        }
+        return outcome;
+    }
+
+    /** Returns when their clusters have the deferred contents of these files; nothing more is deferred for them. Fails like a request. */
+    void store(List<InodeId> inodes) {
+        seal(inodes).forEach(this::send);
+    }
+
+    /** The same for all files up to an id. */
+    void storeUpTo(long newest) {
+        List<InodeId> inodes;
+        synchronized (this) {
+            inodes = files.headMap(newest, true).keySet().stream()
+                    .map(InodeId::new)
+                    .toList();
+        }
+        store(inodes);
+    }
+
+    private synchronized Map<ClusterId, List<FirstContents>> seal(List<InodeId> inodes) {
+        Map<ClusterId, List<FirstContents>> sealed = new HashMap<>();
+        for (InodeId inode : inodes) {
+            NewFile file = files.get(inode.value());
+            if (file != null && file.contents != null) {
+                file.sealed = true;
+                sealed.computeIfAbsent(file.home, first -> new ArrayList<>()).add(file.contents);
+            } else {
+                files.remove(inode.value());
+            }
+        }
+        return sealed;
+    }
+
+    /** The command is idempotent, so a thread never waits for another one that sends the same file. */
+    private void send(ClusterId home, List<FirstContents> all) {
+        for (int from = 0, to = 0; from < all.size(); from = to) {
+            for (long size = 0; to < all.size() && size < REQUEST_BYTES && to - from < REQUEST_FILES_MAX; to++) {
+                size += all.get(to).bytes();
+            }
+            List<FirstContents> part = all.subList(from, to);
+            observed(
+                    home,
+                    clusters.of(home)
+                            .execute(new ContentsCommand.Initialize(
+                                    part.stream().map(FirstContents::commit).toList())));
+            stored(part);
+        }
+    }
+
+    private synchronized void stored(List<FirstContents> part) {
+        for (FirstContents contents : part) {
+            if (files.remove(contents.commit().inode().value()) != null) {
+                bytes -= contents.bytes();
+            }
+        }
+    }
+
+    /** The files will never exist. */
+    synchronized void clear() {
+        files.clear();
+        bytes = 0;
+    }
+}

@@ -1,0 +1,240 @@
+package io.dbfs.client;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.common.AttributeChange;
+import io.dbfs.common.AttributeChange.TimeChange;
+import io.dbfs.common.Caller;
+import io.dbfs.common.Errno;
+import io.dbfs.common.rpc.Channels;
+import io.dbfs.proto.NamespaceChecksGrpc;
+import io.dbfs.proto.StrayReply;
+import io.dbfs.proto.StrayRequest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Mounts with directory leases, whose journals no timer ships. An Execute, an AcquireLease and a ShipJournal are one commit each. */
+final class DirectoryLeasesTest {
+    private static final byte[] DATA = {1, 2, 3};
+    private static final String SHIP = "Leases/ShipJournal";
+
+    private final CutOff network = new CutOff();
+    private final LostReplies replies = new LostReplies();
+    private final HeldCalls batches = new HeldCalls(SHIP);
+    private TestSystem system;
+
+    /** In a directory whose lease it has. */
+    private TestMount holder;
+
+    /** In the same directory, without leases. */
+    private TestMount other;
+
+    @BeforeEach
+    void start() throws IOException {
+        system = new TestSystem();
+        other = system.patientMount();
+        holder = system.leasingMount(batches, network, replies);
+        other = other.in("top");
+        holder = holder.in("top");
+        other.list();
+        Await.until(
+                "the lease is granted",
+                () -> holder.calls(() -> {
+                            holder.put("warm", DATA);
+                            holder.unlink("warm");
+                        })
+                        .isEmpty());
+        sync();
+    }
+
+    @AfterEach
+    void stop() {
+        batches.release();
+        network.mend();
+        system.close();
+    }
+
+    private void sync() {
+        holder.fileSystem.sync(Caller.ROOT);
+    }
+
+    private static long sum(Map<String, Long> calls) {
+        return calls.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** As tar(1) run by root does. */
+    private static void extract(TestMount directory, String name) {
+        TestMount.assertErrno(Errno.ENOENT, () -> directory.stat(name));
+        TestMount.Fd file = directory.create(name);
+        directory.write(file, 0, name);
+        directory.change(file, AttributeChange.NONE.withMtime(TimeChange.to(7)));
+        directory.change(file, AttributeChange.NONE.withUid(5).withGid(5));
+        directory.change(file, AttributeChange.NONE.withMode(0640));
+        directory.close(file);
+    }
+
+    @Test
+    void anArchiveOfAThousandFilesTakesFewCommits() {
+        Map<String, Long> calls = holder.calls(() -> {
+            for (int i = 0; i < 1_000; i++) {
+                extract(holder.in("d" + i / 50), "f" + i);
+            }
+            sync();
+        });
+        System.out.println("1000 files: " + calls);
+        assertTrue(sum(calls) <= 50, calls.toString());
+        assertEquals(20, other.list().size());
+        assertEquals(50, other.in("d19").list().size());
+        assertEquals("f999", new String(other.in("d19").get("f999"), StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void createWriteAndFsyncAreTwoRequests() {
+        assertEquals(Map.of("Contents/Execute", 1L, SHIP, 1L), holder.calls(() -> {
+            TestMount.Fd file = holder.create("file");
+            holder.write(file, 0, DATA);
+            holder.fsync(file);
+            holder.fsync(file);
+            holder.close(file);
+        }));
+    }
+
+    @Test
+    void linksRenamesAndReadsOfNewFilesNeedNoRequest() {
+        assertEquals(Map.of(), holder.calls(() -> {
+            holder.put("temporary", DATA);
+            holder.link("temporary", "object");
+            holder.unlink("temporary");
+            holder.rename("object", "final");
+            assertArrayEquals(DATA, holder.get("final"));
+            assertEquals(Map.of("final", 3L), holder.list());
+        }));
+        assertEquals(Map.of("final", 3L), other.list());
+    }
+
+    @Test
+    void othersSeeTheAttributesThatTheHolderHasShown() {
+        extract(holder, "extracted");
+        holder.put("plain", DATA);
+        TestMount.Fd sparse = holder.create("sparse");
+        holder.write(sparse, 1 << 20, DATA);
+        holder.write(sparse, 5, DATA);
+        holder.close(sparse);
+        holder.change(sparse, AttributeChange.NONE.withAtime(TimeChange.to(3)).withMtime(TimeChange.NOW));
+        TestMount.Fd empty = holder.create("empty");
+        holder.change(empty, AttributeChange.NONE.withMtime(TimeChange.to(9)));
+        holder.close(empty);
+        holder.close(holder.create("appended"));
+        for (int i = 0; i < 2; i++) {
+            TestMount.Fd log = holder.open("appended", TestMount.READ_WRITE | TestMount.APPEND);
+            holder.write(log, 3L * i, DATA);
+            holder.close(log);
+        }
+        List<String> names = List.of("extracted", "plain", "sparse", "empty", "appended");
+        assertEquals(
+                names.stream().map(holder::stat).toList(),
+                names.stream().map(other::stat).toList());
+        names.forEach(name -> assertArrayEquals(holder.get(name), other.get(name), name));
+    }
+
+    @Test
+    void aFormerHolderSeesChangesOfWhatItHadMadeLocally() {
+        TestMount born = holder.in("born");
+        born.put("gone", DATA);
+        born.put("rewritten", DATA);
+        TestMount.assertErrno(Errno.ENOENT, () -> born.stat("new"));
+        other.in("born").rename("gone", "new");
+        other.in("born").put("rewritten", new byte[9]);
+        TestMount.assertErrno(Errno.ENOENT, () -> born.stat("gone"));
+        assertArrayEquals(DATA, born.get("new"));
+        assertArrayEquals(new byte[9], born.get("rewritten"));
+    }
+
+    @Test
+    void aChangeThatWouldFailWithoutTheJournalWaitsForIt() {
+        holder.put("file", DATA);
+        other.unlink("file");
+        assertEquals(Map.of(), holder.list());
+    }
+
+    @Test
+    void lostRepliesApplyNothingTwice() {
+        replies.loseEvery(5);
+        for (int i = 0; i < 20; i++) {
+            holder.put("new", DATA);
+            holder.rename("new", "f" + i);
+            sync();
+        }
+        assertEquals(20, other.list().size());
+    }
+
+    @Test
+    void moreFilesThanARangeOfIdsGetAnotherRange() {
+        int files = 9_000;
+        for (int i = 0; i < files; i++) {
+            holder.close(holder.create("f" + i));
+        }
+        assertEquals(files, other.list().size());
+    }
+
+    @Test
+    void anEndingMountShipsItsJournal() {
+        holder.put("file", DATA);
+        holder.fileSystem.close();
+        assertArrayEquals(DATA, other.get("file"));
+    }
+
+    @Test
+    void aHolderThatIsCutOffLosesWhatItHadNotSyncedAndSaysSo() {
+        holder.put("synced", DATA);
+        sync();
+        TestMount.Fd synced = holder.open("synced", 0);
+        network.cut();
+        holder.change(synced, AttributeChange.NONE.withMode(0600));
+        TestMount.Fd lost = holder.create("lost");
+        assertEquals(Map.of("synced", 3L), other.list());
+        network.mend();
+
+        TestMount.assertErrno(Errno.EIO, () -> holder.fsync(lost));
+        TestMount.assertErrno(Errno.EIO, () -> holder.fsync(lost));
+        TestMount.assertErrno(Errno.EIO, () -> holder.fsync(synced));
+        holder.fsync(synced);
+        assertEquals(Map.of("synced", 3L), holder.list());
+        assertEquals(0644, holder.stat("synced").mode());
+        holder.put("later", DATA);
+        assertArrayEquals(DATA, other.get("later"));
+    }
+
+    @Test
+    void contentsThatPrecedeTheirNameAreNoStraysUntilTheJournalIsRevoked() {
+        batches.hold();
+        holder.put("file", DATA);
+        long file = holder.inode("file").value();
+        CompletableFuture<Void> syncing = CompletableFuture.runAsync(this::sync);
+        Await.until("the contents are stored", () -> batches.areWaiting() && system.hasContents(file));
+        try (Channels admin = new Channels()) {
+            StrayRequest request =
+                    StrayRequest.newBuilder().setCluster(1).addInodes(file).build();
+            assertEquals(
+                    StrayReply.getDefaultInstance(),
+                    NamespaceChecksGrpc.newBlockingStub(admin.control(system.supernodeAddress()))
+                            .findStray(request));
+        }
+        network.cut();
+        batches.release();
+        assertEquals(Map.of(), other.list());
+        Await.until("the contents are deleted", () -> !system.hasContents(file));
+        network.mend();
+        assertThrows(CompletionException.class, syncing::join);
+    }
+}

@@ -1,0 +1,84 @@
+package io.dbfs.names;
+
+import io.dbfs.machine.Transaction;
+import io.dbfs.proto.DecidedOperationOrBuilder;
+import io.dbfs.proto.Inode;
+import io.dbfs.proto.InodeType;
+import io.dbfs.proto.NameOperation;
+import io.dbfs.proto.NameOutcome;
+import io.dbfs.proto.NamesCommand;
+import io.dbfs.proto.StampedNameOperation;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the mount that decides an operation and the supernode that repeats it have to agree on. */
+public final class JournalRules {
+    /** Entries of one batch. */
+    public static final int BATCH_ENTRIES_MAX = 1024;
+
+    private static final long FNV_PRIME = 0x100000001b3L;
+
+    private JournalRules() {}
+
+    /** Whether a mount may decide this kind of operation. Others depend on sessions, or create an inode on the side. */
+    public static boolean isLocal(NameOperation operation) {
+        return switch (operation.getOperationCase()) {
+            case CREATE, LINK, UNLINK, REMOVE_DIRECTORY, SET_IDENTITY, SET_XATTR, REMOVE_XATTR, TOUCH -> true;
+            case RENAME -> !operation.getRename().getWhiteout();
+            case CREATE_UNNAMED, RELEASE_ORPHANS, OPERATION_NOT_SET -> false;
+        };
+    }
+
+    /**
+     * Applies an operation.
+     *
+     * @param state has the operation's time
+     * @param journal that must hold all that the operation reads, if the state has journals
+     */
+    public static NameOutcome decide(
+            Transaction state, DecidedOperationOrBuilder decided, long newInode, long journal) {
+        NamesCommand command = NamesCommand.newBuilder()
+                .setOperation(StampedNameOperation.newBuilder()
+                        .setOperation(decided.getOperation())
+                        .setHomeCluster(decided.getHome().getUsual())
+                        .setMirroredHomeCluster(decided.getHome().getMirrored())
+                        .setNewInode(newInode))
+                .build();
+        return (NameOutcome) NamesMachine.decideFor(journal, state, command);
+    }
+
+    /** Whether the outcome's inode has a lease of its own from now on: a new directory, or a file with one more link. */
+    public static boolean beginsLease(NameOperation operation, NameOutcome outcome) {
+        return operation.hasLink()
+                || (outcome.getCreated() && outcome.getInode().getType() == InodeType.DIRECTORY);
+    }
+
+    /** The inodes that an operation has changed. No lease covers those that have no link any more. */
+    public static List<Inode> changed(NameOutcome outcome) {
+        List<Inode> inodes = new ArrayList<>(outcome.getAlsoChangedList());
+        if (outcome.hasInode()) {
+            inodes.add(outcome.getInode());
+        }
+        return inodes;
+    }
+
+    /** A hash of what programs see of an outcome. Not of its bytes, to which a later release may add. */
+    public static long digest(NameOutcome outcome) {
+        long sum = 0;
+        for (Inode inode : changed(outcome)) {
+            long hash = inode.getId() * FNV_PRIME;
+            for (long field : new long[] {
+                inode.getMode(),
+                inode.getUid(),
+                inode.getGid(),
+                inode.getLinkCount(),
+                inode.getSize(),
+                inode.getHomeCluster()
+            }) {
+                hash = (hash ^ field) * FNV_PRIME;
+            }
+            sum += hash;
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,222 @@
+package io.dbfs.names;
+
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.SessionId;
+import io.dbfs.common.rpc.Refusals;
+import io.dbfs.machine.ApplyContext;
+import io.dbfs.machine.Transaction;
+import io.dbfs.names.state.LeaseTable;
+import io.dbfs.names.state.NamesReader;
+import io.dbfs.names.state.NamesTables;
+import io.dbfs.names.state.NamesTransaction;
+import io.dbfs.names.state.Orphans;
+import io.dbfs.proto.ClusterPair;
+import io.dbfs.proto.DecidedOperation;
+import io.dbfs.proto.DirectoryLeaseRecord;
+import io.dbfs.proto.Inode;
+import io.dbfs.proto.JournalBatch;
+import io.dbfs.proto.JournalEntry;
+import io.dbfs.proto.JournalReply;
+import io.dbfs.proto.JournalState;
+import io.dbfs.proto.LeaseCommand;
+import io.dbfs.proto.NameOperation;
+import io.dbfs.proto.NameOutcome;
+import io.dbfs.proto.NamespaceRecord;
+import io.dbfs.proto.RegisteredCluster;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+
+/** Applies one command to a journal and its leases. */
+public final class LeaseCommands {
+    /** Entries of a directory that can be granted: they are read at once, and sent in one reply. */
+    public static final int GRANTED_ENTRIES_MAX = 8_000;
+
+    /** Inode ids that a journal gets at a time. When it is revoked, the unused ones are queued for release in one commit. */
+    private static final int INODE_RANGE = 8_192;
+
+    /** How far a mount's time may move that of later commands ahead of the log's. */
+    private static final long AHEAD_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+
+    private final Transaction state;
+    private final NamesReader names;
+    private final JournalState.Builder journal = JournalState.newBuilder();
+    private long latestNanos;
+
+    LeaseCommands(Transaction state) {
+        this.state = state;
+        this.names = new NamesReader(state);
+    }
+
+    JournalReply apply(LeaseCommand command) {
+        try {
+            return switch (command.getCommandCase()) {
+                case OPEN -> open(command.getOpen().getSession());
+                case GRANT ->
+                    load(command.getGrant().getJournal())
+                            .grant(command.getGrant().getInode());
+                case BATCH -> load(command.getBatch().getJournal()).ship(command.getBatch());
+                case REVOKE -> load(command.getRevoke()).revoke();
+                case COMMAND_NOT_SET -> throw new IllegalStateException("command of a newer version");
+            };
+        } catch (FsException refused) {
+            state.discard();
+            return JournalReply.newBuilder().setRefusal(Refusals.of(refused)).build();
+        }
+    }
+
+    private LeaseCommands load(long id) {
+        journal.mergeFrom(names.leases().journal(id));
+        return this;
+    }
+
+    private JournalReply open(long session) {
+        if (names.session(new SessionId(session)).isEmpty()) {
+            throw new FsException(Errno.ESTALE, "session " + session + " has ended");
+        }
+        journal.setId(state.at().number()).setSession(session);
+        return save(1);
+    }
+
+    /** Fails with EBUSY unless the journal can have this lease. */
+    public static void requireGrantable(NamesReader names, long journal, long lease) {
+        long holder = names.leases().holder(lease);
+        boolean suits = lease > 0
+                && names.inode(new InodeId(lease))
+                        .filter(inode -> inode.getLinkCount() > 1 && inode.getSize() <= GRANTED_ENTRIES_MAX)
+                        .isPresent();
+        // Files of release 0.1 know their directory only when the index is complete.
+        if (!suits
+                || (holder != LeaseTable.NOBODY && holder != journal)
+                || !names.index().progress().getComplete()) {
+            throw new FsException(Errno.EBUSY, "inode " + lease + " cannot be leased now");
+        }
+    }
+
+    private JournalReply grant(long lease) {
+        requireGrantable(names, journal.getId(), lease);
+        hold(lease);
+        return save(0);
+    }
+
+    private JournalReply ship(JournalBatch batch) {
+        if (Long.compareUnsigned(batch.getAfter(), journal.getApplied()) > 0) {
+            return abort("is missing");
+        }
+        for (long at = journal.getApplied() - batch.getAfter(); at < batch.getEntriesCount(); at++) {
+            JournalEntry entry = batch.getEntries((int) at);
+            if (entry.hasReturned()) {
+                release(entry.getReturned());
+            } else if (!repeat(entry.getDecided())) {
+                return abort("has another outcome at the supernode");
+            }
+            journal.setApplied(journal.getApplied() + 1);
+        }
+        return batch.getLast() ? end() : save(0);
+    }
+
+    /** Applies an operation if it has the same outcome as in the mount. */
+    private boolean repeat(DecidedOperation decided) {
+        NameOperation operation = decided.getOperation();
+        if (!JournalRules.isLocal(operation) || (operation.hasCreate() && !hasIds())) {
+            return false;
+        }
+        ApplyContext at = state.at();
+        Transaction own =
+                new Transaction(state, new ApplyContext(at.index(), at.position(), decided.getTimeNanos(), at.level()));
+        NameOutcome outcome = JournalRules.decide(own, decided, journal.getNextInode(), journal.getId());
+        if (outcome.hasRefusal() || JournalRules.digest(outcome) != decided.getDigest()) {
+            return false;
+        }
+        own.mergeInto(state);
+        latestNanos = Math.max(latestNanos, Math.min(decided.getTimeNanos(), at.timeNanos() + AHEAD_NANOS_MAX));
+        if (outcome.getCreated()) {
+            journal.setNextInode(journal.getNextInode() + 1);
+        }
+        if (JournalRules.beginsLease(operation, outcome)) {
+            hold(outcome.getInode().getId());
+        }
+        for (Inode inode : JournalRules.changed(outcome)) {
+            if (inode.getLinkCount() == 0) {
+                release(inode.getId());
+            }
+        }
+        return true;
+    }
+
+    private boolean hasIds() {
+        return journal.getNextInode() < journal.getEndInode();
+    }
+
+    private void hold(long lease) {
+        if (names.leases().holder(lease) == LeaseTable.NOBODY) {
+            NamesTables.LEASES.put(
+                    state,
+                    lease,
+                    DirectoryLeaseRecord.newBuilder()
+                            .setJournal(journal.getId())
+                            .build());
+            journal.setLeases(journal.getLeases() + 1);
+        }
+    }
+
+    private void release(long lease) {
+        if (names.leases().holder(lease) == journal.getId()) {
+            NamesTables.LEASES.delete(state, lease);
+            journal.setLeases(journal.getLeases() - 1);
+        }
+    }
+
+    /** The entries before this one stay applied. */
+    private JournalReply abort(String why) {
+        String message = "entry " + (journal.getApplied() + 1) + " of journal " + journal.getId() + " " + why;
+        return revoke().toBuilder()
+                .setRefusal(Refusals.of(Errno.ESTALE, message))
+                .build();
+    }
+
+    /** Contents are shipped before their names, so any cluster may have some for ids that will never get one. */
+    private JournalReply revoke() {
+        NamesTransaction transaction = new NamesTransaction(state, 0);
+        List<String> mirrors =
+                names.clusterPairs().stream().map(ClusterPair::getMirror).toList();
+        for (RegisteredCluster cluster : names.clusters()) {
+            if (journal.getLeases() > 0 && !mirrors.contains(cluster.getName())) {
+                LongStream.range(journal.getNextInode(), journal.getEndInode())
+                        .forEach(inode -> Orphans.releaseContents(transaction, cluster.getId(), inode));
+            }
+        }
+        transaction.flush();
+        return end();
+    }
+
+    private JournalReply end() {
+        names.leases().heldBy(journal.getId()).forEach(this::release);
+        NamesTables.JOURNALS.delete(state, journal.getId());
+        return finish(new NamesTransaction(state, 0), -1);
+    }
+
+    private JournalReply save(int newJournals) {
+        NamesTransaction transaction = new NamesTransaction(state, 0);
+        if (!hasIds()) {
+            long first = transaction.reserveInodes(INODE_RANGE);
+            journal.setNextInode(first).setEndInode(first + INODE_RANGE);
+        }
+        NamesTables.JOURNALS.put(state, journal.getId(), journal.build());
+        return finish(transaction, newJournals);
+    }
+
+    private JournalReply finish(NamesTransaction transaction, int newJournals) {
+        NamespaceRecord.Builder namespace = transaction.namespace();
+        namespace
+                .setJournals(namespace.getJournals() + newJournals)
+                .setJournalTimeNanos(Math.max(namespace.getJournalTimeNanos(), latestNanos));
+        transaction.flush();
+        return JournalReply.newBuilder()
+                .setJournal(journal)
+                .setTimeNanos(transaction.now())
+                .build();
+    }
+}

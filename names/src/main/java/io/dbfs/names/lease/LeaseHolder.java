@@ -1,0 +1,239 @@
+package io.dbfs.names.lease;
+
+import io.dbfs.common.InodeId;
+import io.dbfs.machine.Transaction;
+import io.dbfs.names.JournalRules;
+import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.DecidedOperation;
+import io.dbfs.proto.EntryRecord;
+import io.dbfs.proto.HomeOffer;
+import io.dbfs.proto.Inode;
+import io.dbfs.proto.InodeType;
+import io.dbfs.proto.JournalEntry;
+import io.dbfs.proto.JournalReply;
+import io.dbfs.proto.JournalState;
+import io.dbfs.proto.NameOperation;
+import io.dbfs.proto.NameOutcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * A mount's leases under one journal: decides operations on its copy of what they cover. Its user exchanges the messages, and drops it
+ * when the supernode answers ESTALE. Not thread-safe.
+ */
+public final class LeaseHolder {
+    private static final int LEASES_MAX = 4_096;
+
+    /** About 40,000 files. */
+    private static final long STATE_BYTES_MAX = 16 << 20;
+
+    private final LongSupplier nanoTime;
+    private final SupernodeClock clock;
+    private final LeaseJournal journal;
+    private final LeasedState state = new LeasedState();
+
+    /** With the time of their last change, least recently changed first. */
+    private final Map<Long, Long> leases = new LinkedHashMap<>();
+
+    /** Leases that are being asked for; false once the reply is void. */
+    private final Map<Long, Boolean> requested = new HashMap<>();
+
+    private List<HomeOffer> homes = List.of();
+    private long nextInode;
+    private long endInode;
+    private long validUntilNanos;
+
+    /** @param nanoTime a monotonic clock */
+    public LeaseHolder(JournalReply opened, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        clock = new SupernodeClock(nanoTime);
+        journal = new LeaseJournal(opened.getJournal().getId());
+        validUntilNanos = nanoTime.getAsLong();
+        received(opened);
+    }
+
+    public LeaseJournal journal() {
+        return journal;
+    }
+
+    /** For how much longer the leases may be used without a renewal; not positive: others may have them by now. */
+    public long validNanos() {
+        return validUntilNanos - nanoTime.getAsLong();
+    }
+
+    /** Whether the supernode may have a lease of this journal, which then needs renewals. */
+    public boolean isActive() {
+        return !leases.isEmpty() || !requested.isEmpty() || journal.applied() < journal.length();
+    }
+
+    /** Whether a lease covers the inode. */
+    public boolean covers(long inode) {
+        return leases.containsKey(inode) || state.inode(inode).isPresent();
+    }
+
+    /** Whether the journal has to be shipped before the next operation: it is full, or has used all of its ids. */
+    public boolean isExhausted() {
+        return journal.isFull() || nextInode == endInode;
+    }
+
+    /** Whether a mount can decide this operation, given the leases. */
+    public boolean canDecide(NameOperation operation) {
+        return JournalRules.isLocal(operation) && !homes.isEmpty();
+    }
+
+    /** Reads what the leases cover; its methods throw {@link NotLeasedException} for anything else. */
+    public NamesReader names() {
+        return new NamesReader(state);
+    }
+
+    /**
+     * Decides an operation that it {@link #canDecide}, and adds it to the journal if it changes something. Requires {@link #validNanos}, and
+     * not {@link #isExhausted}.
+     *
+     * @throws NotLeasedException if it needs another lease
+     */
+    public NameOutcome decide(NameOperation operation) {
+        DecidedOperation.Builder decided =
+                DecidedOperation.newBuilder().setOperation(operation).setTimeNanos(clock.now());
+        boolean makesFile = operation.getCreate().getType() == InodeType.REGULAR;
+        if (makesFile) {
+            decided.setHome(homes.get((int) (nextInode % homes.size())));
+        }
+        Transaction changes = state.begin(decided.getTimeNanos());
+        NameOutcome outcome = JournalRules.decide(changes, decided, nextInode, journal.id());
+        if (outcome.hasRefusal() || (operation.hasCreate() && !outcome.getCreated())) {
+            return outcome;
+        }
+        long now = nanoTime.getAsLong();
+        if (JournalRules.beginsLease(operation, outcome)) {
+            leases.put(outcome.getInode().getId(), now);
+        }
+        List<Inode> changed = JournalRules.changed(outcome);
+        long[] ids = new long[changed.size()];
+        for (int i = 0; i < ids.length; i++) {
+            ids[i] = changed.get(i).getId();
+            track(changes, changed.get(i), now);
+        }
+        state.commit(changes);
+        JournalEntry entry = JournalEntry.newBuilder()
+                .setDecided(decided.setDigest(JournalRules.digest(outcome)))
+                .build();
+        journal.add(new LeaseJournal.Pending(entry, ids, makesFile ? nextInode : 0, now));
+        if (outcome.getCreated()) {
+            nextInode++;
+        }
+        makeRoom();
+        return outcome;
+    }
+
+    private void track(Transaction changes, Inode inode, long nowNanos) {
+        long lease = leases.remove(inode.getId()) != null ? inode.getId() : inode.getParent();
+        if (inode.getLinkCount() == 0) {
+            requested.replace(inode.getId(), false);
+            LeasedRecords.delete(changes, inode);
+        } else {
+            leases.remove(lease);
+            leases.put(lease, nowNanos);
+        }
+    }
+
+    private void makeRoom() {
+        while (leases.size() > LEASES_MAX || state.bytes() > STATE_BYTES_MAX) {
+            giveBack(leases.keySet().iterator().next());
+        }
+    }
+
+    /**
+     * Begins to ask for a lease; false if that is needless. The journal has to be shipped after this call and before the request, since it
+     * may return the same lease. {@link #granted} or {@link #notGranted} must follow.
+     */
+    public boolean request(long lease) {
+        return !covers(lease) && requested.putIfAbsent(lease, true) == null;
+    }
+
+    /** Takes a lease, unless its recall has overtaken the reply. {@code sentNanos}: when the request was first sent. */
+    public void granted(long lease, JournalReply reply, long sentNanos) {
+        renewed(reply, sentNanos);
+        boolean wanted = Objects.requireNonNull(requested.remove(lease));
+        if (!wanted || covers(lease)) {
+            giveBack(lease);
+            return;
+        }
+        Transaction changes = state.begin(0);
+        LeasedRecords.write(changes, lease, reply.getNames());
+        state.commit(changes);
+        leases.put(lease, nanoTime.getAsLong());
+        makeRoom();
+    }
+
+    /** A request has failed. The lease is returned all the same, because an attempt whose reply was lost may have got it. */
+    public void notGranted(long lease) {
+        requested.remove(lease);
+        giveBack(lease);
+    }
+
+    /** Applies the reply to a renewal that was first sent at {@code sentNanos}. */
+    public void renewed(JournalReply reply, long sentNanos) {
+        long until = sentNanos + LeaseTimes.HOLD.toNanos();
+        if (until - validUntilNanos > 0) {
+            validUntilNanos = until;
+        }
+        received(reply);
+        if (reply.getRecalledCount() > 0) {
+            // Recalls are repeated while the journal cannot be shipped, and must not fill it.
+            Set<Long> returning = new HashSet<>();
+            journal.pending().forEach(pending -> returning.add(pending.entry().getReturned()));
+            reply.getRecalledList().stream()
+                    .filter(lease -> !returning.contains(lease))
+                    .forEach(this::giveBack);
+            journal.hurry();
+        }
+    }
+
+    /** Applies what any reply says about the journal. Replies may come in any order. */
+    public void received(JournalReply reply) {
+        JournalState known = reply.getJournal();
+        journal.confirm(known.getApplied());
+        if (known.getEndInode() > endInode) {
+            nextInode = known.getNextInode();
+            endInode = known.getEndInode();
+        }
+        if (reply.getHomesCount() > 0) {
+            homes = reply.getHomesList();
+        }
+        clock.reported(reply.getTimeNanos());
+    }
+
+    /** Returns the leases under which nothing was changed for this long. */
+    public void giveBackIdle(long idleNanos) {
+        long now = nanoTime.getAsLong();
+        while (!leases.isEmpty() && now - leases.values().iterator().next() >= idleNanos) {
+            giveBack(leases.keySet().iterator().next());
+        }
+    }
+
+    /** The return is an entry of the journal, so it cannot overtake the changes that were made under the lease. */
+    private void giveBack(long lease) {
+        requested.replace(lease, false);
+        if (leases.remove(lease) != null) {
+            List<Inode> covered = new ArrayList<>(List.of(state.inode(lease).orElseThrow()));
+            for (EntryRecord entry : names().entriesAfter(new InodeId(lease), 0, Integer.MAX_VALUE)) {
+                if (!leases.containsKey(entry.getInode())) {
+                    state.inode(entry.getInode()).ifPresent(covered::add);
+                }
+            }
+            Transaction changes = state.begin(0);
+            covered.forEach(inode -> LeasedRecords.delete(changes, inode));
+            state.commit(changes);
+        }
+        journal.add(new LeaseJournal.Pending(
+                JournalEntry.newBuilder().setReturned(lease).build(), new long[0], 0, nanoTime.getAsLong()));
+    }
+}

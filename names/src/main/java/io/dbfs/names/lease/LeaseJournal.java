@@ -1,0 +1,119 @@
+package io.dbfs.names.lease;
+
+import io.dbfs.names.JournalRules;
+import io.dbfs.proto.JournalBatch;
+import io.dbfs.proto.JournalEntry;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+
+/** What a mount has done under its leases and the supernode has not confirmed, in order. Entries count from 1. Not thread-safe. */
+public final class LeaseJournal {
+    /** Entries that make a batch due before its time. */
+    private static final int BATCH_ENTRIES = 256;
+
+    private static final int BATCH_BYTES_MAX = 1 << 20;
+
+    /** A recall waits for all of these. */
+    private static final int ENTRIES_MAX = 4_096;
+
+    private static final int BYTES_MAX = 4 << 20;
+
+    private final long id;
+    private final Deque<Pending> entries = new ArrayDeque<>();
+    private long applied;
+    private long bytes;
+
+    /** The last entry that another mount may wait for. */
+    private long urgent;
+
+    /** The entry that created the newest regular file. */
+    private long newestFile;
+
+    /**
+     * An entry that is not confirmed.
+     *
+     * @param changed the inodes that it changes
+     * @param newFile the regular file that it creates, or 0
+     */
+    public record Pending(JournalEntry entry, long[] changed, long newFile, long addedNanos) {}
+
+    /** @param newestFile the contents of new files up to this id have to be stored before the batch is sent */
+    public record Batch(JournalBatch message, long newestFile) {}
+
+    LeaseJournal(long id) {
+        this.id = id;
+    }
+
+    public long id() {
+        return id;
+    }
+
+    /** The number of the last entry. */
+    public long length() {
+        return applied + entries.size();
+    }
+
+    /** The number of the last entry that is durable. */
+    public long applied() {
+        return applied;
+    }
+
+    /** Whether further operations have to wait for a batch. */
+    public boolean isFull() {
+        return entries.size() >= ENTRIES_MAX || bytes >= BYTES_MAX;
+    }
+
+    /** A view, oldest first. */
+    public Collection<Pending> pending() {
+        return Collections.unmodifiableCollection(entries);
+    }
+
+    void add(Pending pending) {
+        entries.add(pending);
+        bytes += pending.entry().getSerializedSize();
+        if (pending.newFile() != 0) {
+            newestFile = length();
+        }
+    }
+
+    /** Makes all entries so far due. */
+    void hurry() {
+        urgent = length();
+    }
+
+    /** The last entry to ship now, if each may wait for {@code delayNanos}; at most {@link #applied} if none is due. */
+    public long due(long nowNanos, long delayNanos) {
+        if (entries.isEmpty()
+                || (entries.size() < BATCH_ENTRIES
+                        && nowNanos - entries.getFirst().addedNanos() < delayNanos)) {
+            return urgent;
+        }
+        // The newest file is probably being written. Once its name is shipped, its contents need a commit of their own.
+        return Math.max(urgent, newestFile > applied + 1 ? newestFile - 1 : length());
+    }
+
+    /** The next entries up to this one, as many as fit a batch. */
+    public Batch batch(long upTo) {
+        JournalBatch.Builder batch = JournalBatch.newBuilder().setJournal(id).setAfter(applied);
+        long count = Math.min(upTo - applied, JournalRules.BATCH_ENTRIES_MAX);
+        long size = 0;
+        long file = 0;
+        for (Pending pending : entries) {
+            if (batch.getEntriesCount() >= count || size >= BATCH_BYTES_MAX) {
+                break;
+            }
+            batch.addEntries(pending.entry());
+            size += pending.entry().getSerializedSize();
+            file = Math.max(file, pending.newFile());
+        }
+        return new Batch(batch.build(), file);
+    }
+
+    void confirm(long upTo) {
+        for (; applied < upTo; applied++) {
+            bytes -= entries.removeFirst().entry().getSerializedSize();
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package io.dbfs.names.lease;
+
+import io.dbfs.common.SessionId;
+import io.dbfs.names.state.LeaseTable;
+import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.JournalState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * What the leader of one term knows about leases beside the state: who waits for which, and which holders are silent. A new leader begins
+ * with none of it, and so counts silence from its own start. Thread-safe; futures complete outside of its lock.
+ */
+public final class LeaseRecalls {
+    private static final long COOLDOWN_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+    private static final long COOLDOWN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
+    private static final int COOLDOWNS_MAX = 16_384;
+
+    private final LongSupplier nanoTime;
+    private final Map<Long, Holder> holders = new HashMap<>();
+
+    /** By lease, oldest first. */
+    private final Map<Long, Cooldown> cooldowns = new LinkedHashMap<>();
+
+    private long checkedNanos;
+
+    private record Cooldown(long sinceNanos, long nanos) {}
+
+    private static final class Holder {
+        /** By lease: completes when it is returned. */
+        final Map<Long, CompletableFuture<Void>> recalled = new HashMap<>();
+
+        /** Completes when there is a recall that was not sent yet. */
+        CompletableFuture<Void> news = new CompletableFuture<>();
+
+        long renewedNanos;
+        boolean revoked;
+
+        Holder(long nowNanos) {
+            renewedNanos = nowNanos;
+        }
+    }
+
+    /** @param nanoTime a monotonic clock */
+    public LeaseRecalls(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        checkedNanos = nanoTime.getAsLong();
+    }
+
+    private Holder holder(long journal) {
+        return holders.computeIfAbsent(journal, unknown -> new Holder(nanoTime.getAsLong()));
+    }
+
+    /** Promises not to revoke a journal for {@link LeaseTimes#REVOKE}; ESTALE if that is too late. */
+    public synchronized JournalState renew(LeaseTable table, long journal) {
+        JournalState state = table.journal(journal);
+        Holder holder = holder(journal);
+        if (holder.revoked) {
+            throw LeaseTable.ended(journal);
+        }
+        holder.renewedNanos = nanoTime.getAsLong();
+        return state;
+    }
+
+    /** Completes when {@link #recalled} has something new. The caller completes it when it stops waiting. */
+    public synchronized CompletableFuture<Void> news(long journal) {
+        return holder(journal).news;
+    }
+
+    /** All leases of a journal that others wait for: an earlier reply may have been lost. */
+    public synchronized List<Long> recalled(long journal) {
+        Holder holder = holder(journal);
+        if (holder.news.isDone()) {
+            holder.news = new CompletableFuture<>();
+        }
+        return List.copyOf(holder.recalled.keySet());
+    }
+
+    /** Recalls leases. Completes when {@link #update} finds that their present holders have them no longer. */
+    public CompletableFuture<Void> recall(LeaseTable table, Collection<Long> leases) {
+        List<CompletableFuture<Void>> returns = new ArrayList<>();
+        List<CompletableFuture<Void>> news = new ArrayList<>();
+        synchronized (this) {
+            for (long lease : leases) {
+                long journal = table.holder(lease);
+                if (journal != LeaseTable.NOBODY) {
+                    Holder holder = holder(journal);
+                    returns.add(holder.recalled.computeIfAbsent(lease, first -> {
+                        news.add(holder.news);
+                        return new CompletableFuture<>();
+                    }));
+                }
+            }
+        }
+        news.forEach(future -> future.complete(null));
+        return CompletableFuture.allOf(returns.toArray(CompletableFuture[]::new));
+    }
+
+    /** Ends the recalls that are over in this state. */
+    public void update(LeaseTable table) {
+        List<CompletableFuture<Void>> over = new ArrayList<>();
+        synchronized (this) {
+            holders.forEach((journal, holder) -> holder.recalled.entrySet().removeIf(recall -> {
+                boolean returned = table.holder(recall.getKey()) != journal;
+                if (returned) {
+                    coolDown(recall.getKey());
+                    over.add(recall.getValue());
+                }
+                return returned;
+            }));
+        }
+        over.forEach(future -> future.complete(null));
+    }
+
+    /** A directory that mounts share is faster without a lease, so the pause doubles with each recall. */
+    private void coolDown(long lease) {
+        long now = nanoTime.getAsLong();
+        Cooldown last = cooldowns.remove(lease);
+        long nanos = last == null || now - last.sinceNanos() > 2 * COOLDOWN_NANOS_MAX
+                ? COOLDOWN_NANOS_MIN
+                : Math.min(2 * last.nanos(), COOLDOWN_NANOS_MAX);
+        cooldowns.put(lease, new Cooldown(now, nanos));
+        if (cooldowns.size() > COOLDOWNS_MAX) {
+            cooldowns.remove(cooldowns.keySet().iterator().next());
+        }
+    }
+
+    /** Whether a lease was recalled too recently to be granted again. */
+    public synchronized boolean isCoolingDown(long lease) {
+        Cooldown last = cooldowns.get(lease);
+        return last != null && nanoTime.getAsLong() - last.sinceNanos() < last.nanos();
+    }
+
+    /**
+     * The journals to revoke, which get no renewal from now on: silent ones that somebody waits for, or whose session has ended. To be called
+     * about once a second.
+     */
+    public synchronized List<JournalState> expired(NamesReader names) {
+        long now = nanoTime.getAsLong();
+        if (now - checkedNanos > LeaseTimes.HOLD.toNanos()) {
+            // This process was paused, and renewals may wait in its sockets.
+            holders.values().forEach(holder -> holder.renewedNanos = now);
+        }
+        checkedNanos = now;
+        List<JournalState> expired = new ArrayList<>();
+        Set<Long> open = new HashSet<>();
+        for (JournalState journal : names.leases().journals()) {
+            open.add(journal.getId());
+            Holder holder = holder(journal.getId());
+            holder.revoked |= now - holder.renewedNanos > LeaseTimes.REVOKE.toNanos()
+                    && (!holder.recalled.isEmpty()
+                            || names.session(new SessionId(journal.getSession()))
+                                    .isEmpty());
+            if (holder.revoked) {
+                expired.add(journal);
+            }
+        }
+        holders.entrySet()
+                .removeIf(known -> !open.contains(known.getKey())
+                        && known.getValue().recalled.isEmpty());
+        return expired;
+    }
+}

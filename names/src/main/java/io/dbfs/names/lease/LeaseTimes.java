@@ -1,0 +1,17 @@
+package io.dbfs.names.lease;
+
+import java.time.Duration;
+
+/** Timing of directory leases. A contract between mounts and the supernode, and therefore not configurable. */
+public final class LeaseTimes {
+    /** The longest that a renewal waits for a recall, and so the interval of renewals. */
+    public static final Duration POLL = Duration.ofMillis(400);
+
+    /** A holder uses its leases for this long after it sent the last renewal that was answered. */
+    public static final Duration HOLD = Duration.ofSeconds(2);
+
+    /** A holder that was silent for this long can be revoked: {@link #HOLD}, and a margin for clocks that differ in rate. */
+    public static final Duration REVOKE = Duration.ofSeconds(3);
+
+    private LeaseTimes() {}
+}

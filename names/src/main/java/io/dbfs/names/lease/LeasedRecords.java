@@ -1,0 +1,124 @@
+package io.dbfs.names.lease;
+
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.machine.Transaction;
+import io.dbfs.names.state.NamesReader;
+import io.dbfs.names.state.NamesTables;
+import io.dbfs.names.state.NamesTables.Link;
+import io.dbfs.names.state.NamesTables.Name;
+import io.dbfs.names.state.NamesTables.Pair;
+import io.dbfs.proto.DirectoryEntry;
+import io.dbfs.proto.EntryRecord;
+import io.dbfs.proto.Inode;
+import io.dbfs.proto.InodeType;
+import io.dbfs.proto.LeasedInode;
+import io.dbfs.proto.LeasedNames;
+
+/** Copies what a lease covers from one state to another. */
+public final class LeasedRecords {
+    /** Half of the longest message. */
+    private static final int BYTES_MAX = 4 << 20;
+
+    private LeasedRecords() {}
+
+    /** All that a lease covers; E2BIG if xattrs and symlinks make it too much for a reply. */
+    public static LeasedNames read(NamesReader names, long lease) {
+        LeasedNames.Builder all = LeasedNames.newBuilder();
+        InodeId id = new InodeId(lease);
+        all.addInodes(withRecords(names, names.inode(id).orElseThrow()));
+        long bytes = 0;
+        for (EntryRecord entry : names.entriesAfter(id, 0, Integer.MAX_VALUE)) {
+            all.addEntries(DirectoryEntry.newBuilder()
+                    .setName(entry.getName())
+                    .setInodeId(entry.getInode())
+                    .setType(entry.getType())
+                    .setCookie(entry.getCookie()));
+            Inode inode = names.inode(new InodeId(entry.getInode())).orElseThrow();
+            if (names.leases().leaseOf(inode) == lease) {
+                LeasedInode covered = withRecords(names, inode);
+                all.addInodes(covered);
+                bytes += covered.getSerializedSize();
+            }
+            if (bytes > BYTES_MAX) {
+                throw new FsException(Errno.E2BIG, "inodes of " + id + " (expected: <= " + BYTES_MAX + " bytes)");
+            }
+        }
+        return all.build();
+    }
+
+    private static LeasedInode withRecords(NamesReader names, Inode inode) {
+        InodeId id = new InodeId(inode.getId());
+        LeasedInode.Builder leased = LeasedInode.newBuilder().setInode(inode);
+        if (inode.getHasXattrs()) {
+            names.xattrs(id)
+                    .forEach((name, value) ->
+                            leased.addXattrsBuilder().setName(name).setValue(value));
+        }
+        if (inode.getType() == InodeType.SYMLINK) {
+            leased.setSymlinkTarget(names.target(id));
+        }
+        if (inode.getType() != InodeType.DIRECTORY && inode.getLinkCount() > 1) {
+            names.furtherLinks(id)
+                    .forEach(link -> leased.addLinksBuilder()
+                            .setDirectory(link.directory())
+                            .setCookie(link.cookie()));
+        }
+        return leased.build();
+    }
+
+    /** Writes what {@link #read} has returned. */
+    static void write(Transaction state, long lease, LeasedNames names) {
+        for (DirectoryEntry entry : names.getEntriesList()) {
+            EntryRecord record = EntryRecord.newBuilder()
+                    .setName(entry.getName())
+                    .setInode(entry.getInodeId())
+                    .setType(entry.getType())
+                    .setCookie(entry.getCookie())
+                    .build();
+            NamesTables.ENTRIES.put(state, new Name(lease, entry.getName()), record);
+            NamesTables.COOKIES.put(state, new Pair(lease, entry.getCookie()), record);
+        }
+        for (LeasedInode leased : names.getInodesList()) {
+            InodeId id = new InodeId(leased.getInode().getId());
+            NamesTables.INODES.put(state, id, leased.getInode());
+            leased.getXattrsList()
+                    .forEach(xattr -> NamesTables.XATTRS.put(state, Name.of(id, xattr.getName()), xattr.getValue()));
+            leased.getLinksList()
+                    .forEach(link ->
+                            NamesTables.LINKS.add(state, new Link(id.value(), link.getDirectory(), link.getCookie())));
+            if (!leased.getSymlinkTarget().isEmpty()) {
+                NamesTables.SYMLINKS.put(state, id, leased.getSymlinkTarget());
+            }
+        }
+    }
+
+    /** Deletes an inode with its records; of a directory the entries, but not their inodes. */
+    static void delete(Transaction state, Inode inode) {
+        InodeId id = new InodeId(inode.getId());
+        NamesTables.INODES.delete(state, id);
+        if (inode.getHasXattrs()) {
+            NamesTables.XATTRS.deleteAll(state, Name.first(id), 1);
+        }
+        if (inode.getType() == InodeType.SYMLINK) {
+            NamesTables.SYMLINKS.delete(state, id);
+        }
+        if (inode.getType() == InodeType.DIRECTORY) {
+            NamesTables.ENTRIES.deleteAll(state, Name.first(id), 1);
+            NamesTables.COOKIES.deleteAll(state, new Pair(id.value(), 0), 1);
+        } else if (inode.getLinkCount() > 1) {
+            NamesTables.LINKS.removeAll(state, new Link(id.value(), 0, 0), 1);
+        }
+    }
+
+    /** Whether a holder needs the record with this key. Counters, orphans and owners are the supernode's alone. */
+    static boolean includes(byte[] key) {
+        return NamesTables.INODES.owns(key)
+                || NamesTables.ENTRIES.owns(key)
+                || NamesTables.COOKIES.owns(key)
+                || NamesTables.XATTRS.owns(key)
+                || NamesTables.SYMLINKS.owns(key)
+                || NamesTables.LINKS.owns(key);
+    }
+}

@@ -1,0 +1,80 @@
+package io.dbfs.names.state;
+
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.machine.StateReader;
+import io.dbfs.proto.DirectoryLeaseRecord;
+import io.dbfs.proto.Inode;
+import io.dbfs.proto.InodeType;
+import io.dbfs.proto.JournalState;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads which journal holds which lease. A lease is named by its inode. That of a directory covers the directory, its entries, and those
+ * of their inodes that are no directories, have one link, and have no lease of their own.
+ */
+public final class LeaseTable {
+    /** No journal has this id. */
+    public static final long NOBODY = 0;
+
+    private final StateReader state;
+
+    LeaseTable(StateReader state) {
+        this.state = state;
+    }
+
+    /** Whether the lease of the inode's directory covers it, unless it has one of its own. */
+    public static boolean followsParent(Inode inode) {
+        return inode.getType() != InodeType.DIRECTORY && inode.getLinkCount() == 1 && inode.getParent() != 0;
+    }
+
+    /** The lease that covers an inode, whether somebody holds it or not. */
+    public long leaseOf(Inode inode) {
+        return followsParent(inode) && holder(inode.getId()) == NOBODY ? inode.getParent() : inode.getId();
+    }
+
+    /** The journal that holds a lease, or {@link #NOBODY}. */
+    public long holder(long lease) {
+        return NamesTables.LEASES
+                .get(state, lease)
+                .map(DirectoryLeaseRecord::getJournal)
+                .orElse(NOBODY);
+    }
+
+    /** The leases of a journal. Reads those of all journals. */
+    public List<Long> heldBy(long journal) {
+        List<Long> held = new ArrayList<>();
+        NamesTables.LEASES.scan(state, (lease, record) -> {
+            if (record.getJournal() == journal) {
+                held.add(lease);
+            }
+            return true;
+        });
+        return held;
+    }
+
+    /** An open journal; ESTALE if it has ended. */
+    public JournalState journal(long id) {
+        return NamesTables.JOURNALS.get(state, id).orElseThrow(() -> ended(id));
+    }
+
+    /** The failure of a request for a journal that has ended. */
+    public static FsException ended(long journal) {
+        return new FsException(Errno.ESTALE, "the leases of journal " + journal + " were revoked");
+    }
+
+    /** All open journals: about one for each mount that has had a lease. */
+    public List<JournalState> journals() {
+        List<JournalState> journals = new ArrayList<>();
+        NamesTables.JOURNALS.scan(state, (id, journal) -> journals.add(journal));
+        return journals;
+    }
+
+    /** Whether a mount may have created this inode, and not shipped that yet. */
+    public boolean isReserved(InodeId inode) {
+        return journals().stream()
+                .anyMatch(journal -> journal.getNextInode() <= inode.value() && inode.value() < journal.getEndInode());
+    }
+}

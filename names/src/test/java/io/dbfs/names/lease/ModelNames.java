@@ -1,0 +1,144 @@
+package io.dbfs.names.lease;
+
+import com.google.protobuf.MessageLite;
+import io.dbfs.common.FsException;
+import io.dbfs.machine.ApplyContext;
+import io.dbfs.machine.FeatureLevel;
+import io.dbfs.machine.MessageCommand;
+import io.dbfs.machine.Transaction;
+import io.dbfs.machine.memory.MemoryKvStore;
+import io.dbfs.names.NameReads;
+import io.dbfs.names.NamesMachine;
+import io.dbfs.names.state.NamesReader;
+import io.dbfs.names.state.NamesTables;
+import io.dbfs.proto.EndSessionCommand;
+import io.dbfs.proto.EndSessionOutcome;
+import io.dbfs.proto.Inode;
+import io.dbfs.proto.JournalReply;
+import io.dbfs.proto.LeaseCommand;
+import io.dbfs.proto.NameOperation;
+import io.dbfs.proto.NameOutcome;
+import io.dbfs.proto.NamesCommand;
+import io.dbfs.proto.OpenSessionCommand;
+import io.dbfs.proto.OpenSessionReply;
+import io.dbfs.proto.ReadDirectoryRequest;
+import io.dbfs.proto.ReserveInodesCommand;
+import io.dbfs.proto.ReservedInodes;
+import io.dbfs.proto.StampedNameOperation;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A whole namespace, decided by the supernode's state machine. */
+final class ModelNames {
+    static final NamesMachine MACHINE = new NamesMachine();
+
+    private static final byte[] ALL = {};
+
+    private final Transaction state = new Transaction(new MemoryKvStore().live(), at(1));
+    private long index = 1;
+
+    private ModelNames() {}
+
+    /** With a root directory. */
+    static ModelNames create() {
+        ModelNames names = new ModelNames();
+        MACHINE.upgrade(names.state);
+        // Random operations guess low ids. No program can know the id of an inode that another mount has not shipped.
+        var unused = names.apply(
+                NamesCommand.newBuilder()
+                        .setReserveInodes(ReserveInodesCommand.newBuilder().setCount(100)),
+                ReservedInodes.getDefaultInstance());
+        return names;
+    }
+
+    private static ApplyContext at(long index) {
+        return new ApplyContext(index, 0, 1, FeatureLevel.LOCAL_DECISIONS);
+    }
+
+    ModelNames withoutLeases() {
+        ModelNames copy = new ModelNames();
+        state.scan(ALL, ALL, (key, value) -> {
+            if (!NamesTables.LEASES.owns(key)) {
+                copy.state.put(key, value);
+            }
+            return true;
+        });
+        return copy;
+    }
+
+    NamesReader reader() {
+        return new NamesReader(state);
+    }
+
+    long openSession() {
+        return apply(
+                        NamesCommand.newBuilder().setOpenSession(OpenSessionCommand.getDefaultInstance()),
+                        OpenSessionReply.getDefaultInstance())
+                .getSession();
+    }
+
+    void endSession(long session) {
+        var unused = apply(
+                NamesCommand.newBuilder()
+                        .setEndSession(EndSessionCommand.newBuilder().setSession(session)),
+                EndSessionOutcome.getDefaultInstance());
+    }
+
+    /** @param newInode 0: the next one that no journal has */
+    NameOutcome apply(NameOperation operation, long newInode) {
+        return apply(
+                NamesCommand.newBuilder()
+                        .setOperation(StampedNameOperation.newBuilder()
+                                .setOperation(operation)
+                                .setHomeCluster(1)
+                                .setNewInode(newInode)),
+                NameOutcome.getDefaultInstance());
+    }
+
+    JournalReply apply(LeaseCommand.Builder command) {
+        return apply(NamesCommand.newBuilder().setLease(command), JournalReply.getDefaultInstance());
+    }
+
+    private <O extends MessageLite> O apply(NamesCommand.Builder command, O prototype) {
+        Transaction changes = new Transaction(state, at(++index));
+        O outcome = MACHINE.decide(changes, new MessageCommand<>(command.build(), prototype));
+        changes.mergeInto(state);
+        return outcome;
+    }
+
+    /** All inodes and entries. */
+    List<Object> dump() {
+        List<Object> records = new ArrayList<>();
+        NamesTables.INODES.scan(state, (id, inode) -> records.add(withoutTimes(inode)));
+        NamesTables.ENTRIES.scan(state, (name, entry) -> records.add(List.of(name, entry)));
+        NamesTables.XATTRS.scan(state, (name, value) -> records.add(List.of(name, value)));
+        return records;
+    }
+
+    /** What {@code ls -l} shows of a directory, or its errno. */
+    static Object list(NamesReader names, long directory) {
+        try {
+            return NameReads.readDirectory(
+                            names,
+                            ReadDirectoryRequest.newBuilder()
+                                    .setDirectory(directory)
+                                    .setWithInodes(true)
+                                    .build())
+                    .getEntriesList()
+                    .stream()
+                    .map(entry -> List.of(entry.getName(), withoutTimes(entry.getInode())))
+                    .toList();
+        } catch (FsException e) {
+            return e.errno();
+        }
+    }
+
+    static Inode withoutTimes(Inode inode) {
+        return inode.toBuilder()
+                .clearAtimeNanos()
+                .clearMtimeNanos()
+                .clearCtimeNanos()
+                .clearBirthNanos()
+                .build();
+    }
+}

@@ -1,0 +1,209 @@
+package io.dbfs.supernode.gateway;
+
+import io.dbfs.common.ClusterId;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.TimeSource;
+import io.dbfs.common.watch.InvalidationSubscribers;
+import io.dbfs.names.JournalRules;
+import io.dbfs.names.LeaseCommands;
+import io.dbfs.names.lease.LeaseRecalls;
+import io.dbfs.names.lease.LeaseTimes;
+import io.dbfs.names.lease.LeasedRecords;
+import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.AcquireLeaseRequest;
+import io.dbfs.proto.HomeOffer;
+import io.dbfs.proto.JournalBatch;
+import io.dbfs.proto.JournalEntry;
+import io.dbfs.proto.JournalReply;
+import io.dbfs.proto.JournalState;
+import io.dbfs.proto.KeepLeasesRequest;
+import io.dbfs.proto.LeaseCommand;
+import io.dbfs.proto.LeasesGrpc;
+import io.dbfs.proto.OpenJournalRequest;
+import io.dbfs.supernode.registry.ClusterRegistry;
+import io.dbfs.supernode.replica.Namespace;
+import io.grpc.stub.StreamObserver;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Grants, renews and revokes directory leases, and applies the journals of their holders. No method blocks. */
+public final class LeasesService extends LeasesGrpc.LeasesImplBase {
+    private static final Logger LOG = LoggerFactory.getLogger(LeasesService.class);
+
+    /** Enough for the shares of the clusters to show, since each reply has new ones. */
+    private static final int HOME_OFFERS = 7;
+
+    /** Far above any valid batch; keeps garbage out of the log. */
+    private static final int BATCH_BYTES_MAX = 4 << 20;
+
+    /** Mounts of this release cannot be made to drop all names of a directory. */
+    private static final String RELEASE_WITHOUT_LEASES = "0.1.";
+
+    private final Namespace namespace;
+    private final ClusterRegistry registry;
+    private final InvalidationSubscribers subscribers;
+    private final BooleanSupplier diskExhausted;
+    private final InstantSource clock;
+
+    /** @param diskExhausted whether leases are refused and recalled, so that programs get ENOSPC */
+    public LeasesService(
+            Namespace namespace,
+            ClusterRegistry registry,
+            InvalidationSubscribers subscribers,
+            BooleanSupplier diskExhausted,
+            InstantSource clock) {
+        this.namespace = namespace;
+        this.registry = registry;
+        this.subscribers = subscribers;
+        this.diskExhausted = diskExhausted;
+        this.clock = clock;
+    }
+
+    @Override
+    public void openJournal(OpenJournalRequest request, StreamObserver<JournalReply> client) {
+        send("open journal", namespace.lease(LeaseCommand.newBuilder().setOpen(request)), client);
+    }
+
+    @Override
+    public void acquireLease(AcquireLeaseRequest request, StreamObserver<JournalReply> client) {
+        send(
+                "lease " + request.getInode(),
+                namespace
+                        .read(names -> admit(names, request))
+                        .thenCompose(namespace::lease)
+                        .thenApply(granted -> namespace.readHere(names -> withNames(names, request, granted)))
+                        .thenCompose(granted -> invalidate(request.getInode(), granted)),
+                client);
+    }
+
+    /** Refuses without a commit what cannot be granted. */
+    private LeaseCommand.Builder admit(NamesReader names, AcquireLeaseRequest request) {
+        JournalState journal = namespace.recalls().renew(names.leases(), request.getJournal());
+        LeaseCommands.requireGrantable(names, journal.getId(), request.getInode());
+        if (namespace.recalls().isCoolingDown(request.getInode())
+                || diskExhausted.getAsBoolean()
+                || names.sessions().values().stream()
+                        .anyMatch(session -> session.getVersion().startsWith(RELEASE_WITHOUT_LEASES))) {
+            throw new FsException(Errno.EBUSY, "recalled recently, or the disk is full, or a mount is of release 0.1");
+        }
+        return LeaseCommand.newBuilder().setGrant(request);
+    }
+
+    private static JournalReply withNames(NamesReader names, AcquireLeaseRequest request, JournalReply granted) {
+        if (names.leases().holder(request.getInode()) != request.getJournal()) {
+            throw new FsException(Errno.EBUSY, "the lease was recalled already");
+        }
+        return granted.toBuilder()
+                .setNames(LeasedRecords.read(names, request.getInode()))
+                .build();
+    }
+
+    /** Since the grant's commit nobody else can read what the lease covers, so its batches need no invalidations. */
+    private CompletableFuture<JournalReply> invalidate(long lease, JournalReply granted) {
+        List<Long> inodes = granted.getNames().getInodesList().stream()
+                .map(leased -> leased.getInode().getId())
+                .toList();
+        return subscribers
+                .directoryLeased(lease, inodes, granted.getJournal().getSession())
+                .thenApply(dropped -> granted);
+    }
+
+    @Override
+    public void shipJournal(JournalBatch request, StreamObserver<JournalReply> client) {
+        send("ship journal", ship(request), client);
+    }
+
+    private CompletableFuture<JournalReply> ship(JournalBatch batch) {
+        if (batch.getEntriesCount() > JournalRules.BATCH_ENTRIES_MAX || batch.getSerializedSize() > BATCH_BYTES_MAX) {
+            return CompletableFuture.failedFuture(new FsException(
+                    Errno.E2BIG,
+                    "batch too large (expected: <= " + JournalRules.BATCH_ENTRIES_MAX + " entries, " + BATCH_BYTES_MAX
+                            + " bytes)"));
+        }
+        // The mount has cached names of these directories that it never asked this process for.
+        subscribers.watchNames(
+                batch.getSession(),
+                batch.getEntriesList().stream()
+                        .filter(JournalEntry::hasReturned)
+                        .map(JournalEntry::getReturned)
+                        .toList());
+        return namespace.lease(LeaseCommand.newBuilder().setBatch(batch));
+    }
+
+    @Override
+    public void keepLeases(KeepLeasesRequest request, StreamObserver<JournalReply> client) {
+        send("keep leases", namespace.read(names -> keep(names, request)).thenCompose(reply -> reply), client);
+    }
+
+    private CompletableFuture<JournalReply> keep(NamesReader names, KeepLeasesRequest request) {
+        LeaseRecalls recalls = namespace.recalls();
+        JournalState journal = recalls.renew(names.leases(), request.getJournal());
+        if (diskExhausted.getAsBoolean()) {
+            CompletableFuture<Void> unused =
+                    recalls.recall(names.leases(), names.leases().heldBy(journal.getId()));
+        }
+        return recalls.news(journal.getId())
+                .completeOnTimeout(null, request.getWaits() ? LeaseTimes.POLL.toNanos() : 0, TimeUnit.NANOSECONDS)
+                .thenApply(over -> JournalReply.newBuilder()
+                        .setJournal(journal)
+                        .addAllRecalled(recalls.recalled(journal.getId()))
+                        .build());
+    }
+
+    /** Revokes the leases of silent mounts; called about once a second, whether this process leads or not. */
+    public void tick() {
+        if (!namespace.leads()) {
+            return;
+        }
+        for (JournalState journal : namespace.readHere(namespace.recalls()::expired)) {
+            LOG.info(
+                    "revoking {} directory leases of the silent session {}", journal.getLeases(), journal.getSession());
+            subscribers.invalidateAll(journal.getSession());
+            CompletableFuture<JournalReply> unused = namespace
+                    .lease(LeaseCommand.newBuilder().setRevoke(journal.getId()))
+                    .whenComplete((revoked, failure) -> {
+                        if (failure != null) {
+                            LOG.warn(
+                                    "revoking journal {} failed and is retried: {}",
+                                    journal.getId(),
+                                    failure.toString());
+                        }
+                    });
+        }
+    }
+
+    /** Adds what the leader chooses for operations that it decides itself: home clusters and the time. */
+    private void send(String operation, CompletableFuture<JournalReply> reply, StreamObserver<JournalReply> client) {
+        List<HomeOffer> homes = homes();
+        NamesReplies.send(
+                reply.thenApply(done -> done.toBuilder()
+                        .addAllHomes(homes)
+                        .setTimeNanos(Math.max(done.getTimeNanos(), TimeSource.epochNanos(clock)))
+                        .build()),
+                client,
+                failure -> JournalReply.newBuilder()
+                        .setRefusal(namespace.refusal(operation, failure))
+                        .build());
+    }
+
+    private List<HomeOffer> homes() {
+        List<HomeOffer> offers = new ArrayList<>();
+        for (int i = 0; i < HOME_OFFERS; i++) {
+            registry.chooseHomeCluster()
+                    .ifPresent(usual -> offers.add(HomeOffer.newBuilder()
+                            .setUsual(usual.value())
+                            .setMirrored(registry.chooseMirroredHome()
+                                    .map(ClusterId::value)
+                                    .orElse(0))
+                            .build()));
+        }
+        return offers;
+    }
+}
