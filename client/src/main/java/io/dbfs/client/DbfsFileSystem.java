@@ -264,9 +264,8 @@ public final class DbfsFileSystem implements FileSystem {
 
     /** Drops all cached names and inodes, here and in the kernel, after changes were lost. */
     void invalidateNames() {
-        validity.names().everythingChanged();
-        inodes.clear();
-        nameNotices.all();
+        inodes.changesLost();
+        remoteInvalidations.allNames();
     }
 
     /** Receives invalidations. */

@@ -95,6 +95,15 @@ public record MountConfig(
 
     /** The same with another limit of prefetched data of one open file. */
     public MountConfig withFileReadAhead(long bytes) {
+        return with(bytes, shipDelay);
+    }
+
+    /** The same with directory leases, or without for 0. */
+    public MountConfig withShipDelay(Duration delay) {
+        return with(fileReadAheadBytes, delay);
+    }
+
+    private MountConfig with(long newFileReadAheadBytes, Duration newShipDelay) {
         return new MountConfig(
                 supernodes,
                 mountPoint,
@@ -106,12 +115,12 @@ public record MountConfig(
                 commitDelay,
                 writeBufferBytes,
                 readAheadBytes,
-                bytes,
+                newFileReadAheadBytes,
                 blockCacheBytes,
                 readsHostFiles,
                 accessTimes,
                 directoryTimes,
-                shipDelay);
+                newShipDelay);
     }
 
     WriteLimits writeLimits() {

@@ -15,6 +15,7 @@ import io.dbfs.names.state.Orphans;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.DecidedOperation;
 import io.dbfs.proto.DirectoryLeaseRecord;
+import io.dbfs.proto.HomeOffer;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalEntry;
@@ -37,7 +38,7 @@ public final class LeaseCommands {
     /** Inode ids that a journal gets at a time. When it is revoked, the unused ones are queued for release in one commit. */
     private static final int INODE_RANGE = 8_192;
 
-    /** How far a mount's time may move that of later commands ahead of the log's. */
+    /** How far a mount's time may be ahead of the log's. */
     private static final long AHEAD_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
     private final Transaction state;
@@ -75,6 +76,12 @@ public final class LeaseCommands {
     private JournalReply open(long session) {
         if (names.session(new SessionId(session)).isEmpty()) {
             throw new FsException(Errno.ESTALE, "session " + session + " has ended");
+        }
+        for (JournalState open : names.leases().journals()) {
+            if (open.getSession() == session && open.getApplied() == 0 && open.getLeases() == 0) {
+                // Made by an earlier attempt.
+                return load(open.getId()).save(0);
+            }
         }
         journal.setId(state.at().number()).setSession(session);
         return save(1);
@@ -120,18 +127,18 @@ public final class LeaseCommands {
     /** Applies an operation if it has the same outcome as in the mount. */
     private boolean repeat(DecidedOperation decided) {
         NameOperation operation = decided.getOperation();
-        if (!JournalRules.isLocal(operation) || (operation.hasCreate() && !hasIds())) {
+        if (!JournalRules.isLocal(operation) || (operation.hasCreate() && !(hasIds() && isKnown(decided.getHome())))) {
             return false;
         }
         ApplyContext at = state.at();
-        Transaction own =
-                new Transaction(state, new ApplyContext(at.index(), at.position(), decided.getTimeNanos(), at.level()));
+        long nanos = Math.min(decided.getTimeNanos(), at.timeNanos() + AHEAD_NANOS_MAX);
+        Transaction own = new Transaction(state, new ApplyContext(at.index(), at.position(), nanos, at.level()));
         NameOutcome outcome = JournalRules.decide(own, decided, journal.getNextInode(), journal.getId());
         if (outcome.hasRefusal() || JournalRules.digest(outcome) != decided.getDigest()) {
             return false;
         }
         own.mergeInto(state);
-        latestNanos = Math.max(latestNanos, Math.min(decided.getTimeNanos(), at.timeNanos() + AHEAD_NANOS_MAX));
+        latestNanos = Math.max(latestNanos, nanos);
         if (outcome.getCreated()) {
             journal.setNextInode(journal.getNextInode() + 1);
         }
@@ -144,6 +151,13 @@ public final class LeaseCommands {
             }
         }
         return true;
+    }
+
+    /** Clusters are numbered from 1; 0 is none. */
+    private boolean isKnown(HomeOffer home) {
+        return Math.min(home.getUsual(), home.getMirrored()) >= 0
+                && Math.max(home.getUsual(), home.getMirrored())
+                        <= names.namespace().getLastCluster();
     }
 
     private boolean hasIds() {

@@ -4,12 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.client.DbfsFileSystem;
+import io.dbfs.client.MountConfig;
+import io.dbfs.common.Caller;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.Name;
 import io.dbfs.files.FileChange;
 import io.dbfs.files.FilesGrpc;
 import io.dbfs.files.WatchReply;
 import io.dbfs.files.WatchRequest;
 import io.grpc.Context;
 import io.grpc.Status;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -110,6 +117,34 @@ final class WatchTest extends GatewaySystem {
         List<String> told = watcher.until(change -> change.equals("CREATED /in/now"));
         assertFalse(told.stream().anyMatch(change -> change.contains("/out")), told.toString());
         watcher.close();
+    }
+
+    @Test
+    void aWriteThatPrecedesItsNameUnderALeaseIsReported() {
+        MountConfig config = MountConfig.of(List.of(supernode), "test", "localhost", "test");
+        try (DbfsFileSystem leasing = DbfsFileSystem.connect(config.withShipDelay(Duration.ofHours(1)));
+                DbfsFileSystem other = DbfsFileSystem.connect(config)) {
+            Watcher watcher = new Watcher(as("0:0"), WatchRequest.newBuilder().setPath(bytes("/")));
+            write(
+                    leasing,
+                    leasing.makeDirectory(Caller.ROOT, InodeId.ROOT, Name.of("d"), 0755)
+                            .attributes()
+                            .inode());
+            write(other, InodeId.ROOT);
+            watcher.until(change -> change.equals("WRITTEN /f"));
+            leasing.sync(Caller.ROOT);
+            watcher.until(change -> change.equals("WRITTEN /d/f"));
+            watcher.close();
+        }
+    }
+
+    /** Too much to wait for the journal. */
+    private static void write(DbfsFileSystem mount, InodeId directory) {
+        int writeOnly = 1;
+        var file = mount.create(Caller.ROOT, directory, Name.of("f"), 0644, writeOnly);
+        InodeId inode = file.entry().attributes().inode();
+        mount.write(Caller.ROOT, inode, file.opened().handle(), 0, ByteBuffer.allocate(100_000));
+        mount.release(inode, file.opened().handle());
     }
 
     @Test

@@ -27,6 +27,7 @@ public final class InodeCache implements ContentsCache {
             .executor(Runnable::run)
             .build();
     private final CacheValidity validity;
+    private volatile long lossStamp;
     private final CacheCounts counts = new CacheCounts();
 
     private record CachedInode(
@@ -144,7 +145,11 @@ public final class InodeCache implements ContentsCache {
         return cached == null ? received : cached.identity();
     }
 
-    private static boolean isOlder(Identity received, long stamp, CachedInode old) {
+    private boolean isOlder(Identity received, long stamp, CachedInode old) {
+        long loss = lossStamp;
+        if ((stamp < loss) != (old.stamp() < loss)) {
+            return stamp < loss;
+        }
         long before = old.identity().ctimeNanos();
         return before > received.ctimeNanos() || (before == received.ctimeNanos() && old.stamp() > stamp);
     }
@@ -175,9 +180,10 @@ public final class InodeCache implements ContentsCache {
         return before > now || (before == now && old.stamp() > received.stamp());
     }
 
-    /** Drops all inodes. Needed when changes were lost, because older replies never replace newer ones. */
-    public void clear() {
-        inodes.invalidateAll();
+    /** Changes of this mount were lost: invalidates all names and identities, and lets later replies replace them despite an older ctime. */
+    public void changesLost() {
+        validity.names().everythingChanged();
+        lossStamp = stamp();
     }
 
     /** Drops the inode. */

@@ -29,6 +29,9 @@ public interface ContentsClient {
     /** Applies a command with data that was written under a lock; {@code fence} is null when there is none. */
     ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence);
 
+    /** Returns when the cluster has all commands on this file, which it has at once without directory leases. */
+    default void storeDeferred(InodeId inode) {}
+
     /** Attributes and the first {@code extentsMax} extents, as needed by open(2). */
     FileExtents open(InodeId inode, int extentsMax);
 

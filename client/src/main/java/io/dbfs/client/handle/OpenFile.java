@@ -62,7 +62,8 @@ public final class OpenFile {
     }
 
     public void update(Identity received) {
-        if (received.ctimeNanos() >= identity.ctimeNanos()) {
+        // An outdated identity has the later ctime if its change was lost with a directory lease.
+        if (identityOutdated || received.ctimeNanos() >= identity.ctimeNanos()) {
             identity = received;
             identityOutdated = false;
             // An unnamed file can be linked later.

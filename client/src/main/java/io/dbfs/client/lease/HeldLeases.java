@@ -114,6 +114,20 @@ final class HeldLeases {
         return null;
     }
 
+    /** Waits until a holder is known not to be revoked, or is not the current one. */
+    synchronized void awaitRenewal(LeaseHolder of) {
+        long start = nanoTime.getAsLong();
+        while (of.equals(holder) && of.isActive() && of.validNanos() <= 0) {
+            await("a renewal of directory leases", start);
+        }
+    }
+
+    /** As {@link LeaseHolder#request}. Renewals begin now, because they bring the recalls. */
+    synchronized boolean request(LeaseHolder of, long lease) {
+        notifyAll();
+        return of.request(lease);
+    }
+
     private void await(String what, long startNanos) {
         long left = startNanos + timeoutNanos - nanoTime.getAsLong();
         if (left <= 0) {
@@ -166,8 +180,8 @@ final class HeldLeases {
     /** A request for this holder has failed. Unless a retry may succeed, its leases are gone, with all that it has not shipped. */
     void failed(LeaseHolder of, FsException failure) {
         switch (failure.errno()) {
-            case ETIMEDOUT, EINTR, EIO -> throw failure;
-            default -> lose(of, String.valueOf(failure.getMessage()));
+            case ESTALE, EINVAL, E2BIG, EFBIG -> lose(of, String.valueOf(failure.getMessage()));
+            default -> throw failure;
         }
     }
 

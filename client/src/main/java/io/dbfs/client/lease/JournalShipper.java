@@ -72,6 +72,8 @@ final class JournalShipper {
 
     private void send(LeaseHolder holder, LeaseJournal.Batch batch) {
         try {
+            // Nothing would collect contents that are stored after a revocation.
+            held.awaitRenewal(holder);
             // Contents first, so that a crash never leaves an empty file where a whole one was renamed.
             files.storeUpTo(batch.newestFile());
             // If the journal was lost meanwhile, so were contents that these names need.

@@ -46,7 +46,7 @@ final class LeaseRequests {
     /** Asks for a lease. Returns what it covers; empty if it was refused. Fails if the supernode does not answer. */
     Optional<LeasedNames> acquire(long lease) {
         LeaseHolder holder = open();
-        if (holder == null || !held.get(() -> holder.request(lease))) {
+        if (holder == null || !held.request(holder, lease)) {
             return Optional.empty();
         }
         try {

@@ -21,8 +21,8 @@ import java.util.Optional;
 /** Executes commands under leases where it has or can get them, and at the supernode otherwise. Thread-safe; blocks. */
 record LeasedChanges(
         NamesClient supernode, HeldLeases held, JournalShipper shipper, LeaseRequests requests, LeaseDemand demand) {
-    /** A rename may need its source's directory, its source and its target. */
-    private static final int FURTHER_LEASES_MAX = 3;
+    /** A rename may need those of its source and its target. */
+    private static final int FURTHER_LEASES_MAX = 2;
 
     NameOutcome execute(Caller caller, NameCommand command) {
         if (command instanceof NameCommand.TouchInodes touch) {
@@ -59,11 +59,19 @@ record LeasedChanges(
                 });
             } catch (NotLeasedException missing) {
                 // One more lease is cheaper than the recall of those that are here.
-                if (further == FURTHER_LEASES_MAX || !acquire(new InodeId(missing.inode()))) {
+                InodeId inode = new InodeId(missing.inode());
+                if (further == FURTHER_LEASES_MAX || mayBeAncestor(command, inode) || !acquire(inode)) {
                     return Optional.empty();
                 }
             }
         }
+    }
+
+    /** A directory that moves to another parent needs all ancestors, which other mounts are likely to use. */
+    private static boolean mayBeAncestor(NameCommand command, InodeId missing) {
+        return command instanceof NameCommand.Rename rename
+                && !rename.from().parent().equals(rename.entry().parent())
+                && !rename.from().parent().equals(missing);
     }
 
     @CanIgnoreReturnValue

@@ -38,6 +38,11 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
     }
 
     @Override
+    public void storeDeferred(InodeId inode) {
+        files.store(List.of(inode));
+    }
+
+    @Override
     public FileExtents open(InodeId inode, int extentsMax) {
         return map(inode, () -> cluster.open(inode, extentsMax));
     }

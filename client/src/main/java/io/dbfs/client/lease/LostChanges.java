@@ -50,6 +50,8 @@ final class LostChanges {
             LOG.warn("lost: {}", TextFormat.shortDebugString(operation));
             Arrays.stream(pending.changed()).forEach(inodes::add);
         }
+        // For syncfs(2).
+        inodes.add(InodeId.ROOT.value());
         while (inodes.size() > INODES_MAX) {
             inodes.remove(inodes.iterator().next());
         }

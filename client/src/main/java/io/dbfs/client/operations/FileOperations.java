@@ -292,7 +292,7 @@ public final class FileOperations {
     public PendingLock lock(LockOwner owner, Lock lock, boolean waits) {
         OpenFile file = handles.get(owner.handle()).file();
         // The cluster grants a lock with the file's attributes, so it must have what was deferred under a lease.
-        names.sync(file.inode());
+        files.home(file).contents().storeDeferred(file.inode());
         PendingLock pending = locks.lock(file, files.home(file), owner, lock, waits);
         if (!handles.isOpen(owner.handle())) {
             // Released between the calls above, because the program was killed.

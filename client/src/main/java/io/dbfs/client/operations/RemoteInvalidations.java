@@ -49,15 +49,19 @@ public final class RemoteInvalidations {
 
     private CompletableFuture<Void> names(Invalidations invalidations) {
         if (invalidations.everything()) {
-            // The kernel's cache entries of closed files expire within a second.
-            open.forEach(file -> identityChanged(file.inode()));
-            nameNotices.all();
+            allNames();
         }
         invalidations.inodes().forEach(this::identityChanged);
         return CompletableFuture.allOf(Stream.concat(
                         invalidations.entries().stream().map(entry -> nameNotices.entry(entry.parent(), entry.name())),
                         invalidations.directories().stream().map(nameNotices::directory))
                 .toArray(CompletableFuture[]::new));
+    }
+
+    /** Any name and identity may have changed. The kernel's attributes of closed files expire within a second. */
+    public void allNames() {
+        open.forEach(file -> identityChanged(file.inode()));
+        nameNotices.all();
     }
 
     /** The listener for changes of a cluster's files. */

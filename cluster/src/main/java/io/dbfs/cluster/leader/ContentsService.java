@@ -182,7 +182,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
     /** Refuses operations that this version does not know: in the log they would halt every replica. */
     private CompletableFuture<ContentsOutcome> propose(ContentsOperation request, boolean hasRoom) {
         if (request.getOperationCase() == ContentsOperation.OperationCase.OPERATION_NOT_SET
-                || (request.hasInitialize() && !knowsInitialize())) {
+                || (request.hasInitialize() && group.leads() && !knowsInitialize())) {
             return CompletableFuture.completedFuture(ContentsOutcome.newBuilder()
                     .setRefusal(Refusals.of(Errno.EOPNOTSUPP, "operation unknown to this version"))
                     .build());

@@ -1,5 +1,7 @@
 package io.dbfs.names.lease;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import com.google.protobuf.MessageLite;
 import io.dbfs.common.FsException;
 import io.dbfs.machine.ApplyContext;
@@ -19,9 +21,12 @@ import io.dbfs.proto.LeaseCommand;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import io.dbfs.proto.NamesCommand;
+import io.dbfs.proto.NodeReportReply;
 import io.dbfs.proto.OpenSessionCommand;
 import io.dbfs.proto.OpenSessionReply;
 import io.dbfs.proto.ReadDirectoryRequest;
+import io.dbfs.proto.RegisterClusterCommand;
+import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.ReserveInodesCommand;
 import io.dbfs.proto.ReservedInodes;
 import io.dbfs.proto.StampedNameOperation;
@@ -48,6 +53,16 @@ final class ModelNames {
                 NamesCommand.newBuilder()
                         .setReserveInodes(ReserveInodesCommand.newBuilder().setCount(100)),
                 ReservedInodes.getDefaultInstance());
+        var registered = names.apply(
+                NamesCommand.newBuilder()
+                        .setRegisterCluster(RegisterClusterCommand.newBuilder()
+                                .setCluster(RegisteredCluster.newBuilder()
+                                        .setName("c")
+                                        .setUuid("c"))),
+                NodeReportReply.getDefaultInstance());
+        assertFalse(registered.hasRefusal());
+        // Its id stays valid. Queuing a range of ids for it at each revocation would take most of the model's time.
+        NamesTables.CLUSTERS.delete(names.state, 1L);
         return names;
     }
 

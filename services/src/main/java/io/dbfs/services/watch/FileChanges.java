@@ -13,13 +13,21 @@ import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.VisiblePaths;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Translates changes of inodes to changes of paths. Used by one thread at a time. */
 final class FileChanges {
+    /** As many files as the journal of a mount has. */
+    private static final int EARLY_WRITES_MAX = 4_096;
+
     private final VisiblePaths paths;
+
+    /** The last write of files without a path, oldest first: under a directory lease, contents are stored before their name. */
+    private final Map<Long, Change> earlyWrites = new LinkedHashMap<>();
 
     FileChanges(VisiblePaths paths) {
         this.paths = paths;
@@ -58,6 +66,7 @@ final class FileChanges {
             if (!repeated) {
                 translate(change).ifPresent(visible::add);
             }
+            earlyWrite(change).ifPresent(visible::add);
         }
         return visible;
     }
@@ -78,13 +87,33 @@ final class FileChanges {
             case CREATED, LINKED -> entry(change, change.getParent(), change.getName(), ChangeType.CREATED);
             case UNLINKED -> entry(change, change.getParent(), change.getName(), ChangeType.DELETED);
             case RENAMED -> moved(change);
-            case WRITTEN -> file(change, ChangeType.WRITTEN);
+            case WRITTEN -> written(change);
             case ATTRIBUTES -> file(change, ChangeType.ATTRIBUTES);
             case XATTRS -> file(change, ChangeType.TAGS);
             // The namespace has reported a dropped file as deleted. Other kinds are of a newer version, unknown to
             // clients.
             case DROPPED, CHANGE_KIND_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
         };
+    }
+
+    private Optional<FileChange> written(Change change) {
+        Optional<FileChange> visible = file(change, ChangeType.WRITTEN);
+        earlyWrites.remove(change.getInode());
+        if (visible.isEmpty()) {
+            earlyWrites.put(change.getInode(), change);
+            if (earlyWrites.size() > EARLY_WRITES_MAX) {
+                earlyWrites.remove(earlyWrites.keySet().iterator().next());
+            }
+        }
+        return visible;
+    }
+
+    /** The write that came before this change, if that creates its file. */
+    private Optional<FileChange> earlyWrite(Change change) {
+        Change write = change.getKind() == ChangeKind.CREATED ? earlyWrites.remove(change.getInode()) : null;
+        return write == null
+                ? Optional.empty()
+                : entry(write, change.getParent(), change.getName(), ChangeType.WRITTEN);
     }
 
     private Optional<FileChange> entry(Change change, long directory, ByteString name, ChangeType type) {

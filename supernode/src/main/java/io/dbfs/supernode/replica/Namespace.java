@@ -133,6 +133,10 @@ public final class Namespace {
 
     /** Applies a command on leases; a refusal fails the future with an {@link FsException}. */
     public CompletableFuture<JournalReply> lease(LeaseCommand.Builder command) {
+        if (!leads()) {
+            // A follower's feature level may be out of date.
+            return CompletableFuture.failedFuture(notLeader());
+        }
         if (featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
             return CompletableFuture.failedFuture(
                     new FsException(Errno.EOPNOTSUPP, "there are no directory leases before: dbfs upgrade finalize"));

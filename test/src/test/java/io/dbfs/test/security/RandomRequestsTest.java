@@ -14,6 +14,7 @@ import io.dbfs.proto.CapabilitiesGrpc;
 import io.dbfs.proto.ChunkControlGrpc;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ExportsGrpc;
+import io.dbfs.proto.LeasesGrpc;
 import io.dbfs.proto.LocksGrpc;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.NamesGrpc;
@@ -90,6 +91,7 @@ final class RandomRequestsTest {
             for (ServiceDescriptor service : List.of(
                     NamesGrpc.getServiceDescriptor(),
                     SessionsGrpc.getServiceDescriptor(),
+                    LeasesGrpc.getServiceDescriptor(),
                     SecurityGrpc.getServiceDescriptor(),
                     UsersGrpc.getServiceDescriptor(),
                     ExportsGrpc.getServiceDescriptor(),
