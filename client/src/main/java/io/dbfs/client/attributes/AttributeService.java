@@ -40,6 +40,7 @@ public final class AttributeService {
     private final OpenFiles open;
     private final EofPageGuard eofPages;
     private final ContentMaps maps = new ContentMaps();
+    private final ReleasedOrphans released = new ReleasedOrphans();
     private final AtimeTracker atimes;
 
     public AttributeService(
@@ -95,6 +96,8 @@ public final class AttributeService {
     public Attributes ofNew(Identity identity) {
         if (identity.hasContents()) {
             cache.isNew(identity);
+            // An unnamed file can be listed as an orphan before it is open here.
+            released.remove(identity.inode());
         }
         return AttributeViews.merge(identity, ContentsAttributes.none(identity.inode()));
     }
@@ -134,9 +137,10 @@ public final class AttributeService {
         }
     }
 
-    /** Whether the inode is cached. */
-    public boolean isCached(InodeId inode) {
-        return cache.oldIdentity(inode) != null;
+    /** Whether the file may be deleted even if it is opened now. To be asked once it is among the open files. */
+    public boolean isReleased(InodeId inode) {
+        // An outdated list of orphans may have named an unnamed file that has been linked since.
+        return released.contains(inode) && identity(inode).linkCount() == 0;
     }
 
     /** Called when the inode's last link was removed. Returns whether this mount can release it, because it is not open. */
@@ -146,9 +150,13 @@ public final class AttributeService {
         if (last != null && RemovedInode.isLeftOf(last)) {
             cache.update(RemovedInode.of(last), cache.stamp());
         } else if (file == null) {
-            // A concurrent open either misses the cache entry or shows up in the second look.
+            // A concurrent open either finds it released or shows up in the second look.
             cache.forget(inode);
+            boolean isNew = released.add(inode);
             file = open.get(inode);
+            if (file != null && isNew) {
+                released.remove(inode);
+            }
         }
         if (file != null) {
             file.orphaned();

@@ -165,8 +165,13 @@ public final class Session implements AutoCloseable {
     private void releaseQueued() {
         List<InodeId> batch = new ArrayList<>();
         while (releases.drainTo(batch, RELEASES_PER_OPERATION) > 0) {
-            // If a release is lost, the supernode lists the inode again.
-            NameOutcome unused = supernode.call(NameCalls.executeIdempotent(new NameCommand.ReleaseOrphans(id, batch)));
+            // A file may have been opened again since its last close.
+            batch.removeIf(inode -> !holder.tryRelease(inode));
+            if (!batch.isEmpty()) {
+                // If a release is lost, the supernode lists the inode again.
+                NameOutcome unused =
+                        supernode.call(NameCalls.executeIdempotent(new NameCommand.ReleaseOrphans(id, batch)));
+            }
             batch.clear();
         }
     }

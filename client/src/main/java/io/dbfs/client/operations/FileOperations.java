@@ -118,9 +118,9 @@ public final class FileOperations {
         requireRegular(identity);
         OpenFile file = files.open(identity);
         try {
-            if (!stats.isCached(inode) && stats.identity(inode).linkCount() == 0) {
-                // Released as an orphan between the two calls above.
-                throw new FsException(Errno.ENOENT, inode + " does not exist");
+            if (stats.isReleased(inode)) {
+                // The kernel then looks the name up again, which may lead to a new file.
+                throw new FsException(Errno.ESTALE, inode + " was deleted");
             }
             if (flags.truncates()) {
                 dropCapability(caller, file);
