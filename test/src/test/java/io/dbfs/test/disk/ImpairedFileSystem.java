@@ -61,7 +61,7 @@ final class ImpairedFileSystem extends ForwardingFileSystem {
             change();
         }
         if (state != DiskState.IGNORING_SYNCS) {
-super.fsync(inode, handle, dataOnly);
-}
+            super.fsync(inode, handle, dataOnly);
+        }
     }
 }

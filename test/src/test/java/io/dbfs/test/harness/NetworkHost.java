@@ -160,9 +160,11 @@ public final class NetworkHost implements AutoCloseable {
      * A main class of the product or the tests as a process that has only the network of this host, so that the test can signal it and
      * replace its disk. Not started; close it.
      */
-    public ServerProcess process(String name, Path log, Map<String, String> environment, String mainClass, String... arguments) {
+    public ServerProcess process(
+            String name, Path log, Map<String, String> environment, String mainClass, String... arguments) {
         return new ServerProcess(name, log, () -> {
-            ProcessBuilder builder = DbfsCommand.builder(SharedClasses.flagsWithTests(), mainClass, SERVER_HEAP_MEGABYTES, List.of(arguments));
+            ProcessBuilder builder = DbfsCommand.builder(
+                    SharedClasses.flagsWithTests(), mainClass, SERVER_HEAP_MEGABYTES, List.of(arguments));
             builder.command().addAll(0, List.of("nsenter", "--target=" + first.pid(), "--net", "--uts"));
             builder.environment().putAll(environment);
             return builder;

@@ -35,9 +35,8 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Starts it, or starts it again. */
     public void start() {
-        ProcessBuilder builder = command.get()
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        ProcessBuilder builder =
+                command.get().redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         try {
             process = builder.start();
         } catch (IOException e) {

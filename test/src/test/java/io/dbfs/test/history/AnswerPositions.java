@@ -88,7 +88,8 @@ final class AnswerPositions extends MessageInterceptor {
             return operation.toBuilder().setWithLogPosition(true).build();
         }
         if (request instanceof ContentsOperation operation
-                && (operation.hasAppend() || operation.hasClone()
+                && (operation.hasAppend()
+                        || operation.hasClone()
                         || operation.getCommit().getExtentsCount() > 0
                         || operation.getSetContents().hasSize())) {
             return operation.toBuilder().setWithLogPosition(true).build();

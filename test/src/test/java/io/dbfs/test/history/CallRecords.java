@@ -43,7 +43,14 @@ final class CallRecords implements Consumer<RecordedCall> {
             }
         }
         Stream<RecordedCall> expiries = held.values().stream()
-                .map(lock -> new RecordedCall(lock.process(), CallKind.UNLOCK, lock.arguments(), "", lock.startNanos(), lock.endNanos(), new Missing()));
+                .map(lock -> new RecordedCall(
+                        lock.process(),
+                        CallKind.UNLOCK,
+                        lock.arguments(),
+                        "",
+                        lock.startNanos(),
+                        lock.endNanos(),
+                        new Missing()));
         return Stream.concat(calls.values().stream(), expiries).toList();
     }
 }

@@ -31,7 +31,9 @@ enum Fault {
     }
 
     static Fault random(RandomGenerator random) {
-        List<Fault> weighted = Arrays.stream(values()).flatMap(fault -> Collections.nCopies(fault.weight, fault).stream()).toList();
+        List<Fault> weighted = Arrays.stream(values())
+                .flatMap(fault -> Collections.nCopies(fault.weight, fault).stream())
+                .toList();
         return weighted.get(random.nextInt(weighted.size()));
     }
 }

@@ -32,7 +32,8 @@ final class FaultsHistoryTest {
 
     private static void record(Deployment deployment, String directory, long seed) throws Exception {
         RecordedSystem system = new RecordedSystem(deployment.supernodeAddresses(), directory, false);
-        HistoryRecorder recorder = new HistoryRecorder(PROGRAMS, seed, process -> system.mount(process, MountLayers.NONE));
+        HistoryRecorder recorder =
+                new HistoryRecorder(PROGRAMS, seed, process -> system.mount(process, MountLayers.NONE));
         recorder.requireRight(recorder.recordDuring(new RandomFaults(deployment, seed, DURATION)));
     }
 }

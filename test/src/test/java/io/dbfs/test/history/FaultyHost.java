@@ -45,7 +45,8 @@ final class FaultyHost implements AutoCloseable {
 
     /** Adds a process, which the next {@link #mend} starts. */
     ServerProcess add(String name, String mainClass, String... arguments) {
-        ServerProcess process = network.process(name, directory.resolve(name + ".log"), clock.environment(), mainClass, arguments);
+        ServerProcess process =
+                network.process(name, directory.resolve(name + ".log"), clock.environment(), mainClass, arguments);
         processes.add(process);
         down.add(process);
         return process;
@@ -116,7 +117,9 @@ final class FaultyHost implements AutoCloseable {
 
     /** The names of the processes that have ended without a fault. */
     Stream<String> crashed() {
-        return processes.stream().filter(process -> !process.isAlive() && !down.contains(process)).map(ServerProcess::name);
+        return processes.stream()
+                .filter(process -> !process.isAlive() && !down.contains(process))
+                .map(ServerProcess::name);
     }
 
     @Override

@@ -21,7 +21,8 @@ final class FaultyRun {
     private static final Duration CALM_MAX = Duration.ofSeconds(8);
     private static final int CALM_CALLS_MIN = 30;
     private static final long RECORDED_BYTES_PER_CALL = 150;
-    private static final List<Duration> CLOCK_OFFSETS = List.of(Duration.ZERO, Duration.ofSeconds(10), Duration.ofMinutes(5), Duration.ofHours(3), Duration.ofDays(400));
+    private static final List<Duration> CLOCK_OFFSETS = List.of(
+            Duration.ZERO, Duration.ofSeconds(10), Duration.ofMinutes(5), Duration.ofHours(3), Duration.ofDays(400));
 
     private final FaultySystem system;
     private final long seed;
@@ -63,7 +64,10 @@ final class FaultyRun {
 
     /** About how many calls have been made. */
     long calls() {
-        return recorders.stream().mapToLong(recorder -> recorder.files().recordedBytes()).sum() / RECORDED_BYTES_PER_CALL;
+        return recorders.stream()
+                        .mapToLong(recorder -> recorder.files().recordedBytes())
+                        .sum()
+                / RECORDED_BYTES_PER_CALL;
     }
 
     void inject(Fault fault) throws IOException {
@@ -109,14 +113,16 @@ final class FaultyRun {
         others.remove(host);
         boolean outwards = random.nextBoolean();
         String direction = outwards ? " to " : " from ";
-        return name(host) + direction + hit(random.nextBoolean() ? others : List.of(oneOf(others)), other -> {
-            if (bothWays || outwards) {
-                host.cutOff(other);
-            }
-            if (bothWays || !outwards) {
-                other.cutOff(host);
-            }
-        });
+        return name(host)
+                + direction
+                + hit(random.nextBoolean() ? others : List.of(oneOf(others)), other -> {
+                    if (bothWays || outwards) {
+                        host.cutOff(other);
+                    }
+                    if (bothWays || !outwards) {
+                        other.cutOff(host);
+                    }
+                });
     }
 
     private String jump(FaultyHost host) throws IOException {
@@ -142,7 +148,9 @@ final class FaultyRun {
     }
 
     private void collect(Recorder recorder, CallRecords records) throws IOException {
-        system.await(recorder.process().name() + " ends its task", () -> !recorder.files().hasTask());
+        system.await(
+                recorder.process().name() + " ends its task",
+                () -> !recorder.files().hasTask());
         recorder.files().records().forEach(records);
     }
 

@@ -39,8 +39,13 @@ final class FaultySystem implements AutoCloseable {
         this.directory = directory;
         try {
             // Before the disks: a new namespace would keep copies of their mounts.
-            List<NetworkHost> namespaces = network.start(directory, numbered("host", nodes).toArray(String[]::new));
-            MemoryDisks mounted = MemoryDisks.mount(directory, seed, Stream.concat(numbered("supernode", SUPERNODES), numbered("node", nodes)).toList());
+            List<NetworkHost> namespaces =
+                    network.start(directory, numbered("host", nodes).toArray(String[]::new));
+            MemoryDisks mounted = MemoryDisks.mount(
+                    directory,
+                    seed,
+                    Stream.concat(numbered("supernode", SUPERNODES), numbered("node", nodes))
+                            .toList());
             disks = Optional.of(mounted);
             for (NetworkHost namespace : namespaces) {
                 addHost(new FaultyHost(namespace, address(hosts.size()), directory, mounted), nodes, nodeSettings);
@@ -63,12 +68,17 @@ final class FaultySystem implements AutoCloseable {
         hosts.add(host);
         String node = "node" + number;
         // The lease is shorter than some faults, so that locks are lost.
-        host.addServer(node, "node", member(node, number, NODE_PORT, nodes) + """
+        host.addServer(
+                node,
+                "node",
+                member(node, number, NODE_PORT, nodes)
+                        + """
                 cluster: main
                 name: %s
                 supernodes: [%s]
                 lock_lease: 5s
-                """.formatted(node, addresses(SUPERNODE_PORT, SUPERNODES)) + nodeSettings);
+                """.formatted(node, addresses(SUPERNODE_PORT, SUPERNODES))
+                        + nodeSettings);
         if (number < SUPERNODES) {
             String supernode = "supernode" + number;
             host.addServer(supernode, "supernode", member(supernode, number, SUPERNODE_PORT, SUPERNODES));
@@ -94,7 +104,9 @@ final class FaultySystem implements AutoCloseable {
     }
 
     private static String addresses(int port, int count) {
-        return IntStream.range(0, count).mapToObj(host -> address(host) + ":" + port).collect(Collectors.joining(","));
+        return IntStream.range(0, count)
+                .mapToObj(host -> address(host) + ":" + port)
+                .collect(Collectors.joining(","));
     }
 
     List<FaultyHost> hosts() {
@@ -107,7 +119,12 @@ final class FaultySystem implements AutoCloseable {
             String name = "p" + recorders.size();
             FaultyHost host = hosts.get(recorders.size() % hosts.size());
             Path files = Files.createDirectory(directory.resolve(name));
-            ServerProcess process = host.add(name, RecorderProgram.class.getName(), name, addresses(SUPERNODE_PORT, SUPERNODES), files.toString());
+            ServerProcess process = host.add(
+                    name,
+                    RecorderProgram.class.getName(),
+                    name,
+                    addresses(SUPERNODE_PORT, SUPERNODES),
+                    files.toString());
             recorders.add(new Recorder(host, process, new RecorderFiles(files)));
         }
         return List.copyOf(recorders.subList(0, count));
@@ -125,7 +142,8 @@ final class FaultySystem implements AutoCloseable {
 
     /** Waits for something that a system without faults must reach; fails at once if a process crashes. */
     void await(String what, BooleanSupplier condition) {
-        Await.until(what, RECOVERY_MAX, () -> condition.getAsBoolean() || !crashed().isEmpty());
+        Await.until(
+                what, RECOVERY_MAX, () -> condition.getAsBoolean() || !crashed().isEmpty());
         if (!crashed().isEmpty()) {
             throw new AssertionError("ended without a fault: " + crashed());
         }
@@ -143,7 +161,7 @@ final class FaultySystem implements AutoCloseable {
     public void close() {
         try (network) {
             hosts.forEach(FaultyHost::close);
-disks.ifPresent(MemoryDisks::close);
+            disks.ifPresent(MemoryDisks::close);
         }
     }
 }

@@ -30,9 +30,13 @@ final class FinalReads {
 
     static void run(Function<String, RecordedMount> mounts, Consumer<RecordedCall> records, List<String> journals) {
         try (RecordedMount mount = mounts.apply("end")) {
-            List<String> files = new ArrayList<>(RandomProgram.FILES.stream().map(mount::file).toList());
+            List<String> files = new ArrayList<>(
+                    RandomProgram.FILES.stream().map(mount::file).toList());
             FinalReads reads = new FinalReads(mount, records);
-            SharedNames.PATHS.stream().map(path -> reads.read(CallKind.LOOKUP, path)).filter(SharedNames::isFile).forEach(files::add);
+            SharedNames.PATHS.stream()
+                    .map(path -> reads.read(CallKind.LOOKUP, path))
+                    .filter(SharedNames::isFile)
+                    .forEach(files::add);
             files.forEach(file -> reads.read(CallKind.READ, file));
             journals.forEach(file -> reads.read(CallKind.JOURNAL_READ, file));
         }

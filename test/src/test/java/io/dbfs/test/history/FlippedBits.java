@@ -17,8 +17,14 @@ final class FlippedBits {
     /** Flips one bit in each of the newest chunks, which are the ones that will be read. Returns how many were flipped. */
     static int inChunks(Path disk, RandomGenerator random) {
         // Unlike Files.walk, find goes on when files vanish.
-        String newest = Shell.run(Path.of("/"), "(find '" + disk + "' -name '*.chunk' -size +0 -printf '%C@ %p\\n' 2>/dev/null || true) | sort -rn | cut -d' ' -f2-");
-        return newest.lines().limit(FILES_MAX).mapToInt(file -> flip(Path.of(file), random) ? 1 : 0).sum();
+        String newest = Shell.run(
+                Path.of("/"),
+                "(find '" + disk
+                        + "' -name '*.chunk' -size +0 -printf '%C@ %p\\n' 2>/dev/null || true) | sort -rn | cut -d' ' -f2-");
+        return newest.lines()
+                .limit(FILES_MAX)
+                .mapToInt(file -> flip(Path.of(file), random) ? 1 : 0)
+                .sum();
     }
 
     private static boolean flip(Path file, RandomGenerator random) {

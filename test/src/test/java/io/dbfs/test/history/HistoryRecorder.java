@@ -97,7 +97,12 @@ final class HistoryRecorder {
     private void run(int number, BooleanSupplier goesOn) {
         boolean hasEnded = false;
         try {
-            RandomProgram.run("p" + number, seed * programs + number, mounts, records, () -> !hasFailed.get() && goesOn.getAsBoolean());
+            RandomProgram.run(
+                    "p" + number,
+                    seed * programs + number,
+                    mounts,
+                    records,
+                    () -> !hasFailed.get() && goesOn.getAsBoolean());
             hasEnded = true;
         } finally {
             hasFailed.compareAndSet(false, !hasEnded);

@@ -18,10 +18,13 @@ final class JournalCheck {
 
     static Optional<HistoryViolation> check(List<RecordedCall> calls) {
         Map<String, JournalCheck> journals = new HashMap<>();
-        for (RecordedCall call : calls.stream().sorted(Comparator.comparingLong(RecordedCall::startNanos)).toList()) {
+        for (RecordedCall call : calls.stream()
+                .sorted(Comparator.comparingLong(RecordedCall::startNanos))
+                .toList()) {
             JournalCheck journal = journals.computeIfAbsent(call.arguments().get(0), first -> new JournalCheck());
             if (!journal.accepts(call)) {
-                return Optional.of(new HistoryViolation(call, "the first " + journal.synced + " or more characters of " + journal.written));
+                return Optional.of(new HistoryViolation(
+                        call, "the first " + journal.synced + " or more characters of " + journal.written));
             }
         }
         return Optional.empty();

@@ -70,7 +70,8 @@ final class ModelState {
         if (values.containsKey(path(path))) {
             return Errno.EEXIST.name();
         }
-        boolean isNew = inode.matches("\\d[^:]*" + typeSuffix) && values.putIfAbsent("inode " + inode.replace(typeSuffix, ""), path) == null;
+        boolean isNew = inode.matches("\\d[^:]*" + typeSuffix)
+                && values.putIfAbsent("inode " + inode.replace(typeSuffix, ""), path) == null;
         values.put(path(path), inode);
         return isNew ? inode : "the id of a new inode";
     }

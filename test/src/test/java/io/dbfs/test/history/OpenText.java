@@ -21,7 +21,8 @@ final class OpenText implements AutoCloseable {
 
     private static final int LONG_UNIT_BYTES = 20_000;
     private static final Lock WHOLE_FILE = new Lock(true, true, 0, Long.MAX_VALUE, 1);
-    private static final ThreadLocal<byte[]> BUFFER = ThreadLocal.withInitial(() -> new byte[UNITS_MAX * LONG_UNIT_BYTES]);
+    private static final ThreadLocal<byte[]> BUFFER =
+            ThreadLocal.withInitial(() -> new byte[UNITS_MAX * LONG_UNIT_BYTES]);
 
     private final FileSystem fileSystem;
     private final InodeId inode;
@@ -87,7 +88,10 @@ final class OpenText implements AutoCloseable {
     }
 
     void lock() {
-        fileSystem.lock(new LockOwner(inode, handle, 1), WHOLE_FILE, false).ask().join();
+        fileSystem
+                .lock(new LockOwner(inode, handle, 1), WHOLE_FILE, false)
+                .ask()
+                .join();
     }
 
     void unlock() {

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 enum PlantedMistake {
     /** Names are looked up in a cache that misses invalidations. */
     NAMES_CACHED_FOR_EVER(port(CachedNames::new)),
-    /** The mount's own cache misses one invalidation. */
+    /** The mount's own cache misses single invalidations. */
     MISSED_INVALIDATION(() -> MountLayers.network(new MissedInvalidations())),
     /** Some reads return what the file held when this mount read it first. */
     OLD_CONTENTS(port(OldContents::new)),

@@ -17,8 +17,6 @@ final class RandomFaults implements HistoryRecorder.Faults {
     private static final Duration CALM_MAX = Duration.ofMinutes(3);
     private static final int FAULT_MILLIS_MAX = 4_000;
 
-
-
     private final Deployment deployment;
     private final SplittableRandom random;
     private final Duration duration;

@@ -39,16 +39,24 @@ final class RandomProgram {
      *
      * @param mounts mounts anew, for a process of this name
      */
-    static void run(String name, long seed, Function<String, RecordedMount> mounts, Consumer<RecordedCall> records, BooleanSupplier goesOn) {
+    static void run(
+            String name,
+            long seed,
+            Function<String, RecordedMount> mounts,
+            Consumer<RecordedCall> records,
+            BooleanSupplier goesOn) {
         SplittableRandom random = new SplittableRandom(seed);
         for (int life = 0; goesOn.getAsBoolean(); life++) {
             try (RecordedMount mount = mounts.apply(name + "." + life)) {
                 RandomProgram program = new RandomProgram(mount, random, records);
-                while (mount.isUsable() && program.journalLength + TEXT_MAX < OpenText.UNITS_MAX && goesOn.getAsBoolean()) {
+                while (mount.isUsable()
+                        && program.journalLength + TEXT_MAX < OpenText.UNITS_MAX
+                        && goesOn.getAsBoolean()) {
                     program.step();
                 }
             } catch (FsException unreachable) {
-                // Only calls that are not recorded fail like this, after the mount's timeout; the next mount tries again.
+                // Only calls that are not recorded fail like this, after the mount's timeout; the next mount tries
+                // again.
             }
         }
     }
@@ -84,7 +92,8 @@ final class RandomProgram {
         String file = call(CallKind.CREATE, path);
         if (SharedNames.isFile(file)) {
             call(CallKind.WRITE, file, "0", text());
-            if (random.nextInt(openFile.isEmpty() ? 1 : 4) == 0 && call(CallKind.OPEN, file).equals(ModelState.OK)) {
+            if (random.nextInt(openFile.isEmpty() ? 1 : 4) == 0
+                    && call(CallKind.OPEN, file).equals(ModelState.OK)) {
                 openFile = Optional.of(file);
             }
         }
@@ -109,7 +118,8 @@ final class RandomProgram {
             case 3 -> call(CallKind.TRUNCATE, file, below(OFFSET_MAX / 2));
             default ->
                 files.stream()
-                        .filter(source -> !source.equals(file) && OpenText.unitBytes(source) == OpenText.unitBytes(file))
+                        .filter(source ->
+                                !source.equals(file) && OpenText.unitBytes(source) == OpenText.unitBytes(file))
                         .findFirst()
                         .ifPresent(source -> call(CallKind.CLONE, source, file, below(TEXT_MAX), below(OFFSET_MAX)));
         }

@@ -30,7 +30,9 @@ final class RecorderFiles {
     void assign(String kind, String directory, List<String> arguments) throws IOException {
         Files.deleteIfExists(stop);
         Files.writeString(records, "");
-        Path next = Files.write(Path.of(task + ".next"), Stream.concat(Stream.of(kind, directory), arguments.stream()).toList());
+        Path next = Files.write(
+                Path.of(task + ".next"),
+                Stream.concat(Stream.of(kind, directory), arguments.stream()).toList());
         Files.move(next, task, StandardCopyOption.ATOMIC_MOVE);
     }
 

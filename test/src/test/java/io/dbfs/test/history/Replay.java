@@ -173,7 +173,9 @@ final class Replay {
     /** The results that it can have had if it changed anything. */
     private Stream<String> successes(RecordedCall call) {
         return call.kind().makesInode()
-                ? Stream.concat(strayInodes.stream(), Stream.of(call.startNanos() + " of " + call.process() + ModelState.typeSuffix(call)))
+                ? Stream.concat(
+                        strayInodes.stream(),
+                        Stream.of(call.startNanos() + " of " + call.process() + ModelState.typeSuffix(call)))
                 : Stream.of(ModelState.OK);
     }
 

@@ -73,7 +73,10 @@ final class SharedNames {
         try {
             return make(parent, Name.of(name), type).attributes().inode();
         } catch (FsException exists) {
-            return fileSystem.lookup(Caller.ROOT, parent, Name.of(name)).attributes().inode();
+            return fileSystem
+                    .lookup(Caller.ROOT, parent, Name.of(name))
+                    .attributes()
+                    .inode();
         }
     }
 

@@ -78,7 +78,11 @@ final class TextFiles {
     }
 
     private void truncate(String file, long size) {
-        fileSystem.setAttributes(Caller.ROOT, SharedNames.inode(file), Optional.empty(), AttributeChange.NONE.withSizeBytes(size * OpenText.unitBytes(file)));
+        fileSystem.setAttributes(
+                Caller.ROOT,
+                SharedNames.inode(file),
+                Optional.empty(),
+                AttributeChange.NONE.withSizeBytes(size * OpenText.unitBytes(file)));
     }
 
     private void cloneCharacter(List<String> arguments) {

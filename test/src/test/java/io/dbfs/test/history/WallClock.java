@@ -26,7 +26,9 @@ final class WallClock {
     /** For the processes that have this clock. */
     Map<String, String> environment() {
         return Map.of(
-                "LD_PRELOAD", Shell.run(Path.of("/"), "ls /usr/lib/*/faketime/libfaketimeMT.so.1").strip(),
+                "LD_PRELOAD",
+                        Shell.run(Path.of("/"), "ls /usr/lib/*/faketime/libfaketimeMT.so.1")
+                                .strip(),
                 "FAKETIME_TIMESTAMP_FILE", file.toString(),
                 "FAKETIME_CACHE_DURATION", "1",
                 "FAKETIME_DONT_FAKE_MONOTONIC", "1",
