@@ -22,7 +22,7 @@ enum CallKind {
     RENAME_NOREPLACE(Group.NAMES, true, 2, 2),
     /** Two paths. */
     EXCHANGE(Group.NAMES, true, 2, 2),
-    /** Source inode, target inode, offset in each: clones one character, if the source has it. */
+    /** Source inode, target inode, offset in each: clones one character. "nothing" if the source is too short. */
     CLONE(Group.CONTENTS, true, 4, 2),
     /** Inode: keeps the file open instead of the previous one, also when it loses its names. */
     OPEN(Group.CONTENTS, false, 1, 1),

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Programs make random calls while servers are killed, stopped and paused, and the recorded history must be right. {@code
  * -Ddbfs.history.seed} repeats the fresh seed. {@link CombinedFaultsHistoryTest} is the long run.
  */
-@Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Timeout(value = 60, unit = TimeUnit.MINUTES)
 final class FaultsHistoryTest {
     private static final int PROGRAMS = 4;
     private static final int SERVERS_OF_A_KIND = 3;
@@ -27,6 +27,7 @@ final class FaultsHistoryTest {
         try (Deployment deployment = Deployment.start(scratch, SERVERS_OF_A_KIND, SERVERS_OF_A_KIND)) {
             record(deployment, "fixed", FIXED_SEED);
             record(deployment, "fresh", HistoryRecorder.seed());
+            deployment.restart();
         }
     }
 

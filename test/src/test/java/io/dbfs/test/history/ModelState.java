@@ -11,6 +11,7 @@ import java.util.Map;
  */
 final class ModelState {
     static final String OK = "ok";
+    static final String NOTHING = "nothing";
 
     private final Map<String, String> values;
 
@@ -140,7 +141,7 @@ final class ModelState {
         int from = Integer.parseInt(arguments.get(2));
         return from < source.length()
                 ? write(arguments.get(1), Integer.parseInt(arguments.get(3)), source.substring(from, from + 1))
-                : OK;
+                : NOTHING;
     }
 
     private String write(String inode, int offset, String written) {

@@ -48,9 +48,9 @@ final class OpenText implements AutoCloseable {
         fileSystem.write(Caller.ROOT, inode, handle, offset * unit, ByteBuffer.wrap(bytes));
     }
 
-    /** One character, from a file with the same unit: a longer clone may take several commits. */
-    void cloneFrom(OpenText source, long from, long to) {
-        long unused = fileSystem.copyRange(Caller.ROOT, source.at(from), at(to), unit);
+    /** One character, from a file with the same unit: a longer clone may take several commits. False beyond the source's end. */
+    boolean cloneFrom(OpenText source, long from, long to) {
+        return fileSystem.copyRange(Caller.ROOT, source.at(from), at(to), unit) > 0;
     }
 
     private FileSystem.FileRange at(long offset) {

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
-/** Kills, stops and pauses the servers of a deployment for some time, and leaves all of them running. Used by one thread. */
+/** Kills, stops and pauses the servers of a deployment for some time, and starts them again. Used by one thread. */
 final class RandomFaults implements HistoryRecorder.Faults {
     /** Calls that the programs make between two faults. */
     private static final int CALM_CALLS_MAX = 200;
@@ -52,7 +52,6 @@ final class RandomFaults implements HistoryRecorder.Faults {
                 servers.forEach(ServerProcess::start);
             }
         }
-        deployment.restart();
     }
 
     private void pass() {

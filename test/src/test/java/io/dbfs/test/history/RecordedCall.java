@@ -40,7 +40,11 @@ record RecordedCall(
         if (!kind.changes() || isRefused()) {
             return List.of();
         }
-        return kind == CallKind.CLONE ? List.of(arguments.get(1)) : objects();
+        return switch (kind) {
+            case LOCK, UNLOCK -> List.of();
+            case CLONE -> result.equals(ModelState.OK) ? List.of(arguments.get(1)) : List.of();
+            default -> objects();
+        };
     }
 
     boolean isAnswered() {

@@ -45,7 +45,9 @@ final class TextFiles {
             case WRITE_OPEN -> write(kept.orElseThrow(), Long.parseLong(arguments.get(1)), arguments.get(2));
             case APPEND -> writeAndClose(file, WRITE_ONLY | APPEND, 0, arguments.get(1));
             case TRUNCATE -> truncate(file, Long.parseLong(arguments.get(1)));
-            case CLONE -> cloneCharacter(arguments);
+            case CLONE -> {
+return cloneCharacter(arguments) ? ModelState.OK : ModelState.NOTHING;
+}
             case LOCK -> lock(file);
             case WRITE_LOCKED -> write(locked.orElseThrow(), 0, arguments.get(2));
             case UNLOCK -> unlock();
@@ -85,11 +87,12 @@ final class TextFiles {
                 AttributeChange.NONE.withSizeBytes(size * OpenText.unitBytes(file)));
     }
 
-    private void cloneCharacter(List<String> arguments) {
+    private boolean cloneCharacter(List<String> arguments) {
         try (OpenText source = new OpenText(fileSystem, arguments.get(0), READ_ONLY);
                 OpenText target = new OpenText(fileSystem, arguments.get(1), WRITE_ONLY)) {
-            target.cloneFrom(source, Long.parseLong(arguments.get(2)), Long.parseLong(arguments.get(3)));
+            boolean isCloned = target.cloneFrom(source, Long.parseLong(arguments.get(2)), Long.parseLong(arguments.get(3)));
             target.commit(syncs);
+return isCloned;
         }
     }
 
