@@ -6,6 +6,7 @@ import io.dbfs.cli.options.Logs;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemOptions;
 import io.dbfs.cli.system.SystemPath;
+import io.dbfs.client.export.ExportCalls;
 import io.dbfs.common.security.AddressRange;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.daemon.process.CommandFailure;

@@ -64,9 +64,10 @@ public final class RoleTable {
                     row("Security/AllowPlain", ADMIN),
                     row("Capabilities/GetCapabilities", MOUNT),
                     row("Capabilities/GetCapabilityKeys", NODE),
-                    row("Exports/CreateExport", ADMIN),
+                    // Mounts only for volumes of the storage driver, which the service checks.
+                    row("Exports/CreateExport", MOUNT, ADMIN),
                     row("Exports/ListExports", ADMIN),
-                    row("Exports/RemoveExport", ADMIN),
+                    row("Exports/RemoveExport", MOUNT, ADMIN),
                     row("Names/Execute", MOUNT, GATEWAY),
                     row("Names/Lookup", MOUNT, GATEWAY, ADMIN),
                     row("Names/GetInodes", MOUNT, GATEWAY, ADMIN),

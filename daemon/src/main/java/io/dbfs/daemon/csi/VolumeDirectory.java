@@ -37,10 +37,12 @@ final class VolumeDirectory {
 
     private final FileSystem fileSystem;
     private final InodeId directory;
+    private final Optional<VolumeExports> exports;
 
-    private VolumeDirectory(FileSystem fileSystem, InodeId directory) {
+    private VolumeDirectory(FileSystem fileSystem, InodeId directory, Optional<VolumeExports> exports) {
         this.fileSystem = fileSystem;
         this.directory = directory;
+        this.exports = exports;
     }
 
     /** @param capacityBytes as it was asked for; 0: not at all. Nothing enforces it. */
@@ -50,27 +52,29 @@ final class VolumeDirectory {
     record Page(List<StoredVolume> volumes, long next) {}
 
     /** Opens the directory at a path from the filesystem's root, and creates what is missing of it. */
-    static VolumeDirectory open(FileSystem fileSystem, String path) {
+    static VolumeDirectory open(FileSystem fileSystem, String path, Optional<VolumeExports> exports) {
         InodeId at = fileSystem.root();
         for (String name : path.split("/", -1)) {
             if (!name.isEmpty()) {
                 at = makeDirectory(fileSystem, at, Name.of(name), DIRECTORY_MODE);
             }
         }
-        return new VolumeDirectory(fileSystem, at);
+        return new VolumeDirectory(fileSystem, at, exports);
     }
 
     /**
-     * Creates a volume, or returns the one that has this id already.
+     * Creates a volume with its export, or returns the one that has this id already.
      *
      * @throws FsException EEXIST if there is a directory of this name with somebody else's files
      */
     StoredVolume create(String id, long capacityBytes) {
         InodeId volume = makeDirectory(fileSystem, directory, Name.of(id), VOLUME_MODE);
-        Optional<StoredVolume> known = record(id, volume);
-        if (known.isPresent()) {
-            return known.get();
-        }
+        StoredVolume stored = record(id, volume).orElseGet(() -> addRecord(id, volume, capacityBytes));
+        exports.ifPresent(all -> all.create(id, volume));
+        return stored;
+    }
+
+    private StoredVolume addRecord(String id, InodeId volume, long capacityBytes) {
         // Empty: an earlier call has ended here.
         if (!entries(volume, 0, 1).isEmpty()) {
             throw new FsException(Errno.EEXIST, "the directory of volume " + id + " exists, and is no volume");
@@ -113,6 +117,8 @@ final class VolumeDirectory {
             fileSystem.removeDirectory(Caller.ROOT, directory, name);
             return;
         }
+        // First, so that a retry still finds the inode, and other hosts add no files during the deletion.
+        exports.ifPresent(all -> all.remove(found.get().inode()));
         fileSystem.rename(Caller.ROOT, directory, name, directory, deleted, RenameMode.NO_REPLACE);
         removeTree(deleted);
     }

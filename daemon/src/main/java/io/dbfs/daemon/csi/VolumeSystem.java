@@ -6,6 +6,7 @@ import io.dbfs.client.membership.CertificateKeeper;
 import io.dbfs.common.Version;
 import io.dbfs.common.host.HostName;
 import io.dbfs.common.rpc.Channels;
+import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.daemon.csi.CsiDriver.SystemContact;
@@ -22,6 +23,7 @@ final class VolumeSystem implements AutoCloseable {
     private @Nullable DbfsFileSystem fileSystem;
     private @Nullable CertificateKeeper certificate;
     private @Nullable VolumeDirectory volumes;
+    private Optional<VolumeExports> exports = Optional.empty();
 
     /** @param directory path of the directory of volumes */
     VolumeSystem(SystemContact system, String directory) {
@@ -33,7 +35,8 @@ final class VolumeSystem implements AutoCloseable {
     synchronized VolumeDirectory volumes() {
         VolumeDirectory opened = volumes;
         if (opened == null) {
-            opened = VolumeDirectory.open(connected(), directory);
+            DbfsFileSystem connected = connected();
+            opened = VolumeDirectory.open(connected, directory, exports);
             volumes = opened;
         }
         return opened;
@@ -51,8 +54,11 @@ final class VolumeSystem implements AutoCloseable {
                     new Channels(SecurityDirectory.open(security, Role.MOUNT)));
             fileSystem = connected;
             if (security.isPresent()) {
-                certificate = CertificateKeeper.start(
-                        new SecurityDirectory(security.get()), Role.MOUNT, connected.supernodes());
+                SecurityDirectory host = new SecurityDirectory(security.get());
+                certificate = CertificateKeeper.start(host, Role.MOUNT, connected.supernodes());
+                if (!Credentials.load(host.of(Role.MOUNT)).identity().isLimited()) {
+                    exports = Optional.of(new VolumeExports(host.open(Role.MOUNT), connected.supernodes(), directory));
+                }
             }
             return connected;
         } catch (IOException e) {
@@ -62,6 +68,7 @@ final class VolumeSystem implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        exports.ifPresent(VolumeExports::close);
         if (certificate != null) {
             certificate.close();
         }

@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.access.VolumeExportName;
 import io.dbfs.common.security.AddressRange;
+import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.AddExportCommand;
 import io.dbfs.proto.CreateExportRequest;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Creates, lists and removes exports. Thread-safe. Requests that make no sense throw EINVAL. */
 public final class ExportRequests {
@@ -34,8 +37,9 @@ public final class ExportRequests {
     }
 
     /** Makes an export. */
-    public CompletableFuture<SecurityOutcome> create(CreateExportRequest request) {
+    public CompletableFuture<SecurityOutcome> create(@Nullable PeerIdentity caller, CreateExportRequest request) {
         RequestChecks.requireName(request.getName());
+        VolumeExportPolicy.requireRight(caller, request.getName());
         RequestChecks.require(
                 request.getRules().getFromCount() <= RANGES_MAX,
                 "address ranges: " + request.getRules().getFromCount(),
@@ -44,13 +48,21 @@ public final class ExportRequests {
             requireRange(range);
         }
         return namespace
-                .readCurrent(0, names -> locate(names, request.getPath()))
+                .readCurrent(0, names -> checkedRoot(names, request))
                 .thenCompose(root -> namespace.security(SecurityCommand.newBuilder()
                         .setAddExport(AddExportCommand.newBuilder()
                                 .setName(request.getName())
                                 .setExport(ExportRecord.newBuilder()
                                         .setRoot(root.value())
                                         .setRules(request.getRules())))));
+    }
+
+    private static InodeId checkedRoot(NamesReader names, CreateExportRequest request) {
+        InodeId root = locate(names, request.getPath());
+        if (VolumeExportName.matches(request.getName())) {
+            VolumeExportPolicy.requireValid(request, root, names.security().exports().keySet());
+        }
+        return root;
     }
 
     private static void requireRange(String range) {
@@ -94,8 +106,9 @@ public final class ExportRequests {
     }
 
     /** Removes an export; ENOENT. */
-    public CompletableFuture<SecurityOutcome> remove(String name) {
+    public CompletableFuture<SecurityOutcome> remove(@Nullable PeerIdentity caller, String name) {
         RequestChecks.requireName(name);
+        VolumeExportPolicy.requireRight(caller, name);
         return namespace.security(SecurityCommand.newBuilder()
                 .setRemoveExport(RemoveExportCommand.newBuilder().setName(name)));
     }

@@ -14,7 +14,7 @@ import io.dbfs.supernode.gateway.AuditedReplies.Action;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;
 
-/** Serves exports to administrators over gRPC, and writes the audit log. No method blocks. */
+/** Serves exports to administrators and the storage driver over gRPC, and writes the audit log. No method blocks. */
 public final class ExportsService extends ExportsGrpc.ExportsImplBase {
     private final Namespace namespace;
     private final ExportRequests exports;
@@ -31,7 +31,7 @@ public final class ExportsService extends ExportsGrpc.ExportsImplBase {
         replies.answer(
                 client,
                 new Action("create export", request.getName()),
-                caller -> exports.create(request).thenApply(done -> CreateExportReply.getDefaultInstance()),
+                caller -> exports.create(caller, request).thenApply(done -> CreateExportReply.getDefaultInstance()),
                 refusal -> CreateExportReply.newBuilder().setRefusal(refusal).build());
     }
 
@@ -53,7 +53,8 @@ public final class ExportsService extends ExportsGrpc.ExportsImplBase {
         replies.answer(
                 client,
                 new Action("remove export", request.getName()),
-                caller -> exports.remove(request.getName()).thenApply(done -> RemoveExportReply.getDefaultInstance()),
+                caller -> exports.remove(caller, request.getName())
+                        .thenApply(done -> RemoveExportReply.getDefaultInstance()),
                 refusal -> RemoveExportReply.newBuilder().setRefusal(refusal).build());
     }
 }

@@ -3,17 +3,25 @@ package io.dbfs.test.security;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.client.export.ExportCalls;
+import io.dbfs.common.security.Role;
+import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.daemon.csi.CsiDriver;
+import io.dbfs.daemon.csi.CsiDriver.SystemContact;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.Shell;
 import io.dbfs.test.operations.MetricNames;
 import io.dbfs.test.operations.PrometheusServer;
+import io.dbfs.test.services.VolumeCaller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -126,6 +134,28 @@ final class SecuredSystemTest {
             });
             MetricNames.check(prometheus);
         }
+    }
+
+    @Test
+    void aVolumeHasAnExportUntilItIsDeleted() throws IOException {
+        Path socket = directory.resolve("csi.sock");
+        SystemContact contact = new SystemContact(system.supernodeAddresses(), Optional.of(security));
+        CsiDriver driver = CsiDriver.start(new CsiDriver.Config(socket, "/volumes", Optional.of(contact), Optional.empty()));
+        try (driver;
+                VolumeCaller caller = new VolumeCaller(socket);
+                SystemAccess admin = new SystemAccess(system.supernodeAddresses(), Duration.ofMinutes(2), new SecurityDirectory(security).open(Role.ADMIN))) {
+            assertEquals(caller.create("pvc-1", 0), caller.create("pvc-1", 0));
+            assertEquals(List.of("/volumes/pvc-1"), exportedPaths(admin));
+            caller.delete("pvc-1");
+            caller.delete("pvc-1");
+            assertEquals(List.of(), exportedPaths(admin));
+        }
+    }
+
+    private static List<String> exportedPaths(SystemAccess admin) {
+        return admin.supernode(calls -> new ExportCalls(calls).list()).stream()
+                .map(export -> export.getPath().toStringUtf8())
+                .toList();
     }
 
     @Test

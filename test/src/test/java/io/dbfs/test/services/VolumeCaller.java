@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.function.Executable;
 
 /** An orchestrator's side of the Container Storage Interface, over a unix socket. */
-final class VolumeCaller implements AutoCloseable {
+public final class VolumeCaller implements AutoCloseable {
     private static final int DEADLINE_SECONDS = 120;
 
     @SuppressWarnings("deprecation") // Netty 4.2's replacement is not what grpc's shaded builder is tested with.
@@ -36,7 +36,7 @@ final class VolumeCaller implements AutoCloseable {
 
     private final ManagedChannel channel;
 
-    VolumeCaller(Path socket) {
+    public VolumeCaller(Path socket) {
         channel = NettyChannelBuilder.forAddress(new DomainSocketAddress(socket.toFile()))
                 .channelType(EpollDomainSocketChannel.class)
                 .eventLoopGroup(network)
@@ -68,11 +68,11 @@ final class VolumeCaller implements AutoCloseable {
                 .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS);
     }
 
-    Volume create(String name, long bytes) {
+    public Volume create(String name, long bytes) {
         return controller().createVolume(request(name, bytes).build()).getVolume();
     }
 
-    void delete(String volume) {
+    public void delete(String volume) {
         var unused = controller()
                 .deleteVolume(
                         DeleteVolumeRequest.newBuilder().setVolumeId(volume).build());

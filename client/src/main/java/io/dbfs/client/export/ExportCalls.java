@@ -1,4 +1,4 @@
-package io.dbfs.cli.export;
+package io.dbfs.client.export;
 
 import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.client.connection.GroupCalls;
@@ -12,7 +12,7 @@ import io.dbfs.proto.RemoveExportReply;
 import io.dbfs.proto.RemoveExportRequest;
 import java.util.List;
 
-/** A system's exports, for an administrator. */
+/** Calls that manage a system's exports. */
 public record ExportCalls(GroupCalls supernode) {
     /** Returns the name. */
     public String create(CreateExportRequest request) {
@@ -21,7 +21,8 @@ public record ExportCalls(GroupCalls supernode) {
         return request.getName();
     }
 
-    List<ExportInfo> list() {
+    /** Sorted by name. */
+    public List<ExportInfo> list() {
         return supernode
                 .call(RemoteCall.of(
                         ExportsGrpc.getListExportsMethod(),
