@@ -11,7 +11,6 @@ import io.dbfs.console.PageQuery;
 import io.dbfs.proto.LeaveSystemReply;
 import io.dbfs.services.client.ClientAccess;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
@@ -33,13 +32,13 @@ final class AdministratorAccount implements ConsoleAccount {
 
     /**
      * @param supernodes "host:port" of those that are asked first
-     * @param auditLog of this process
+     * @param audit of this process
      */
-    AdministratorAccount(Credentials credentials, List<String> supernodes, Path auditLog) throws IOException {
+    AdministratorAccount(Credentials credentials, List<String> supernodes, AuditTail audit) throws IOException {
         name = credentials.identity().name();
         TransportSecurity security = TransportSecurity.on(() -> credentials);
         access = new SystemAccess(supernodes, TIMEOUT, security);
-        pages = new SystemPages(access, new AuditTail(auditLog));
+        pages = new SystemPages(access, audit);
         orders = new SystemOrders(access);
         files = new FilesAccount(name, ClientAccess.of(ROOT, security), access::gateways);
     }

@@ -10,26 +10,32 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The newest lines of this process's audit log. Thread-safe. */
-record AuditTail(Path file) {
+/** The newest lines of this process's audit logs. Thread-safe. */
+record AuditTail(List<Path> files) {
     private static final int BYTES_MAX = 128 << 10;
     private static final int LINES_MAX = 300;
     private static final int INTERNAL_ERROR = 500;
 
-    /** An array of its objects, the newest first. */
+    /** An array of their objects, the newest first. */
     String read() {
         JsonArray entries = new JsonArray();
-        if (!Files.exists(file)) {
-            return entries.toString();
-        }
-        List<String> lines = end().lines().toList();
-        for (int at = lines.size() - 1; at >= 0 && entries.size() < LINES_MAX; at--) {
-            parse(lines.get(at)).ifPresent(entries::add);
-        }
+        files.stream()
+                .filter(Files::exists)
+                .flatMap(file -> end(file).lines())
+                .sorted(Comparator.comparing(AuditTail::time).reversed())
+                .flatMap(line -> parse(line).stream())
+                .limit(LINES_MAX)
+                .forEach(entries::add);
         return entries.toString();
+    }
+
+    /** Lines begin with the time in UTC, which sorts as text without its final Z. */
+    private static String time(String line) {
+        return line.substring(0, Math.max(0, line.indexOf('Z')));
     }
 
     /** The first line is cut, and a crash may have cut others. */
@@ -41,7 +47,7 @@ record AuditTail(Path file) {
         }
     }
 
-    private String end() {
+    private static String end(Path file) {
         try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
             long begin = Math.max(0, log.length() - BYTES_MAX);
             log.seek(begin);

@@ -2,8 +2,12 @@ package io.dbfs.cli.console;
 
 import io.dbfs.cli.host.Enrollment;
 import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.cli.user.UserViews;
+import io.dbfs.common.audit.AuditLog;
+import io.dbfs.common.security.BearerToken;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.JoinToken;
+import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.console.ConsoleAccount;
@@ -15,8 +19,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Exchanges an administrator's token for a certificate that lives as long as the login: what somebody does at the console is checked and
@@ -33,7 +39,8 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
     /** With this process's own certificate: users have none, and may not ask where gateways are. */
     private final SystemAccess own;
 
-    private final Path auditLog;
+    private final AuditLog actions;
+    private final AuditTail audit;
     private final SecureRandom random = new SecureRandom();
 
     /**
@@ -44,7 +51,9 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
     TokenLogin(List<String> supernodes, TransportSecurity own, Path auditLog) {
         this.supernodes = List.copyOf(supernodes);
         this.own = new SystemAccess(supernodes, TIMEOUT, own);
-        this.auditLog = auditLog;
+        Path actionLog = auditLog.resolveSibling(AuditedAccount.FILE);
+        actions = new AuditLog(Optional.of(actionLog), AuditLog.DEFAULT_BYTES_MAX, InstantSource.system());
+        audit = new AuditTail(List.of(auditLog, actionLog));
     }
 
     @Override
@@ -59,10 +68,12 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new ConsoleRefusal(Refused.BAD_REQUEST, String.valueOf(e.getMessage()));
         }
-        FilesAccount account = new FilesAccount("user", access, own::gateways);
+        // Only gateways know the user's name. `dbfs user list` shows whose token has this id.
+        String name = "token-" + UserViews.id(BearerToken.hash(text.strip()));
+        FilesAccount account = new FilesAccount(name, access, own::gateways);
         try {
             account.check();
-            return account;
+            return new AuditedAccount(account, new PeerIdentity("console", Role.CLIENT, name), actions);
         } catch (ConsoleRefusal refusal) {
             account.close();
             throw refusal;
@@ -80,7 +91,7 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
         return Refused.from(() -> {
             try {
                 Credentials credentials = Enrollment.certify(here, Role.ADMIN, newName(), TIMEOUT);
-                return new AdministratorAccount(credentials, supernodes, auditLog);
+                return new AuditedAccount(new AdministratorAccount(credentials, supernodes, audit), credentials.identity(), actions);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -98,6 +109,7 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
     @Override
     public void close() {
         own.close();
+        actions.close();
     }
 
     /** A name belongs to one key, and each login has its own. */

@@ -52,7 +52,12 @@ public final class UserViews {
 
     /** How a token is named in lists. */
     static String id(UserTokenInfo token) {
-        return HexFormat.of().formatHex(token.getHash().substring(0, ID_BYTES).toByteArray());
+        return id(token.getHash().toByteArray());
+    }
+
+    /** The same for the hash of a token's text. */
+    public static String id(byte[] hash) {
+        return HexFormat.of().formatHex(hash, 0, ID_BYTES);
     }
 
     /** Refuses what no user can be named. */

@@ -126,6 +126,7 @@ final class TokenLoginTest {
                     "cluster first has no node named disk1",
                     assertThrows(ConsoleRefusal.class, () -> account.execute(order))
                             .getMessage());
+            awaitAudited(account, "nodes: drain", "first disk1", "cluster first has no node named disk1");
             assertEquals(
                     List.of(account.name() + " false"),
                     certificates().stream()
@@ -157,7 +158,13 @@ final class TokenLoginTest {
             awaitNode(account, node -> node.get("maintenance_seconds").getAsLong() > 0);
             account.execute(order("maintenance", name, 0));
             awaitNode(account, node -> node.get("maintenance_seconds").getAsLong() == 0);
+            awaitAudited(account, "nodes: drain", "first " + name, AuditLog.DONE);
         }
+    }
+
+    private static void awaitAudited(ConsoleAccount account, String action, String subject, String outcome) {
+        String line = "\"action\":\"%s\",\"by\":\"admin/%s\",\"subject\":\"%s\",\"outcome\":\"%s\"".formatted(action, account.name(), subject, outcome);
+        assertTrue(SystemAccess.await(() -> read(account, ConsolePage.AUDIT).contains(line), PATIENCE), () -> read(account, ConsolePage.AUDIT));
     }
 
     private static void awaitNode(ConsoleAccount account, Predicate<JsonObject> condition) {

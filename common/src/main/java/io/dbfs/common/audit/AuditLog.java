@@ -122,7 +122,7 @@ public final class AuditLog implements AutoCloseable {
         }
         JsonObject line = new JsonObject();
         line.addProperty("time", now.toString());
-        line.addProperty("action", action);
+        line.addProperty("action", shortened(action));
         if (source.by != null) {
             line.addProperty("by", source.by.role().text() + "/" + source.by.name());
         }
