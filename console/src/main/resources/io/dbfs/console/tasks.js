@@ -1,23 +1,30 @@
 // Background work: what runs on which node, how long it may still take, and what waits.
 
-import { bytes, duration, element, list, number, table } from "./elements.js";
+import { bar, bytes, duration, element, list, number, table } from "./elements.js";
 
 export const title = "Tasks";
 
-const RATE_SECONDS = 60;
+const RATE_MILLIS = 60_000;
 
 export function open(page, tools) {
   const clusters = element("div");
-  const seen = new Map();
   page.append(clusters);
   tools.follow("tasks", {}, (data) => list(clusters, data, (cluster) => cluster.cluster, createCluster, (section, cluster) => {
     section.running.show(cluster.running, keyOf, (task) => [
-      task.kind, task.node, duration(task.running_seconds), bytes(task.left_bytes), timeLeft(task, seen), task.file ?? task.chunk,
+      task.kind,
+      task.node,
+      bar(`Progress of ${task.kind} on ${task.node}`, task.total_bytes === null ? null : 1 - task.left_bytes / task.total_bytes),
+      duration(task.running_seconds),
+      bytes(task.left_bytes),
+      duration(task.running_seconds * task.left_bytes / (task.total_bytes - task.left_bytes)),
+      task.file ?? task.chunk,
     ]);
+    section.samples = [...section.samples.filter(({ at }) => at > Date.now() - RATE_MILLIS), { at: Date.now(), waiting: cluster.waiting }];
     section.waiting.show(cluster.waiting, (tasks) => tasks.kind, (tasks) => [
       tasks.kind,
       tasks.count === null ? "" : number(tasks.count) + (tasks.count_complete ? "" : "+"),
       bytes(tasks.left_bytes),
+      timeLeft(tasks, section.samples),
       duration(tasks.waiting_seconds),
       tasks.files.join(", "),
     ]);
@@ -27,20 +34,16 @@ export function open(page, tools) {
 const keyOf = (task) => `${task.kind} ${task.node} ${task.file} ${task.chunk}`;
 
 function createCluster({ cluster }) {
-  const running = table(`Running in cluster ${cluster}`, ["Task", "Node", "Runs for", "#Left", "Time left", "About"], "Nothing runs.");
-  const waiting = table(`Waiting in cluster ${cluster}`, ["Waits", "#Tasks", "#Left", "Oldest waits for", "First files"], "Nothing waits.");
-  return Object.assign(element("section", {}, element("h2", {}, `Cluster ${cluster}`), running.box, waiting.box), { running, waiting });
+  const running = table(`Running in cluster ${cluster}`, ["Task", "Node", "Progress", "Runs for", "#Left", "Time left", "About"], "Nothing runs.");
+  const waiting = table(`Waiting in cluster ${cluster}`, ["Waits", "#Tasks", "#Left", "Time left", "Oldest waits for", "First files"], "Nothing waits.");
+  return Object.assign(element("section", {}, element("h2", {}, `Cluster ${cluster}`), running.box, waiting.box), { running, waiting, samples: [] });
 }
 
-/** By what was done since the page is open. */
-function timeLeft(task, seen) {
-  if (task.left_bytes === null) {
-    return "unknown";
-  }
-  const key = keyOf(task);
-  const now = Date.now() / 1000;
-  const first = seen.get(key) ?? { at: now, left: task.left_bytes };
-  const done = first.left - task.left_bytes;
-  seen.set(key, now - first.at > RATE_SECONDS ? { at: now, left: task.left_bytes } : first);
-  return done > 0 ? duration((task.left_bytes / done) * (now - first.at)) : "unknown";
+/** Estimated from how fast the queue has shrunk recently. */
+function timeLeft(tasks, samples) {
+  const size = (queue) => queue.left_bytes ?? queue.count;
+  const same = (queue) => queue.kind === tasks.kind;
+  const first = samples.find(({ waiting }) => waiting.some(same));
+  const done = size(first.waiting.find(same)) - size(tasks);
+  return done > 0 ? duration((size(tasks) / done) * (Date.now() - first.at) / 1000) : "unknown";
 }

@@ -56,6 +56,7 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
      * @param file a path, or an inode such as "inode 7"; null if the task is not about one file
      * @param chunk null if it is not about one chunk
      * @param leftBytes null if not known
+     * @param totalBytes null if not known
      */
     record Running(
             String kind,
@@ -63,7 +64,7 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
             @Nullable String file,
             @Nullable String chunk,
             long runningSeconds,
-            @Nullable Long leftBytes) {
+            @Nullable Long leftBytes, @Nullable Long totalBytes) {
         static Running of(RunningTask task, Map<Long, List<String>> paths) {
             return new Running(
                     kindOf(task.getKind()),
@@ -71,7 +72,7 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
                     task.getInode() == 0 ? null : fileName(task.getInode(), paths),
                     task.getChunk() == 0 ? null : new ChunkId(task.getChunk()).toString(),
                     seconds(task.getRunningMillis()),
-                    task.getTotalBytes() == 0 ? null : Math.max(0, task.getTotalBytes() - task.getDoneBytes()));
+                    task.getTotalBytes() == 0 ? null : Math.max(0, task.getTotalBytes() - task.getDoneBytes()), known(task.getTotalBytes()));
         }
     }
 
