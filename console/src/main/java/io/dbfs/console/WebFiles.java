@@ -19,6 +19,7 @@ final class WebFiles {
             "activity",
             "changes",
             "console",
+            "copies",
             "details",
             "elements",
             "files",

@@ -1,6 +1,7 @@
 // The storage nodes of each cluster with their load, how many copies its chunks have, and what can be done with a node.
 
-import { bar, button, bytes, coloured, duration, element, list, number, once, setText, table } from "./elements.js";
+import { copyMatrix } from "./copies.js";
+import { bar, button, bytes, coloured, duration, element, list, once, table } from "./elements.js";
 import { order } from "./server.js";
 
 export const title = "Clusters and nodes";
@@ -12,22 +13,23 @@ const RATE_SECONDS = 60;
 export function open(page, tools) {
   const clusters = element("div");
   const drains = new Map();
-  page.append(clusters);
+  const matrix = element("div");
+  const showMatrix = copyMatrix(matrix);
+  page.append(element("h2", {}, "Chunks by copies"), matrix, clusters);
   tools.follow("nodes", {}, (system) => {
+    showMatrix(system.clusters);
     list(clusters, system.clusters, (cluster) => cluster.id, (cluster) => createCluster(cluster, tools), (section, cluster) =>
-      section.show(cluster, system.nodes.filter((node) => node.cluster === cluster.name).sort(byName), drains));
+      section.show(system.nodes.filter((node) => node.cluster === cluster.name).sort(byName), drains));
   });
 }
 
 const byName = (one, other) => one.name.localeCompare(other.name, undefined, { numeric: true });
 
 function createCluster({ name }, tools) {
-  const copies = element("ul", { className: "copies", ariaLabel: `Chunks of cluster ${name} by copies` });
   const nodes = table(`Nodes of cluster ${name}`,
     ["Node", "State", "Host", "Role", "Processor", "Disk", "Used", "Actions"], "It has no nodes.");
-  const section = element("section", {}, element("h2", {}, `Cluster ${name}`), copies, nodes.box);
-  section.show = (cluster, members, drains) => {
-    list(copies, copyCounts(cluster), (count) => count.text, () => element("li", {}, element("strong"), element("span")), showCount);
+  const section = element("section", {}, element("h2", {}, `Cluster ${name}`), nodes.box);
+  section.show = (members, drains) => {
     nodes.show(members, (node) => node.id, (node) => [
       node.name,
       showState(node, drains),
@@ -53,27 +55,6 @@ function showState(node, drains) {
   }
   const type = node.state === "healthy" ? "good" : node.state.toLowerCase().startsWith("dead") ? "error" : "warning";
   return coloured(type, node.state + timeLeft(node, drains));
-}
-
-/** Chunks by wanted and present copies: a cluster wants the same of all. */
-function copyCounts(cluster) {
-  if (cluster.chunks === null) {
-    return [];
-  }
-  const short = cluster.chunks_below_copies - cluster.chunks_lost;
-  const wanted = `${cluster.replicas} of ${cluster.replicas}`;
-  return [
-    { text: ` chunks have ${wanted} copies`, count: cluster.chunks - cluster.chunks_below_copies, type: "good" },
-    { text: ` have fewer, and are being copied`, count: short, type: short > 0 ? "warning" : "quiet" },
-    { text: ` have none`, count: cluster.chunks_lost, type: cluster.chunks_lost > 0 ? "error" : "quiet" },
-    { text: ` should be on other hosts`, count: cluster.chunks_misplaced, type: cluster.chunks_misplaced > 0 ? "warning" : "quiet" },
-  ];
-}
-
-function showCount(item, { text, count, type }) {
-  item.className = type;
-  setText(item.firstChild, number(count));
-  setText(item.lastChild, text);
 }
 
 function timeLeft(node, drains) {

@@ -119,6 +119,7 @@ public final class StatusJson {
                 figures == null ? null : figures.getChunksBelowCopies(),
                 figures == null ? null : figures.getChunksLost(),
                 figures == null ? null : figures.getChunksMisplaced(),
+figures == null || figures.getChunksByCopiesCount() == 0 ? null : figures.getChunksByCopiesList(),
                 cluster.getNodesList().stream()
                         .mapToLong(NodeStatus::getChunkBytes)
                         .sum(),
@@ -218,6 +219,7 @@ public final class StatusJson {
             @Nullable Long chunksBelowCopies,
             @Nullable Long chunksLost,
             @Nullable Long chunksMisplaced,
+@Nullable List<Long> chunksByCopies,
             long storedBytes,
             @Nullable Long referencedBytes,
             @Nullable MirrorView mirror,

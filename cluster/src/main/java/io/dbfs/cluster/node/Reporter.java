@@ -8,6 +8,7 @@ import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.leader.ClusterLeader;
 import io.dbfs.cluster.leader.group.ContentsGroup;
+import io.dbfs.cluster.leader.work.CopyHistogram;
 import io.dbfs.cluster.mirror.MirrorWorker;
 import io.dbfs.cluster.supernode.Supernodes;
 import io.dbfs.common.Errno;
@@ -301,7 +302,8 @@ final class Reporter {
                         .setChunksBelowCopies(record.getChunksBelowCopies())
                         .setChunksLost(record.getChunksLost())
                         .setChunksMisplaced(record.getChunksMisplaced())
-                        .addAllPins(view.pins()));
+                        .addAllChunksByCopies(CopyHistogram.of(view))
+.addAllPins(view.pins()));
     }
 
     private static NodeStatus member(NodeRecord node, List<Member> members) {
