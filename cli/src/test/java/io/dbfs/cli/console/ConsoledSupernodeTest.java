@@ -75,6 +75,8 @@ final class ConsoledSupernodeTest {
         page.setSSLSocketFactory(client.httpServer().orElseThrow().getSocketFactory());
         // Certificates name no hosts.
         page.setHostnameVerifier((host, session) -> true);
+        page.connect();
+        assertEquals("TLS_CHACHA20_POLY1305_SHA256", page.getCipherSuite(), "AES makes uploads slow");
         return page.getResponseCode();
     }
 

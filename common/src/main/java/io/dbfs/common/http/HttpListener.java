@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpsServer;
 import io.dbfs.common.rpc.HostPort;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -47,6 +49,8 @@ public final class HttpListener {
                 public void configure(HttpsParameters parameters) {
                     SSLParameters required = getSSLContext().getDefaultSSLParameters();
                     required.setNeedClientAuth(clients == Clients.CERTIFIED);
+                    required.setCipherSuites(chaChaFirst(required.getCipherSuites()));
+                    required.setUseCipherSuitesOrder(true);
                     parameters.setSSLParameters(required);
                 }
             });
@@ -54,6 +58,16 @@ public final class HttpListener {
         } catch (IOException e) {
             throw new IOException(setting + ": " + address + ": " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * The JDK uses the processor's AES instructions only in code of its optimizing compiler, which is off on small hosts. AES-GCM then takes
+     * six times the CPU time of ChaCha20.
+     */
+    private static String[] chaChaFirst(String[] suites) {
+        return Arrays.stream(suites)
+                .sorted(Comparator.comparing(suite -> !suite.contains("CHACHA20")))
+                .toArray(String[]::new);
     }
 
     /**
