@@ -1,6 +1,7 @@
 // Requests to the supernode process that served this page. docs/console.md describes them.
 
 const RETRY_MILLIS = 2000;
+const LOGIN_ATTEMPTS = 3;
 
 let csrfToken = "";
 /** Resolves the promises of those who wait for a login. */
@@ -59,8 +60,17 @@ export async function person() {
   return remember(await request("GET", "session"));
 }
 
-export async function logIn(token) {
-  return remember(await request("POST", "session", { token }));
+/** Retries while the supernode is unavailable, as during the election after a restart. */
+export async function logIn(token, attempts = LOGIN_ATTEMPTS) {
+  try {
+    return remember(await request("POST", "session", { token }));
+  } catch (refusal) {
+    if ((refusal.status !== 503 && refusal.status !== 0) || attempts === 1) {
+      throw refusal;
+    }
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MILLIS));
+    return logIn(token, attempts - 1);
+  }
 }
 
 function remember(session) {

@@ -31,33 +31,36 @@ public final class ConsoledSupernode {
                 List.of(supernode),
                 security.open(Role.SUPERNODE),
                 security.of(Role.SUPERNODE).resolve(AuditLog.FILE));
+        Servers.Server server = null;
         try {
+            // First: open pages ask for a login as soon as the console answers, and a login needs the supernode.
+            server = Servers.supernode(file);
             ConsoleServer console = ConsoleServer.start(
                     SupernodeSettings.CONSOLE.key(),
                     address.get(),
                     security.openForBrowsers(Role.SUPERNODE),
                     login,
                     System::nanoTime);
-            return start(file, () -> {
+            AutoCloseable running = server.handle();
+            return new Servers.Server(server.name(), server.status(), server.failed(), () -> {
                 console.close();
                 login.close();
+                running.close();
             });
         } catch (IOException | RuntimeException e) {
             login.close();
+            if (server != null) {
+                stopAfter(e, server);
+            }
             throw e;
         }
     }
 
-    private static Servers.Server start(Path file, Runnable closeConsole) throws IOException {
+    private static void stopAfter(Exception failure, Servers.Server server) {
         try {
-            Servers.Server server = Servers.supernode(file);
-            return new Servers.Server(server.name(), server.status(), server.failed(), () -> {
-                closeConsole.run();
-                server.handle().close();
-            });
-        } catch (IOException | RuntimeException e) {
-            closeConsole.run();
-            throw e;
+            server.handle().close();
+        } catch (Exception e) {
+            failure.addSuppressed(e);
         }
     }
 }
