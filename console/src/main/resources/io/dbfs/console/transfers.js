@@ -5,8 +5,8 @@ import { nextLogin, order, read, readContent, writeContent } from "./server.js";
 
 const PART_BYTES_MIN = 64 << 10;
 const PART_BYTES_MAX = 4 << 20;
-/** A request that takes too long is cut off. */
-const PART_SECONDS = 1;
+/** Well below the ten seconds that a request may take, and above the time for a sync on busy servers: parts would shrink to the minimum. */
+const PART_SECONDS = 3;
 const RETRY_MILLIS = 1000;
 const AT_ONCE = 2;
 
@@ -70,6 +70,8 @@ async function persist(transfer, step) {
         render();
         await nextLogin();
       } else if (refusal.status === 0 || refusal.status >= 500) {
+        // The part may have been too large for a network that has become slow.
+        transfer.partBytes = PART_BYTES_MIN;
         transfer.problem = `interrupted: ${refusal.message}`;
         render();
         await new Promise((resolve) => setTimeout(resolve, RETRY_MILLIS));
@@ -84,8 +86,11 @@ async function persist(transfer, step) {
 async function inParts(transfer, move) {
   do {
     const begun = performance.now();
-    const length = Math.min(transfer.partBytes, transfer.size - transfer.at);
-    transfer.at = await persist(transfer, () => move(transfer.at, length));
+    let length;
+    transfer.at = await persist(transfer, () => {
+      length = Math.min(transfer.partBytes, transfer.size - transfer.at);
+      return move(transfer.at, length);
+    });
     const seconds = (performance.now() - begun) / 1000;
     const fitting = length * Math.min(2, PART_SECONDS / seconds);
     if (length === transfer.partBytes) {
