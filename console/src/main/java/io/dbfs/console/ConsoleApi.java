@@ -5,7 +5,6 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 /** Answers {@code /api/...}, which docs/console.md describes. Thread-safe. */
 final class ConsoleApi {
@@ -26,17 +25,15 @@ final class ConsoleApi {
 
     /** Of a file's contents, in one request. */
     private static final int PART_BYTES_MAX = 4 << 20;
-    /** They are in memory while they are on their way. */
-    private static final int PARTS_AT_ONCE = 4;
-
-    private static final long PART_WAIT_SECONDS = 3;
+    /** About the JSON of the longest listing. */
+    private static final int LISTING_BYTES = 8 << 20;
 
     private final ConsoleLogin login;
     private final ConsoleSessions sessions;
     private final SharedPages pages;
     private final PageStream streams;
     private final Semaphore logins = new Semaphore(LOGINS_AT_ONCE);
-    private final Semaphore parts = new Semaphore(PARTS_AT_ONCE);
+    private final MemoryBudget memory = new MemoryBudget();
 
     ConsoleApi(ConsoleLogin login, ConsoleSessions sessions, SharedPages pages, PageStream streams) {
         this.login = login;
@@ -76,7 +73,7 @@ final class ConsoleApi {
         if (aboutSession) {
             logOut(request, session).send(exchange);
         } else if (name.equals("content")) {
-            content(request, session.account()).send(exchange);
+            content(request, session.account());
         } else {
             ConsolePage page = ConsolePage.named(name)
                     .orElseThrow(() -> new ConsoleRefusal(WebReply.NOT_FOUND, "there is no /api/" + name));
@@ -88,7 +85,9 @@ final class ConsoleApi {
         if (request.method().equals("POST")) {
             PageArguments arguments = request.arguments();
             WebReply done = WebReply.json(account.execute(new PageOrder(page, arguments.text("action"), arguments)));
-            pages.clear();
+            if (page.isShared()) {
+                streams.refresh();
+            }
             done.send(request.exchange());
             return;
         }
@@ -98,39 +97,34 @@ final class ConsoleApi {
         PageQuery query = new PageQuery(page, request.query());
         if (request.wantsEvents() && page.isShared()) {
             streams.send(request.exchange(), account, query);
+        } else if (page == ConsolePage.FILES) {
+            memory.serve(request.exchange(), LISTING_BYTES, () -> WebReply.json(account.read(query)));
         } else {
             WebReply.json(pages.read(account, query)).send(request.exchange());
         }
     }
 
     /** Reads or writes a part of a file. */
-    private WebReply content(WebRequest request, ConsoleAccount account) throws IOException {
+    private void content(WebRequest request, ConsoleAccount account) throws IOException {
         PageArguments arguments = request.query();
         long offset = arguments.number("offset", 0, Long.MAX_VALUE);
-        try {
-            if (!parts.tryAcquire(PART_WAIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new ConsoleRefusal(WebReply.UNAVAILABLE, "too many files are on their way; try again");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConsoleRefusal(WebReply.UNAVAILABLE, "the console ends");
-        }
-        try {
-            if (request.method().equals("GET")) {
-                int length = (int) arguments.number("length", 1, PART_BYTES_MAX);
+        HttpExchange exchange = request.exchange();
+        if (request.method().equals("GET")) {
+            int length = (int) arguments.number("length", 1, PART_BYTES_MAX);
+            memory.serve(exchange, length, () -> {
                 FilePart part = account.readFile(arguments.text("path"), offset, length);
-                request.exchange().getResponseHeaders().set("X-File-Version", part.version());
-                request.exchange().getResponseHeaders().set("X-File-Size", String.valueOf(part.size()));
+                exchange.getResponseHeaders().set("X-File-Version", part.version());
+                exchange.getResponseHeaders().set("X-File-Size", String.valueOf(part.size()));
                 return new WebReply(WebReply.OK, "application/octet-stream", part.bytes());
-            }
-            if (request.method().equals("PUT")) {
-                byte[] part = request.part(PART_BYTES_MAX);
-                account.writeFile(arguments.text("transfer"), offset, part, arguments.isTrue("last"));
+            });
+        } else if (request.method().equals("PUT")) {
+            int length = request.length(PART_BYTES_MAX);
+            memory.serve(exchange, length, () -> {
+                account.writeFile(arguments.text("transfer"), offset, request.part(length), arguments.isTrue("last"));
                 return DONE;
-            }
+            });
+        } else {
             throw unknownMethod(request);
-        } finally {
-            parts.release();
         }
     }
 

@@ -7,13 +7,14 @@ import java.util.Optional;
 
 /** What the console shows and changes: {@code /api/NAME}. docs/console.md describes each. */
 public enum ConsolePage {
-    STATUS(1),
+    STATUS(5),
+    /** Shows a dead node within three seconds. The others are slower, to keep the console's cost low. */
     NODES(1),
-    ACTIVITY(2),
+    ACTIVITY(5),
     HISTORY(5),
-    MOUNTS(2),
-    TASKS(2),
-    SLOW(2),
+    MOUNTS(5),
+    TASKS(5),
+    SLOW(5),
     TOKENS(5),
     CERTIFICATES(5),
     USERS(5),

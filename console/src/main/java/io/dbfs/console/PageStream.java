@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -31,7 +32,10 @@ final class PageStream implements AutoCloseable {
     private final SharedPages pages;
     private final LongSupplier nanoTime;
     private final Semaphore free = new Semaphore(STREAMS_MAX);
-    private final CountDownLatch closed = new CountDownLatch(1);
+    /** Streams wait for it between two reads. */
+    private final AtomicReference<CountDownLatch> change = new AtomicReference<>(new CountDownLatch(1));
+
+    private volatile boolean closed;
 
     /** @param nanoTime a monotonic clock */
     PageStream(SharedPages pages, LongSupplier nanoTime) {
@@ -66,14 +70,17 @@ final class PageStream implements AutoCloseable {
         long begun = nanoTime.getAsLong();
         String sent = "";
         do {
+            CountDownLatch changed = change.get();
             String event = event(account, query);
             if (!event.equals(sent)) {
                 browser.write(event.getBytes(StandardCharsets.UTF_8));
                 browser.flush();
                 sent = event;
             }
-        } while (!closed.await(query.page().interval().toMillis(), TimeUnit.MILLISECONDS)
-                && nanoTime.getAsLong() - begun < LENGTH.toNanos());
+            long left = LENGTH.toNanos() - (nanoTime.getAsLong() - begun);
+            boolean unused =
+                    changed.await(Math.min(left, query.page().interval().toNanos()), TimeUnit.NANOSECONDS);
+        } while (!closed && nanoTime.getAsLong() - begun < LENGTH.toNanos());
     }
 
     /** A system without a leader is something to show, not the end of the stream. */
@@ -96,9 +103,16 @@ final class PageStream implements AutoCloseable {
                 .collect(Collectors.joining("", "event: " + type + "\n", "\n"));
     }
 
+    /** Sends the effect of an action without waiting for the pages' intervals. */
+    void refresh() {
+        pages.clear();
+        change.getAndSet(new CountDownLatch(1)).countDown();
+    }
+
     /** Ends all streams. */
     @Override
     public void close() {
-        closed.countDown();
+        closed = true;
+        change.get().countDown();
     }
 }

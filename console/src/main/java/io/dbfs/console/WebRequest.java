@@ -103,6 +103,12 @@ record WebRequest(HttpExchange exchange) {
                         Map.Entry::getKey, member -> member.getValue().getAsString())));
     }
 
+    /** The announced length of the body; the limit if it is longer or not announced. */
+    int length(int bytesMax) {
+        String length = header("Content-Length");
+        return length != null && length.matches("[0-9]{1,9}") ? Math.min(bytesMax, Integer.parseInt(length)) : bytesMax;
+    }
+
     /**
      * A part of a file in the body.
      *

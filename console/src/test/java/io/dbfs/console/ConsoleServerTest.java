@@ -199,6 +199,29 @@ final class ConsoleServerTest {
                         .statusCode());
     }
 
+    @Test
+    void slowUploadsDoNotBlockOthers() throws Exception {
+        Login login = logIn();
+        List<Socket> slow = new ArrayList<>();
+        try {
+            for (int i = 0; i < 8; i++) {
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
+                slow.add(socket);
+                String head = "PUT /api/content?offset=0&transfer=1 HTTP/1.1\r\nHost: a\r\nContent-Length: 65536\r\n"
+                        + "Expect: 100-continue\r\nCookie: " + login.cookie() + "\r\nX-CSRF-Token: " + login.csrfToken()
+                        + "\r\n\r\n";
+                socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+                // The server now waits for the body.
+                assertEquals('H', socket.getInputStream().read());
+            }
+            assertEquals(200, write(login, "offset=0&transfer=2", "text"));
+        } finally {
+            for (Socket socket : slow) {
+                socket.close();
+            }
+        }
+    }
+
     private int write(Login login, String query, String text) throws Exception {
         return send(login.onPage(request("/api/content?" + query).PUT(BodyPublishers.ofString(text))))
                 .statusCode();

@@ -34,11 +34,12 @@ final class AdministratorAccount implements ConsoleAccount {
      * @param supernodes "host:port" of those that are asked first
      * @param audit of this process
      */
-    AdministratorAccount(Credentials credentials, List<String> supernodes, AuditTail audit) throws IOException {
+    AdministratorAccount(Credentials credentials, List<String> supernodes, AuditTail audit, StatusCache statuses)
+            throws IOException {
         name = credentials.identity().name();
         TransportSecurity security = TransportSecurity.on(() -> credentials);
         access = new SystemAccess(supernodes, TIMEOUT, security);
-        pages = new SystemPages(access, audit);
+        pages = new SystemPages(access, audit, statuses);
         orders = new SystemOrders(access);
         files = new FilesAccount(name, ClientAccess.of(ROOT, security), access::gateways);
     }

@@ -20,7 +20,10 @@ import io.grpc.Context.CancellableContext;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** What somebody sees of the files, as the commands {@code dbfs ls}, {@code stat}, {@code find} and {@code watch}. Thread-safe. */
 final class FileQueries {
@@ -65,13 +68,13 @@ final class FileQueries {
     }
 
     private static String list(FilesClient client, ByteString path) {
-        JsonArray entries = new JsonArray();
+        List<String> entries = new ArrayList<>();
         CancellableContext call = Context.current().withCancellation();
         boolean isCut = false;
         try {
             call.run(() -> client.list(path, false, entry -> {
                 if (entries.size() < ENTRIES_MAX) {
-                    entries.add(describe(entry));
+                    entries.add(describe(entry).toString());
                 } else {
                     call.cancel(null);
                 }
@@ -87,11 +90,9 @@ final class FileQueries {
         return page("entries", entries, isCut);
     }
 
-    private static String page(String name, JsonArray rows, boolean isCut) {
-        JsonObject page = new JsonObject();
-        page.add(name, rows);
-        page.addProperty("more", isCut);
-        return page.toString();
+    /** Rows are JSON text: as trees, a long listing would take several times the heap. */
+    private static String page(String name, List<String> rows, boolean isCut) {
+        return rows.stream().collect(Collectors.joining(",", "{\"" + name + "\":[", "],\"more\":" + isCut + "}"));
     }
 
     private static String search(FilesClient client, PageArguments arguments) {
@@ -104,9 +105,9 @@ final class FileQueries {
             arguments.find("value").ifPresent(value -> searched.setValue(ByteString.copyFromUtf8(value)));
             request.addTags(searched);
         });
-        JsonArray found = new JsonArray();
+        List<String> found = new ArrayList<>();
         client.search(request.build(), file -> {
-            found.add(describe(file));
+            found.add(describe(file).toString());
             return found.size() <= FOUND_MAX;
         });
         boolean isCut = found.size() > FOUND_MAX;

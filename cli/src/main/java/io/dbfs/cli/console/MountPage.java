@@ -5,7 +5,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.dbfs.cli.health.ActivityView;
 import io.dbfs.cli.options.JsonText;
-import io.dbfs.cli.system.StatusJson;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.proto.ActivityGrouping;
 import io.dbfs.proto.ClusterStatus;
@@ -15,18 +14,16 @@ import io.dbfs.proto.ListLocksRequest;
 import io.dbfs.proto.ListedLock;
 import io.dbfs.proto.LockMode;
 import io.dbfs.proto.LocksGrpc;
-import java.time.Instant;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Who mounts the system, what mounts are busy with, and what they have locked. */
 record MountPage(SystemAccess access) {
-    String read() {
-        GetStatusReply status = access.ledStatus();
+    String read(StatusCache.Entry status) {
         Map<String, ActivityView> busy = ActivityView.ask(access, ActivityGrouping.BY_MOUNT).stream()
                 .collect(Collectors.toMap(ActivityView::subject, Function.identity()));
-        JsonArray mounts = StatusJson.tree(status, Instant.now()).getAsJsonArray("mounts");
+        JsonArray mounts = status.json().getAsJsonArray("mounts").deepCopy();
         for (JsonElement element : mounts) {
             JsonObject mount = element.getAsJsonObject();
             String subject = mount.get("host").getAsString() + ":"
@@ -38,7 +35,7 @@ record MountPage(SystemAccess access) {
         }
         JsonObject page = new JsonObject();
         page.add("mounts", mounts);
-        page.add("locks", locks(status));
+        page.add("locks", locks(status.reply()));
         return page.toString();
     }
 

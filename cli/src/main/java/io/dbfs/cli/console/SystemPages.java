@@ -14,7 +14,6 @@ import io.dbfs.cli.host.HostViews;
 import io.dbfs.cli.member.ClusterNode;
 import io.dbfs.cli.node.NodeJson;
 import io.dbfs.cli.options.JsonText;
-import io.dbfs.cli.system.StatusJson;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.task.TaskOverview;
 import io.dbfs.cli.user.UserViews;
@@ -26,7 +25,6 @@ import io.dbfs.proto.ActivityGrouping;
 import io.dbfs.proto.ActivityPeriod;
 import io.dbfs.proto.GetActivityHistoryReply;
 import io.dbfs.proto.GetActivityHistoryRequest;
-import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.HealthChecksGrpc;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -42,23 +40,26 @@ final class SystemPages {
 
     private final SystemAccess access;
     private final AuditTail audit;
+    private final StatusCache statuses;
 
-    SystemPages(SystemAccess access, AuditTail audit) {
+    SystemPages(SystemAccess access, AuditTail audit, StatusCache statuses) {
         this.access = access;
         this.audit = audit;
+        this.statuses = statuses;
     }
 
     String read(PageQuery query) {
         PageArguments arguments = query.arguments();
         return switch (query.page()) {
-            case STATUS -> StatusJson.render(access.status(), Instant.now());
+            case STATUS -> statuses.refresh(access).json().toString();
             case NODES -> nodes();
             case ACTIVITY -> json(ActivityView.ask(access, grouping(arguments)));
             case HISTORY -> history(arguments);
-            case MOUNTS -> new MountPage(access).read();
+            case MOUNTS -> new MountPage(access).read(statuses.fromLeader(access));
             // Paths would take a scan of all names.
-            case TASKS -> json(TaskOverview.ask(access, inodes -> Map.of()));
-            case SLOW -> json(SlowCommand.ask(access, access.status(), UNSEEN, inodes -> Map.of()));
+            case TASKS ->
+                json(TaskOverview.ask(access, statuses.fromLeader(access).reply(), inodes -> Map.of()));
+            case SLOW -> json(SlowCommand.ask(access, statuses.recent(access).reply(), UNSEEN, inodes -> Map.of()));
             case TOKENS -> json(HostViews.tokens(access));
             case CERTIFICATES -> json(HostViews.certificates(access));
             case USERS -> json(UserViews.accounts(access));
@@ -86,11 +87,11 @@ final class SystemPages {
     }
 
     private String nodes() {
-        GetStatusReply status = access.ledStatus();
+        StatusCache.Entry status = statuses.fromLeader(access);
         JsonArray nodes = new JsonArray();
-        ClusterNode.all(access, status).forEach(node -> nodes.add(NodeJson.of(node.cluster(), node.listed())));
+        ClusterNode.all(access, status.reply()).forEach(node -> nodes.add(NodeJson.of(node.cluster(), node.listed())));
         JsonObject page = new JsonObject();
-        JsonElement clusters = StatusJson.tree(status, Instant.now()).get("clusters");
+        JsonElement clusters = status.json().get("clusters").deepCopy();
         clusters.getAsJsonArray().forEach(cluster -> cluster.getAsJsonObject().remove("nodes"));
         page.add("clusters", clusters);
         page.add("nodes", nodes);

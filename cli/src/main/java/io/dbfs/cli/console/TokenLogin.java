@@ -41,6 +41,7 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
 
     private final AuditLog actions;
     private final AuditTail audit;
+    private final StatusCache statuses = new StatusCache(System::nanoTime);
     private final SecureRandom random = new SecureRandom();
 
     /**
@@ -91,7 +92,10 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
         return Refused.from(() -> {
             try {
                 Credentials credentials = Enrollment.certify(here, Role.ADMIN, newName(), TIMEOUT);
-                return new AuditedAccount(new AdministratorAccount(credentials, supernodes, audit), credentials.identity(), actions);
+                return new AuditedAccount(
+                        new AdministratorAccount(credentials, supernodes, audit, statuses),
+                        credentials.identity(),
+                        actions);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

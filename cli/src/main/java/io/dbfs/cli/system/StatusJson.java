@@ -119,7 +119,7 @@ public final class StatusJson {
                 figures == null ? null : figures.getChunksBelowCopies(),
                 figures == null ? null : figures.getChunksLost(),
                 figures == null ? null : figures.getChunksMisplaced(),
-figures == null || figures.getChunksByCopiesCount() == 0 ? null : figures.getChunksByCopiesList(),
+                figures == null || figures.getChunksByCopiesCount() == 0 ? null : figures.getChunksByCopiesList(),
                 cluster.getNodesList().stream()
                         .mapToLong(NodeStatus::getChunkBytes)
                         .sum(),
@@ -219,7 +219,7 @@ figures == null || figures.getChunksByCopiesCount() == 0 ? null : figures.getChu
             @Nullable Long chunksBelowCopies,
             @Nullable Long chunksLost,
             @Nullable Long chunksMisplaced,
-@Nullable List<Long> chunksByCopies,
+            @Nullable List<Long> chunksByCopies,
             long storedBytes,
             @Nullable Long referencedBytes,
             @Nullable MirrorView mirror,

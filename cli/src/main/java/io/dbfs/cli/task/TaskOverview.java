@@ -5,6 +5,7 @@ import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.ListTasksReply;
 import io.dbfs.proto.ListTasksRequest;
 import io.dbfs.proto.MembersGrpc;
@@ -32,9 +33,10 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
      *
      * @param paths finds those of inodes; who is not found is named by its inode
      */
-    public static List<TaskOverview> ask(SystemAccess access, Function<Set<Long>, Map<Long, List<String>>> paths) {
+    public static List<TaskOverview> ask(
+            SystemAccess access, GetStatusReply status, Function<Set<Long>, Map<Long, List<String>>> paths) {
         Map<String, ListTasksReply> replies = new LinkedHashMap<>();
-        for (ClusterStatus cluster : access.ledStatus().getClustersList()) {
+        for (ClusterStatus cluster : status.getClustersList()) {
             replies.put(
                     cluster.getName(),
                     access.cluster(
@@ -64,7 +66,8 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
             @Nullable String file,
             @Nullable String chunk,
             long runningSeconds,
-            @Nullable Long leftBytes, @Nullable Long totalBytes) {
+            @Nullable Long leftBytes,
+            @Nullable Long totalBytes) {
         static Running of(RunningTask task, Map<Long, List<String>> paths) {
             return new Running(
                     kindOf(task.getKind()),
@@ -72,7 +75,8 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
                     task.getInode() == 0 ? null : fileName(task.getInode(), paths),
                     task.getChunk() == 0 ? null : new ChunkId(task.getChunk()).toString(),
                     seconds(task.getRunningMillis()),
-                    task.getTotalBytes() == 0 ? null : Math.max(0, task.getTotalBytes() - task.getDoneBytes()), known(task.getTotalBytes()));
+                    task.getTotalBytes() == 0 ? null : Math.max(0, task.getTotalBytes() - task.getDoneBytes()),
+                    known(task.getTotalBytes()));
         }
     }
 

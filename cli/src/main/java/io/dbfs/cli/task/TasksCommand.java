@@ -21,7 +21,8 @@ public final class TasksCommand implements Runnable {
     @Override
     public void run() {
         try (SystemAccess access = query.open()) {
-            List<TaskOverview> clusters = TaskOverview.ask(access, inodes -> paths.of(inodes, access, query.err()));
+            List<TaskOverview> clusters =
+                    TaskOverview.ask(access, access.ledStatus(), inodes -> paths.of(inodes, access, query.err()));
             query.print(clusters, (all, out) -> all.forEach(cluster -> out.print(cluster.text())));
         }
     }

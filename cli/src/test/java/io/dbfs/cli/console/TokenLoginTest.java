@@ -163,8 +163,11 @@ final class TokenLoginTest {
     }
 
     private static void awaitAudited(ConsoleAccount account, String action, String subject, String outcome) {
-        String line = "\"action\":\"%s\",\"by\":\"admin/%s\",\"subject\":\"%s\",\"outcome\":\"%s\"".formatted(action, account.name(), subject, outcome);
-        assertTrue(SystemAccess.await(() -> read(account, ConsolePage.AUDIT).contains(line), PATIENCE), () -> read(account, ConsolePage.AUDIT));
+        String line = "\"action\":\"%s\",\"by\":\"admin/%s\",\"subject\":\"%s\",\"outcome\":\"%s\""
+                .formatted(action, account.name(), subject, outcome);
+        assertTrue(
+                SystemAccess.await(() -> read(account, ConsolePage.AUDIT).contains(line), PATIENCE),
+                () -> read(account, ConsolePage.AUDIT));
     }
 
     private static void awaitNode(ConsoleAccount account, Predicate<JsonObject> condition) {
