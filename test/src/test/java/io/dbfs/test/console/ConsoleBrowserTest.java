@@ -3,7 +3,6 @@ package io.dbfs.test.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonParser;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
@@ -15,19 +14,22 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The web console as people use it: in Chromium, with a system of real processes. */
 @Tag("browser")
 @Timeout(1800)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConsoleBrowserTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Path PICTURES = Path.of("target", "console");
@@ -58,7 +60,7 @@ final class ConsoleBrowserTest {
     @BeforeAll
     static void start() throws IOException {
         system = Deployment.startSecured(directory, 3);
-        token = command("token", "create", "--role", "admin", "--uses", "100");
+        token = system.token("token", "create", "--role", "admin", "--uses", "100");
         Shell.run(
                 system.mount(),
                 "head -c 20000000 /dev/urandom >report.txt; mkdir -p projects/2026; echo a >projects/a");
@@ -67,20 +69,6 @@ final class ConsoleBrowserTest {
     @AfterAll
     static void stop() {
         system.close();
-    }
-
-    /** Runs a command that makes a token, and returns that. */
-    private static String command(String... arguments) {
-        String[] all = Stream.concat(
-                        Stream.of(arguments),
-                        Stream.of("--json", "--supernodes", String.join(",", system.supernodeAddresses())))
-                .toArray(String[]::new);
-        DbfsCommand.Result result = DbfsCommand.runSecured(directory.resolve("security"), all);
-        assertEquals(0, result.status(), result::err);
-        return JsonParser.parseString(result.out())
-                .getAsJsonObject()
-                .get("token")
-                .getAsString();
     }
 
     @BeforeEach
@@ -115,7 +103,9 @@ final class ConsoleBrowserTest {
 
     @Test
     void eachPageShowsItsData() throws IOException {
-        Process locking = new ProcessBuilder("flock", "report.txt", "sleep", "600")
+        // The page of changes begins with the last minute.
+        Process locking = new ProcessBuilder(
+                        "flock", "report.txt", "sh", "-c", "while echo >>report.txt; do sleep 5; done")
                 .directory(system.mount().toFile())
                 .start();
         try {
@@ -129,11 +119,11 @@ final class ConsoleBrowserTest {
                 });
             }
             browser.resize(390, 800, false);
-            for (String page : List.of("overview", "nodes", "files")) {
+            for (String page : PAGES.keySet()) {
                 show(page);
                 browser.awaitText(PAGES.getOrDefault(page, ""));
                 browser.await("document.documentElement.scrollWidth <= innerWidth");
-                browser.photograph(PICTURES.resolve(page + "-phone.png"));
+                browser.photograph(PICTURES.resolve(page.replace('/', '-') + "-phone.png"));
             }
         } finally {
             locking.descendants().forEach(ProcessHandle::destroy);
@@ -157,6 +147,7 @@ final class ConsoleBrowserTest {
         browser.await(row + ".children[1].innerText === 'healthy'");
         assertEquals(List.of(), browser.takeProblems());
         show("security/audit");
+        browser.awaitText("nodes: drain");
         browser.awaitText("admin/console-");
     }
 
@@ -197,9 +188,16 @@ final class ConsoleBrowserTest {
 
     @Test
     void largeDirectoriesAndNamesOfAnyBytesAreShown() {
+        // In batches: on a busy host, all together take longer than a command may.
+        for (int first = 1; first <= 10_000; first += 1000) {
+            Shell.run(
+                    system.mount(),
+                    "mkdir -p many; for i in {%d..%d}; do : >\"many/file $i\"; done".formatted(first, first + 999));
+        }
+        browser.photograph(PICTURES.resolve("overview-busy.png"));
         Shell.run(
                 system.mount(),
-                "mkdir many odd; cd many; seq 10000 | sed 's/^/file /' | xargs -d '\\n' touch; cd ../odd;"
+                "mkdir odd; cd odd;"
                         + " touch \"$(printf 'bytes \\377\\001')\" \"$(printf 'two\\nlines')\" '<img src=x onerror=alert(1)>'"
                         + " '%41 &?#' \"quotes '\\\"\" 'é ü 漢字'; mkdir \"$(printf 'in \\376')\"; echo text >\"$(printf 'in \\376')/file\"");
         show("files/many");
@@ -255,25 +253,34 @@ final class ConsoleBrowserTest {
                 String.join(",", system.supernodeAddresses()));
         assertEquals(0, added.status(), added::err);
         browser.press("Log out");
-        logIn(command("user", "token", "alice"));
+        logIn(system.token("user", "token", "alice"));
         browser.awaitText("report.txt");
         assertEquals(
                 "2",
                 browser.evaluate("[...document.querySelectorAll('#pages a')].filter((link) => !link.hidden).length"));
         show("nodes");
         browser.awaitText("report.txt");
+        browser.press("New directory");
+        browser.type("#question-input", "forbidden");
+        browser.enter();
+        Await.until(
+                "the action is audited",
+                TIMEOUT,
+                () -> Files.readAllLines(directory.resolve("security/supernode/console-audit.log")).stream()
+                        .anyMatch(line -> line.contains("client/token-") && line.contains("/forbidden")));
         assertEquals("403", browser.evaluate("fetch('/api/status').then((reply) => reply.status)"));
     }
 
-    /** The process that serves the page is the whole supernode here, so nothing works meanwhile. */
+    /** The process that serves the page is the whole supernode here, so nothing works meanwhile. Last: a drain would copy its file. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void anUploadSurvivesTheDeathOfItsServer() throws IOException {
         Path large = profile.resolve("large");
-        Shell.run(profile, "head -c 1G /dev/urandom >large");
+        Shell.run(profile, "openssl rand -out large $((1 << 30))");
         show("files");
         browser.awaitText("report.txt");
         browser.choose(large);
-        browser.await("document.querySelector('progress')?.value > 0.4");
+        awaitProgress(0, 50);
         ServerProcess server = system.leadingSupernode();
         server.kill();
         browser.awaitText("does not answer");
@@ -282,13 +289,18 @@ final class ConsoleBrowserTest {
         browser.await("!document.querySelector('#login').hidden");
         logIn(token);
         show("files");
-        Await.until(
-                "the upload is complete",
-                Duration.ofMinutes(5),
-                () -> browser.text().contains("1.0 GiB, done"));
+        awaitProgress(50, 100);
+        browser.awaitText("1.0 GiB, done");
         browser.photograph(PICTURES.resolve("upload.png"));
         assertTrue(Shell.run(system.mount(), "cmp large '" + large + "' && echo same")
                 .contains("same"));
         Files.delete(large);
+    }
+
+    /** The deadline is for each step, so a slow host passes and a stalled upload fails. */
+    private void awaitProgress(int fromPercent, int toPercent) {
+        for (int percent = fromPercent; percent <= toPercent; percent += 5) {
+            browser.await("document.querySelector('progress')?.value * 100 >= " + percent);
+        }
     }
 }

@@ -1,5 +1,8 @@
 package io.dbfs.test.harness;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.gson.JsonParser;
 import io.dbfs.common.host.FreePorts;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.Role;
@@ -139,6 +142,20 @@ public final class Deployment implements AutoCloseable {
     /** "host:port" of each supernode process. */
     public List<String> supernodeAddresses() {
         return supernodes.stream().map(Server::api).toList();
+    }
+
+    /** Runs a command that makes a token, and returns that. */
+    public String token(String... arguments) {
+        String[] all = Stream.concat(
+                        Stream.of(arguments),
+                        Stream.of("--json", "--supernodes", String.join(",", supernodeAddresses())))
+                .toArray(String[]::new);
+        DbfsCommand.Result result = DbfsCommand.runSecured(directory.resolve("security"), all);
+        assertEquals(0, result.status(), result::err);
+        return JsonParser.parseString(result.out())
+                .getAsJsonObject()
+                .get("token")
+                .getAsString();
     }
 
     public ServerProcess mountProcess() {
