@@ -303,7 +303,7 @@ final class Reporter {
                         .setChunksLost(record.getChunksLost())
                         .setChunksMisplaced(record.getChunksMisplaced())
                         .addAllChunksByCopies(CopyHistogram.of(view))
-.addAllPins(view.pins()));
+                        .addAllPins(view.pins()));
     }
 
     private static NodeStatus member(NodeRecord node, List<Member> members) {

@@ -35,7 +35,9 @@ final class CopyHistogramTest {
         machine.commit(CommitOperation.newBuilder()
                 .setInode(chunk)
                 .addNewChunks(Machine.chunk(chunk, 1000, nodes))
-                .addExtents(Extent.newBuilder().setLength(1000).setChunk(ChunkSlice.newBuilder().setChunkId(chunk))));
+                .addExtents(Extent.newBuilder()
+                        .setLength(1000)
+                        .setChunk(ChunkSlice.newBuilder().setChunkId(chunk))));
     }
 
     private List<Long> histogram() {

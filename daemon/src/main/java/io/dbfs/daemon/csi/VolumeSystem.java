@@ -6,9 +6,9 @@ import io.dbfs.client.membership.CertificateKeeper;
 import io.dbfs.common.Version;
 import io.dbfs.common.host.HostName;
 import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.daemon.csi.CsiDriver.SystemContact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,15 +49,16 @@ final class VolumeSystem implements AutoCloseable {
         }
         try {
             Optional<Path> security = system.security();
+            TransportSecurity transport = SecurityDirectory.open(security, Role.MOUNT);
             connected = DbfsFileSystem.connect(
                     MountConfig.of(system.supernodes(), "csi", HostName.current(), Version.current()),
-                    new Channels(SecurityDirectory.open(security, Role.MOUNT)));
+                    new Channels(transport));
             fileSystem = connected;
             if (security.isPresent()) {
                 SecurityDirectory host = new SecurityDirectory(security.get());
                 certificate = CertificateKeeper.start(host, Role.MOUNT, connected.supernodes());
-                if (!Credentials.load(host.of(Role.MOUNT)).identity().isLimited()) {
-                    exports = Optional.of(new VolumeExports(host.open(Role.MOUNT), connected.supernodes(), directory));
+                if (!transport.isLimited()) {
+                    exports = Optional.of(new VolumeExports(transport, connected.supernodes(), directory));
                 }
             }
             return connected;

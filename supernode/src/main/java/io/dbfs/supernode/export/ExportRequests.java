@@ -60,7 +60,8 @@ public final class ExportRequests {
     private static InodeId checkedRoot(NamesReader names, CreateExportRequest request) {
         InodeId root = locate(names, request.getPath());
         if (VolumeExportName.matches(request.getName())) {
-            VolumeExportPolicy.requireValid(request, root, names.security().exports().keySet());
+            VolumeExportPolicy.requireValid(
+                    request, root, names.security().exports().keySet());
         }
         return root;
     }

@@ -140,10 +140,14 @@ final class SecuredSystemTest {
     void aVolumeHasAnExportUntilItIsDeleted() throws IOException {
         Path socket = directory.resolve("csi.sock");
         SystemContact contact = new SystemContact(system.supernodeAddresses(), Optional.of(security));
-        CsiDriver driver = CsiDriver.start(new CsiDriver.Config(socket, "/volumes", Optional.of(contact), Optional.empty()));
+        CsiDriver driver =
+                CsiDriver.start(new CsiDriver.Config(socket, "/volumes", Optional.of(contact), Optional.empty()));
         try (driver;
                 VolumeCaller caller = new VolumeCaller(socket);
-                SystemAccess admin = new SystemAccess(system.supernodeAddresses(), Duration.ofMinutes(2), new SecurityDirectory(security).open(Role.ADMIN))) {
+                SystemAccess admin = new SystemAccess(
+                        system.supernodeAddresses(),
+                        Duration.ofMinutes(2),
+                        new SecurityDirectory(security).open(Role.ADMIN))) {
             assertEquals(caller.create("pvc-1", 0), caller.create("pvc-1", 0));
             assertEquals(List.of("/volumes/pvc-1"), exportedPaths(admin));
             caller.delete("pvc-1");
