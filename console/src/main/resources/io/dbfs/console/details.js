@@ -68,7 +68,7 @@ export async function showDetails({ encoded_path: path }, tools, changed) {
     Changed: time(file.ctime),
     Owner: `user ${file.uid}, group ${file.gid}`,
     Access: file.mode,
-    Names: String(file.links),
+    Links: String(file.links),
     Inode: String(file.inode),
   };
   dialog.append(

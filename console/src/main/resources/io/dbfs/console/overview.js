@@ -11,7 +11,7 @@ const MUTE_MINUTES = 24 * 60;
 export function open(page, tools) {
   const verdict = element("p", { className: "verdict" });
   const findings = element("ul", { className: "findings" });
-  const clusters = table("Clusters", ["Cluster", "Used", "#Stored", "#Free", "#Files", "#Short of copies", "#Lost"], "There is no cluster yet.");
+  const clusters = table("Clusters", ["Cluster", "Used", "#Stored", "#Free", "#Files", "#Under-replicated", "#Lost"], "There is no cluster yet.");
   const servers = table("Supernode processes", ["Supernode", "Role", "State", "Version"]);
   page.append(verdict, findings);
   showActivity(page, tools);

@@ -1,7 +1,7 @@
 // Requests to the supernode process that served this page. docs/console.md describes them.
 
 const RETRY_MILLIS = 2000;
-const LOGIN_ATTEMPTS = 3;
+const LOGIN_ATTEMPTS = 10;
 
 let csrfToken = "";
 /** Resolves the promises of those who wait for a login. */

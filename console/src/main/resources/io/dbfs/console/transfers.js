@@ -146,7 +146,8 @@ async function fetchAll(transfer, file, name) {
       return offset + length;
     });
   }
-  const address = URL.createObjectURL(new Blob(parts));
+  // Without a type, the browser guesses one and adds its extension to the name.
+  const address = URL.createObjectURL(new Blob(parts, { type: "application/octet-stream" }));
   element("a", { href: address, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }

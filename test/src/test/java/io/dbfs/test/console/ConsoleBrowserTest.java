@@ -192,7 +192,7 @@ final class ConsoleBrowserTest {
         for (int first = 1; first <= 10_000; first += 1000) {
             Shell.run(
                     system.mount(),
-                    "mkdir -p many; for i in {%d..%d}; do : >\"many/file $i\"; done".formatted(first, first + 999));
+                    "mkdir -p many; python3 -c 'import os\nfor i in range(%d, %d): os.mknod(f\"many/file {i}\")'".formatted(first, first + 1000));
         }
         browser.photograph(PICTURES.resolve("overview-busy.png"));
         Shell.run(
