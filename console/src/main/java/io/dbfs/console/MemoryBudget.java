@@ -28,7 +28,8 @@ final class MemoryBudget {
     void serve(HttpExchange exchange, int bytes, Work work) throws IOException {
         try {
             if (!free.tryAcquire(bytes, WAIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new ConsoleRefusal(WebReply.UNAVAILABLE, "too many transfers and listings are running; try again");
+                throw new ConsoleRefusal(
+                        WebReply.UNAVAILABLE, "too many transfers and listings are running; try again");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -33,7 +32,7 @@ final class PageStream implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final Semaphore free = new Semaphore(STREAMS_MAX);
     /** Streams wait for it between two reads. */
-    private final AtomicReference<CountDownLatch> change = new AtomicReference<>(new CountDownLatch(1));
+    private volatile CountDownLatch change = new CountDownLatch(1);
 
     private volatile boolean closed;
 
@@ -70,7 +69,7 @@ final class PageStream implements AutoCloseable {
         long begun = nanoTime.getAsLong();
         String sent = "";
         do {
-            CountDownLatch changed = change.get();
+            CountDownLatch changed = change;
             String event = event(account, query);
             if (!event.equals(sent)) {
                 browser.write(event.getBytes(StandardCharsets.UTF_8));
@@ -104,15 +103,17 @@ final class PageStream implements AutoCloseable {
     }
 
     /** Sends the effect of an action without waiting for the pages' intervals. */
-    void refresh() {
+    synchronized void refresh() {
         pages.clear();
-        change.getAndSet(new CountDownLatch(1)).countDown();
+        CountDownLatch awaited = change;
+        change = new CountDownLatch(1);
+        awaited.countDown();
     }
 
     /** Ends all streams. */
     @Override
     public void close() {
         closed = true;
-        change.get().countDown();
+        refresh();
     }
 }

@@ -8,7 +8,7 @@ const REFRESH_SECONDS = 5;
 const HEIGHT = 120;
 const SERIES = [
   { name: "Operations", unit: (value) => `${number(value)}/s` },
-  { name: "Throughput", unit: (value) => `${bytes(value)}/s` },
+  { name: "Throughput", unit: (value) => `${bytes(value)}/s`, ticks: { incrs: [...Array(50).keys()].map((power) => 2 ** power) } },
   { name: "Latency", unit: latency },
 ];
 const SPANS = { recent: { text: "10 minutes", seconds: 600, step: 5 }, day: { text: "24 hours", seconds: 86400, step: 60 } };
@@ -18,7 +18,7 @@ const colour = (name) => getComputedStyle(document.documentElement).getPropertyV
 const clock = (second) => new Date(second * 1000).toLocaleTimeString(undefined, { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
 
 /** Options of a chart; the same key joins the cursors of all three. */
-function options({ name, unit }, width, span) {
+function options({ name, unit, ticks }, width, span) {
   const axis = { stroke: colour("--quiet"), grid: { stroke: colour("--line"), width: 1 }, ticks: { show: false }, font: "11px system-ui" };
   return {
     width,
@@ -28,7 +28,7 @@ function options({ name, unit }, width, span) {
     scales: { x: { range: (_, min, max) => [max - span().seconds, max] }, y: { range: (_, min, max) => [0, Math.max(max * 1.1, 1)] } },
     axes: [
       { ...axis, grid: { show: false }, size: 26, space: 70, values: (_, splits) => splits.map(clock) },
-      { ...axis, size: 64, values: (_, splits) => splits.map((split) => (split === 0 ? "0" : unit(split))) },
+      { ...axis, ...ticks, size: 70, values: (_, splits) => splits.map((split) => (split === 0 ? "0" : unit(split))) },
     ],
     series: [{}, { label: name, stroke: colour("--accent"), fill: colour("--shade"), width: 1.5, points: { show: false } }],
   };

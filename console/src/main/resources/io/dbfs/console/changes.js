@@ -45,7 +45,9 @@ export function open(page, tools) {
       return;
     }
     cursor = news.cursor;
-    changes = [...news.changes.map((change) => ({ ...change, id: count++ })).reverse(), ...changes].slice(0, SHOWN_MAX);
+    // Names and contents have separate logs, which arrive in any order.
+    changes = [...news.changes.map((change) => ({ ...change, id: count++ })).reverse(), ...changes]
+      .sort((one, other) => Date.parse(other.time) - Date.parse(one.time)).slice(0, SHOWN_MAX);
     setText(note, changes.length === SHOWN_MAX ? `The last ${SHOWN_MAX} are shown.` : "");
     if (news.changes.length > 0) {
       show();

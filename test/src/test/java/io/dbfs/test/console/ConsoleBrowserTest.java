@@ -43,7 +43,7 @@ final class ConsoleBrowserTest {
             "tasks", "Nothing waits.",
             "slow", "No operation has waited for more than a second.",
             "changes", "/report.txt",
-            "security", "admin",
+            "security", " of 100",
             "security/audit", "done");
 
     @TempDir
@@ -98,6 +98,8 @@ final class ConsoleBrowserTest {
     }
 
     private void show(String page) {
+        // At a person's pace: the stream of a closed page counts against the server's limit for some seconds.
+        browser.evaluate("new Promise((resolve) => setTimeout(resolve, 500))");
         browser.evaluate("location.hash = '#" + page + "'");
     }
 
@@ -192,7 +194,8 @@ final class ConsoleBrowserTest {
         for (int first = 1; first <= 10_000; first += 1000) {
             Shell.run(
                     system.mount(),
-                    "mkdir -p many; python3 -c 'import os\nfor i in range(%d, %d): os.mknod(f\"many/file {i}\")'".formatted(first, first + 1000));
+                    "mkdir -p many; python3 -c 'import os\nfor i in range(%d, %d): os.mknod(f\"many/file {i}\")'"
+                            .formatted(first, first + 1000));
         }
         browser.photograph(PICTURES.resolve("overview-busy.png"));
         Shell.run(

@@ -56,7 +56,11 @@ final class ConsoleCostTest {
     }
 
     private void logIn(Deployment system, String token) throws IOException {
-        SSLSocketFactory sockets = new SecurityDirectory(directory.resolve("security")).open(Role.ADMIN).httpServer().orElseThrow().getSocketFactory();
+        SSLSocketFactory sockets = new SecurityDirectory(directory.resolve("security"))
+                .open(Role.ADMIN)
+                .httpServer()
+                .orElseThrow()
+                .getSocketFactory();
         while (followers.size() < SAME.size()) {
             followers.add(new PageFollower(system.console(), sockets, token));
         }
@@ -80,9 +84,14 @@ final class ConsoleCostTest {
         TimeUnit.SECONDS.sleep(PERIOD.toSeconds());
         double elapsed = (double) (System.nanoTime() - begin);
         Map<String, Double> percent = new TreeMap<>();
-        cpuNanos().forEach((thread, nanos) -> percent.merge(
-                thread.replaceAll("^\\d+ |[-\\d]+$", ""), 100 * (nanos - before.getOrDefault(thread, 0L)) / elapsed, Double::sum));
-        System.out.printf("%s: %.2f %% of a core;", pages, percent.values().stream().mapToDouble(share -> share).sum());
+        cpuNanos()
+                .forEach((thread, nanos) -> percent.merge(
+                        thread.replaceAll("^\\d+ |[-\\d]+$", ""),
+                        100 * (nanos - before.getOrDefault(thread, 0L)) / elapsed,
+                        Double::sum));
+        System.out.printf(
+                "%s: %.2f %% of a core;",
+                pages, percent.values().stream().mapToDouble(share -> share).sum());
         percent.values().removeIf(share -> share < 0.01);
         percent.forEach((name, share) -> System.out.printf(" %s %.2f", name, share));
         System.out.println();
@@ -94,7 +103,9 @@ final class ConsoleCostTest {
     /** By id and name of each thread. */
     private Map<String, Long> cpuNanos() {
         Map<String, Long> threads = new TreeMap<>();
-        Shell.run(Path.of("/proc/" + pid + "/task"), "for id in *; do read ns _ <$id/schedstat && read name <$id/comm && echo $ns $id $name; done 2>&- || true")
+        Shell.run(
+                        Path.of("/proc/" + pid + "/task"),
+                        "for id in *; do read ns _ <$id/schedstat && read name <$id/comm && echo $ns $id $name; done 2>&- || true")
                 .lines()
                 .map(line -> line.split(" ", 2))
                 .forEach(fields -> threads.put(fields[1], Long.parseLong(fields[0])));
@@ -105,6 +116,10 @@ final class ConsoleCostTest {
     private long liveHeapBytes() {
         Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
         String histograms = (jcmd + " " + pid + " GC.class_histogram;").repeat(4);
-        return Shell.run(directory, "(" + histograms + ") | awk '/^Total/ { print $3 }'").lines().mapToLong(Long::parseLong).min().orElseThrow();
+        return Shell.run(directory, "(" + histograms + ") | awk '/^Total/ { print $3 }'")
+                .lines()
+                .mapToLong(Long::parseLong)
+                .min()
+                .orElseThrow();
     }
 }

@@ -44,7 +44,8 @@ final class PageFollower {
     }
 
     private HttpsURLConnection request(String path) throws IOException {
-        HttpsURLConnection request = (HttpsURLConnection) URI.create("https://" + address + "/api/" + path).toURL().openConnection();
+        HttpsURLConnection request = (HttpsURLConnection)
+                URI.create("https://" + address + "/api/" + path).toURL().openConnection();
         request.setSSLSocketFactory(sockets);
         request.setHostnameVerifier((host, session) -> true);
         request.setRequestProperty("Cookie", cookie);
