@@ -3,7 +3,7 @@ package io.dbfs.cli.export;
 import io.dbfs.cli.system.AlignedTable;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemQuery;
-import io.dbfs.client.export.ExportCalls;
+import io.dbfs.daemon.export.ExportCalls;
 import io.dbfs.proto.ExportInfo;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -4,7 +4,7 @@ import io.dbfs.cli.options.CommonOptions;
 import io.dbfs.cli.options.Logs;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemOptions;
-import io.dbfs.client.export.ExportCalls;
+import io.dbfs.daemon.export.ExportCalls;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

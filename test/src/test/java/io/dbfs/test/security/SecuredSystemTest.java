@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.export.ExportCalls;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.daemon.csi.CsiDriver;
 import io.dbfs.daemon.csi.CsiDriver.SystemContact;
+import io.dbfs.daemon.export.ExportCalls;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;

@@ -1,4 +1,4 @@
-package io.dbfs.client.export;
+package io.dbfs.daemon.export;
 
 import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.client.connection.GroupCalls;
