@@ -181,7 +181,7 @@ class StatusTest {
         assertTrue(text.contains("No leader. Last known state, of 12 s ago:"), text);
         assertTrue(text.contains("Cluster first: "), text);
         assertTrue(text.lines().anyMatch(line -> line.matches(" +a:7400 +- +unreachable")), text);
-        assertTrue(text.lines().anyMatch(line -> line.matches(" +c +/mnt/dbfs +unknown")), text);
+        assertTrue(text.lines().anyMatch(line -> line.matches(" +c +/mnt/dbfs +unknown +0")), text);
         JsonObject json = JsonParser.parseString(StatusJson.render(stale, NOW)).getAsJsonObject();
         assertTrue(json.get("leader").isJsonNull());
         assertEquals(12.3, json.get("state_age_seconds").getAsDouble());

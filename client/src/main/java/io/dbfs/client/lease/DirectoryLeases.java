@@ -69,7 +69,7 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
         });
     }
 
-    /** @param invalidateCaches runs when leases were lost with changes that the caches have; must not block */
+    /** Starts the threads. {@code invalidateCaches} runs when leases were lost with changes that the caches have; must not block */
     public void start(Runnable invalidateCaches) {
         held.onLoss(invalidateCaches);
         threads.forEach(Thread::start);

@@ -2,6 +2,7 @@ package io.dbfs.common.rpc;
 
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.common.metrics.Metrics;
+import io.dbfs.common.rpc.channel.ReconnectingChannel;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.common.wire.WirePool;
 import io.dbfs.common.wire.call.WireChannel;

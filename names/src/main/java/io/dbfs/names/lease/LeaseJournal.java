@@ -39,7 +39,11 @@ public final class LeaseJournal {
      */
     public record Pending(JournalEntry entry, long[] changed, long newFile, long addedNanos) {}
 
-    /** @param newestFile the contents of new files up to this id have to be stored before the batch is sent */
+    /**
+     * Entries to ship.
+     *
+     * @param newestFile the contents of new files up to this id have to be stored before the batch is sent
+     */
     public record Batch(JournalBatch message, long newestFile) {}
 
     LeaseJournal(long id) {

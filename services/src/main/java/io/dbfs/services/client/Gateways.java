@@ -2,7 +2,7 @@ package io.dbfs.services.client;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.rpc.ClientNegotiator;
-import io.dbfs.common.rpc.ReconnectingChannel;
+import io.dbfs.common.rpc.channel.ReconnectingChannel;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FilesGrpc;
 import io.dbfs.files.StatRequest;

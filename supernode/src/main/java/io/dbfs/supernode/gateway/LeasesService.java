@@ -139,18 +139,28 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
 
     @Override
     public void keepLeases(KeepLeasesRequest request, StreamObserver<JournalReply> client) {
-        send("keep leases", namespace.read(names -> keep(names, request)).thenCompose(reply -> reply), client);
+        send(
+                "keep leases",
+                namespace
+                        .read(names -> renew(names, request.getJournal()))
+                        .thenCompose(journal -> awaitRecalls(journal, request.getWaits())),
+                client);
     }
 
-    private CompletableFuture<JournalReply> keep(NamesReader names, KeepLeasesRequest request) {
+    private JournalState renew(NamesReader names, long id) {
         LeaseRecalls recalls = namespace.recalls();
-        JournalState journal = recalls.renew(names.leases(), request.getJournal());
+        JournalState journal = recalls.renew(names.leases(), id);
         if (diskExhausted.getAsBoolean()) {
             CompletableFuture<Void> unused =
                     recalls.recall(names.leases(), names.leases().heldBy(journal.getId()));
         }
+        return journal;
+    }
+
+    private CompletableFuture<JournalReply> awaitRecalls(JournalState journal, boolean waits) {
+        LeaseRecalls recalls = namespace.recalls();
         return recalls.news(journal.getId())
-                .completeOnTimeout(null, request.getWaits() ? LeaseTimes.POLL.toNanos() : 0, TimeUnit.NANOSECONDS)
+                .completeOnTimeout(null, waits ? LeaseTimes.POLL.toNanos() : 0, TimeUnit.NANOSECONDS)
                 .thenApply(over -> JournalReply.newBuilder()
                         .setJournal(journal)
                         .addAllRecalled(recalls.recalled(journal.getId()))

@@ -1,4 +1,4 @@
-package io.dbfs.common.rpc;
+package io.dbfs.common.rpc.channel;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
