@@ -31,7 +31,10 @@ final class PageStream implements AutoCloseable {
     private final SharedPages pages;
     private final LongSupplier nanoTime;
     private final Semaphore free = new Semaphore(STREAMS_MAX);
-    private final CountDownLatch closed = new CountDownLatch(1);
+    /** Streams wait for it between two reads. */
+    private volatile CountDownLatch change = new CountDownLatch(1);
+
+    private volatile boolean closed;
 
     /** @param nanoTime a monotonic clock */
     PageStream(SharedPages pages, LongSupplier nanoTime) {
@@ -66,14 +69,17 @@ final class PageStream implements AutoCloseable {
         long begun = nanoTime.getAsLong();
         String sent = "";
         do {
+            CountDownLatch changed = change;
             String event = event(account, query);
             if (!event.equals(sent)) {
                 browser.write(event.getBytes(StandardCharsets.UTF_8));
                 browser.flush();
                 sent = event;
             }
-        } while (!closed.await(query.page().interval().toMillis(), TimeUnit.MILLISECONDS)
-                && nanoTime.getAsLong() - begun < LENGTH.toNanos());
+            long left = LENGTH.toNanos() - (nanoTime.getAsLong() - begun);
+            boolean unused =
+                    changed.await(Math.min(left, query.page().interval().toNanos()), TimeUnit.NANOSECONDS);
+        } while (!closed && nanoTime.getAsLong() - begun < LENGTH.toNanos());
     }
 
     /** A system without a leader is something to show, not the end of the stream. */
@@ -96,9 +102,18 @@ final class PageStream implements AutoCloseable {
                 .collect(Collectors.joining("", "event: " + type + "\n", "\n"));
     }
 
+    /** Sends the effect of an action without waiting for the pages' intervals. */
+    synchronized void refresh() {
+        pages.clear();
+        CountDownLatch awaited = change;
+        change = new CountDownLatch(1);
+        awaited.countDown();
+    }
+
     /** Ends all streams. */
     @Override
     public void close() {
-        closed.countDown();
+        closed = true;
+        refresh();
     }
 }

@@ -8,6 +8,7 @@ import io.dbfs.cli.system.SystemOptions;
 import io.dbfs.cli.system.SystemPath;
 import io.dbfs.common.security.AddressRange;
 import io.dbfs.common.security.PeerIdentity;
+import io.dbfs.daemon.export.ExportCalls;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.CreateExportRequest;
 import io.dbfs.proto.ExportRules;
