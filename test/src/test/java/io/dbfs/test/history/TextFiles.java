@@ -46,8 +46,8 @@ final class TextFiles {
             case APPEND -> writeAndClose(file, WRITE_ONLY | APPEND, 0, arguments.get(1));
             case TRUNCATE -> truncate(file, Long.parseLong(arguments.get(1)));
             case CLONE -> {
-return cloneCharacter(arguments) ? ModelState.OK : ModelState.NOTHING;
-}
+                return cloneCharacter(arguments) ? ModelState.OK : ModelState.NOTHING;
+            }
             case LOCK -> lock(file);
             case WRITE_LOCKED -> write(locked.orElseThrow(), 0, arguments.get(2));
             case UNLOCK -> unlock();
@@ -90,9 +90,10 @@ return cloneCharacter(arguments) ? ModelState.OK : ModelState.NOTHING;
     private boolean cloneCharacter(List<String> arguments) {
         try (OpenText source = new OpenText(fileSystem, arguments.get(0), READ_ONLY);
                 OpenText target = new OpenText(fileSystem, arguments.get(1), WRITE_ONLY)) {
-            boolean isCloned = target.cloneFrom(source, Long.parseLong(arguments.get(2)), Long.parseLong(arguments.get(3)));
+            boolean isCloned =
+                    target.cloneFrom(source, Long.parseLong(arguments.get(2)), Long.parseLong(arguments.get(3)));
             target.commit(syncs);
-return isCloned;
+            return isCloned;
         }
     }
 
