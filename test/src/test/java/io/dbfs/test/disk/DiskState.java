@@ -8,7 +8,5 @@ public enum DiskState {
     /** ENOSPC for writes. */
     FULL,
     /** EIO for reads, writes and syncs. */
-    BROKEN,
-    /** Syncs succeed and do nothing. No system survives that: it is for planted mistakes. */
-    IGNORING_SYNCS
+    BROKEN
 }

@@ -27,7 +27,7 @@ final class ImpairedFileSystem extends ForwardingFileSystem {
 
     private void change() {
         switch (state) {
-            case GOOD, IGNORING_SYNCS -> {}
+            case GOOD -> {}
             case SLOW -> Await.timePassesUntil(System.nanoTime() + SLOW_NANOS);
             case FULL -> throw new FsException(Errno.ENOSPC);
             case BROKEN -> throw new FsException(Errno.EIO);
@@ -60,8 +60,6 @@ final class ImpairedFileSystem extends ForwardingFileSystem {
         if (state != DiskState.FULL) {
             change();
         }
-        if (state != DiskState.IGNORING_SYNCS) {
-            super.fsync(inode, handle, dataOnly);
-        }
+        super.fsync(inode, handle, dataOnly);
     }
 }

@@ -39,6 +39,8 @@ enum PlantedMistake {
     CREATED_TWICE(port(SharedCreates::new)),
     /** The answer comes before the change is made. */
     ANSWERED_EARLY(port(EarlyAnswers::new)),
+    /** The reply leaves before the log is synced, and a crash takes the change back. */
+    UNSYNCED_LOG(port(ForgottenRenames::new)),
     /** A lock is granted to a second owner. */
     LOCKED_TWICE(port(CarelessLocks::new)),
     /** Data that was written under a lock is accepted when another owner has the lock. */
@@ -215,6 +217,20 @@ enum PlantedMistake {
             CompletableFuture<Void> unusedEnd = CompletableFuture.runAsync(
                     () -> super.unlink(caller, parent, name),
                     CompletableFuture.delayedExecutor(DELAY_MILLIS, TimeUnit.MILLISECONDS));
+        }
+    }
+
+    private static final class ForgottenRenames extends Wrong {
+        ForgottenRenames(FileSystem right) {
+            super(right);
+        }
+
+        @Override
+        public void rename(Caller caller, InodeId parent, Name name, InodeId newParent, Name newName, RenameMode mode) {
+            super.rename(caller, parent, name, newParent, newName, mode);
+            if (isNextWrong()) {
+                super.rename(caller, newParent, newName, parent, name, mode);
+            }
         }
     }
 

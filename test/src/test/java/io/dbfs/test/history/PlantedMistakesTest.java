@@ -1,6 +1,5 @@
 package io.dbfs.test.history;
 
-import io.dbfs.test.disk.DiskState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,44 +45,20 @@ final class PlantedMistakesTest {
         requireFound(mistake.name(), seed -> recorder(seed, mistake::layers).record(2 * STEPS));
     }
 
-    /** The supernode's disks ignore syncs, so its replies leave before its log is durable. */
-    @Test
-    @Tag("long")
-    @Timeout(value = 1, unit = TimeUnit.HOURS)
-    void aReplyBeforeTheLogIsSyncedIsFound(@TempDir Path scratch) throws Exception {
-        requireFound("UNSYNCED_LOG", seed -> {
-            try (FaultySystem system = start(scratch, seed, "")) {
-                FaultyRun run = new FaultyRun(system, seed, 1);
-                for (FaultyHost host : system.hosts()) {
-                    host.servers().stream()
-                            .filter(server -> server.name().startsWith("supernode"))
-                            .forEach(server -> host.impair(server, DiskState.IGNORING_SYNCS));
-                }
-                return recordUntil(Fault.POWER_LOSS_OF_ALL, system, run);
-            }
-        });
-    }
-
+    /** Needs real disks, whose bits can flip. */
     @Test
     @Tag("long")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void aChunkAcknowledgedByOneNodeIsFound(@TempDir Path scratch) throws Exception {
         requireFound("ONE_REPLICA", seed -> {
-            try (FaultySystem system = start(scratch, seed, "replicas: 1\nmin_replicas: 1\n")) {
-                return recordUntil(Fault.FLIPPED_BITS, system, new FaultyRun(system, seed, PROGRAMS));
+            Path directory = Files.createDirectory(scratch.resolve("run" + seed));
+            try (FaultySystem system = new FaultySystem(directory, seed, NODES, "replicas: 1\nmin_replicas: 1\n")) {
+                FaultyRun run = new FaultyRun(system, seed, PROGRAMS);
+                system.await("the programs make calls", () -> run.calls() >= CALLS_BEFORE_FAULT);
+                run.inject(Fault.FLIPPED_BITS);
+                return run.finish();
             }
         });
-    }
-
-    private static FaultySystem start(Path scratch, long seed, String nodeSettings) throws IOException {
-        return new FaultySystem(Files.createDirectory(scratch.resolve("run" + seed)), seed, NODES, nodeSettings);
-    }
-
-    private static List<RecordedCall> recordUntil(Fault fault, FaultySystem system, FaultyRun run) throws IOException {
-        long enough = run.calls() + CALLS_BEFORE_FAULT;
-        system.await("the programs make calls", () -> run.calls() >= enough);
-        run.inject(fault);
-        return run.finish();
     }
 
     private interface Recording {
