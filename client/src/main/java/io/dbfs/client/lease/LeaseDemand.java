@@ -34,7 +34,7 @@ final class LeaseDemand {
 
     LeaseDemand(LeaseOptions options) {
         nanoTime = options.nanoTime();
-        gapNanos = options.shipDelay().toNanos() * LeaseOptions.RUN_DELAYS;
+        gapNanos = options.shipDelay().toNanos() * LeaseOptions.IDLE_DELAYS;
     }
 
     /** The supernode has changed an entry of this directory for this mount. */

@@ -11,9 +11,6 @@ import java.util.function.LongSupplier;
  * @param nanoTime a monotonic clock
  */
 public record LeaseOptions(Duration shipDelay, Duration timeout, LongSupplier nanoTime) {
-    /** A lease is returned after this many ship delays without a change. */
+    /** After this many ship delays without a change, leases are returned and a run of changes is over. */
     static final int IDLE_DELAYS = 50;
-
-    /** Changes belong to one run while they are at most this many ship delays apart. */
-    static final int RUN_DELAYS = 10;
 }

@@ -31,6 +31,9 @@ import java.util.function.LongSupplier;
 public final class LeaseHolder {
     private static final int LEASES_MAX = 4_096;
 
+    /** A program that fills many directories in turn comes back to each one, and is slow if that takes a request. */
+    private static final int BUSY_IDLE_FACTOR = 12;
+
     /** About 40,000 files. */
     private static final long STATE_BYTES_MAX = 16 << 20;
 
@@ -49,6 +52,7 @@ public final class LeaseHolder {
     private long nextInode;
     private long endInode;
     private long validUntilNanos;
+    private long changedNanos;
 
     /** @param nanoTime a monotonic clock */
     public LeaseHolder(JournalReply opened, LongSupplier nanoTime) {
@@ -56,6 +60,7 @@ public final class LeaseHolder {
         clock = new SupernodeClock(nanoTime);
         journal = new LeaseJournal(opened.getJournal().getId());
         validUntilNanos = nanoTime.getAsLong();
+        changedNanos = validUntilNanos;
         received(opened);
     }
 
@@ -112,6 +117,7 @@ public final class LeaseHolder {
             return outcome;
         }
         long now = nanoTime.getAsLong();
+        changedNanos = now;
         if (JournalRules.beginsLease(operation, outcome)) {
             leases.put(outcome.getInode().getId(), now);
         }
@@ -211,10 +217,11 @@ public final class LeaseHolder {
         clock.reported(reply.getTimeNanos());
     }
 
-    /** Returns the leases under which nothing was changed for this long. */
+    /** Returns all leases if nothing was changed under any for this long, and otherwise those that were unused for much longer. */
     public void giveBackIdle(long idleNanos) {
         long now = nanoTime.getAsLong();
-        while (!leases.isEmpty() && now - leases.values().iterator().next() >= idleNanos) {
+        long limit = now - changedNanos >= idleNanos ? idleNanos : BUSY_IDLE_FACTOR * idleNanos;
+        while (!leases.isEmpty() && now - leases.values().iterator().next() >= limit) {
             giveBack(leases.keySet().iterator().next());
         }
     }
