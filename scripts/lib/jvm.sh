@@ -30,7 +30,7 @@ jvm_flags() {
     node | gateway) jvm+=(-Xms64m -Xmn40m -Xmx256m -XX:MaxDirectMemorySize=288m) ;;
     # MountMemoryTest adds up the memory of a mount. Direct memory is limited by the buffers' own settings, which users may raise.
     mount)
-      jvm+=(-Xms64m -Xmn32m -Xmx160m -XX:MaxMetaspaceSize=40m -XX:ReservedCodeCacheSize=28m -XX:MaxDirectMemorySize=192m)
+      jvm+=(-Xms64m -Xmn32m -Xmx160m -XX:MaxMetaspaceSize=96m -XX:ReservedCodeCacheSize=28m -XX:MaxDirectMemorySize=192m)
       ;;
     # The process ends before the optimizing compiler would pay off.
     tool) jvm+=(-Xmx64m -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5) ;;

@@ -22,6 +22,12 @@ final class MountMemoryTest {
      */
     private static final long PROCESS_MEBIBYTES = 60;
 
+    /** As measured with metrics and leases, in a mount without any archive of classes. */
+    private static final long CLASSES_MEBIBYTES = 44;
+
+    /** Those of them that {@link #PROCESS_MEBIBYTES} includes: the JDK's own archive. */
+    private static final long SHARED_CLASSES_MEBIBYTES = 10;
+
     private final String flags = flagsOfAMount();
 
     @Test
@@ -29,7 +35,8 @@ final class MountMemoryTest {
         MountConfig config = MountConfig.of(List.of("a:1"), "/mnt", "host", "version");
         long buffers = (config.writeBufferBytes() + config.readAheadBytes() + config.blockCacheBytes()) / MEBIBYTE;
         long sum = mebibytes("-Xmx")
-                + mebibytes("-XX:MaxMetaspaceSize=")
+                + CLASSES_MEBIBYTES
+                - SHARED_CLASSES_MEBIBYTES
                 + mebibytes("-XX:ReservedCodeCacheSize=")
                 + buffers
                 + OTHER_BUFFERS_MEBIBYTES
@@ -37,6 +44,12 @@ final class MountMemoryTest {
         assertTrue(sum < PROMISED_MEBIBYTES, sum + " MiB (expected: < " + PROMISED_MEBIBYTES + ")");
         long direct = mebibytes("-XX:MaxDirectMemorySize=");
         assertTrue(buffers + OTHER_BUFFERS_MEBIBYTES <= direct, buffers + " MiB of buffers in " + direct);
+    }
+
+    /** The archive is optional, and a mount that reaches the limit ends at once. */
+    @Test
+    void allClassesFitWithoutAnArchive() {
+        assertTrue(mebibytes("-XX:MaxMetaspaceSize=") >= 2 * CLASSES_MEBIBYTES, flags);
     }
 
     private long mebibytes(String flag) {
