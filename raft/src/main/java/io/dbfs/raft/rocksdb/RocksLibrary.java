@@ -8,15 +8,15 @@ import java.nio.file.Path;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
-/** Loads RocksDB's native code. */
-final class RocksLibrary {
+/** Loads RocksDB's native code. Thread-safe. */
+public final class RocksLibrary {
     private RocksLibrary() {}
 
     /**
      * Loads it from a file that is deleted at once. RocksDB alone deletes its file, of 17 MB, only when the process ends in order: each
-     * kill would leave one in the directory for temporary files.
+     * kill would leave one in the directory for temporary files. Must precede any use of RocksDB, also by JRaft; may be repeated.
      */
-    static void load() {
+    public static void load() {
         try {
             Path directory = Files.createTempDirectory("dbfs-rocksdb");
             try {

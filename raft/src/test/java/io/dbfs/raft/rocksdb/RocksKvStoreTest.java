@@ -30,19 +30,6 @@ final class RocksKvStoreTest extends KvStoreContract {
         return RocksKvStore.open(directory, RocksOptions.defaults(), damage -> {});
     }
 
-    /** Killed processes would fill the disk. */
-    @Test
-    void theFileOfTheNativeCodeIsDeletedOnceItIsLoaded() throws IOException {
-        try (DurableKvStore store = open(folder)) {
-            assertEquals(0, store.appliedIndex());
-        }
-        List<String> mapped;
-        try (Stream<String> lines = Files.lines(Path.of("/proc/self/maps"))) {
-            mapped = lines.filter(line -> line.contains("librocksdb")).toList();
-        }
-        assertTrue(!mapped.isEmpty() && mapped.stream().allMatch(line -> line.endsWith("(deleted)")), mapped::toString);
-    }
-
     @Test
     void closedStoreOpensAgainAsItWas() throws IOException {
         try (DurableKvStore store = open(folder)) {

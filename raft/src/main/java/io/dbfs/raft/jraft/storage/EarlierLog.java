@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.file.FileTrees;
 import io.dbfs.common.metrics.LatencyHistogram;
+import io.dbfs.raft.rocksdb.RocksLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ final class EarlierLog {
         own.setGroupId(options.getGroupId());
         own.setLogEntryCodecFactory(options.getLogEntryCodecFactory());
         own.setConfigurationManager(new ConfigurationManager());
+        RocksLibrary.load();
         LogStorage source = new RocksDBLogStorage(from.toString(), new RaftOptions());
         SegmentLogStorage target =
                 new SegmentLogStorage(to, background, e -> LOG.error("open the log {}", to, e), new LatencyHistogram());

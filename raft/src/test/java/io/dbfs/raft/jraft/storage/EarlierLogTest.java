@@ -15,6 +15,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import io.dbfs.common.metrics.LatencyHistogram;
+import io.dbfs.raft.rocksdb.RocksLibrary;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +39,7 @@ final class EarlierLogTest {
     @BeforeEach
     void writeAnEarlierLog() {
         directory = group.resolve("log");
+        RocksLibrary.load();
         LogStorage earlier = new RocksDBLogStorage(directory.toString(), new RaftOptions());
         assertTrue(earlier.init(options(new ConfigurationManager())));
         for (long index = 1; index <= LAST; index++) {
