@@ -1,7 +1,6 @@
 package io.dbfs.raft.jraft;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
-import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
@@ -193,9 +192,12 @@ public final class JRaftGroups implements AutoCloseable {
         String name = config.groupId() + "@" + config.raftAddress();
         ReplicaFiles files = new ReplicaFiles(config.directory(), spec.state(), clock);
         StorageFactory storages = new StorageFactory(background, times.logWrites());
-        NodeOptions options = nodeOptions(config, initialMembers);
+        ProtectedNodeOptions options = nodeOptions(config, initialMembers);
         options.setServiceFactory(storages);
-        Replica replica = new Replica(name, spec, store, leadership, background, times, files::storeMembers);
+        Replica replica = new Replica(name, spec, store, leadership, background, times, members -> {
+            files.storeMembers(members);
+            options.learners().membersChanged(members);
+        });
         options.setFsm(replica);
         NodeImpl node = new NodeImpl(config.groupId(), Peers.peer(config.raftAddress()));
         if (!node.init(options)) {
@@ -219,8 +221,8 @@ public final class JRaftGroups implements AutoCloseable {
         background.shutdown();
     }
 
-    private static NodeOptions nodeOptions(GroupConfig config, List<Member> initialMembers) {
-        NodeOptions options = new ProtectedNodeOptions(config.security());
+    private static ProtectedNodeOptions nodeOptions(GroupConfig config, List<Member> initialMembers) {
+        ProtectedNodeOptions options = new ProtectedNodeOptions(config.security());
         options.setInitialConf(Peers.configuration(initialMembers));
         options.setLogUri(ReplicaFiles.log(config.directory()).toString());
         options.setRaftMetaUri(ReplicaFiles.vote(config.directory()).toString());

@@ -54,11 +54,17 @@ public final class PeerClient implements RpcClient {
 
     private final Set<Endpoint> unreachable = ConcurrentHashMap.newKeySet();
     private final TransportSecurity security;
+    private final LearnerPace learners;
     private volatile @Nullable ReplicatorGroup replicators;
     private volatile boolean closed;
 
     public PeerClient(TransportSecurity security) {
+        this(security, new LearnerPace());
+    }
+
+    PeerClient(TransportSecurity security, LearnerPace learners) {
         this.security = security;
+        this.learners = learners;
     }
 
     private record Key(Endpoint endpoint, PeerLane lane) {}
@@ -135,7 +141,7 @@ public final class PeerClient implements RpcClient {
             callback.complete(null, new RemotingException("this replica is being refilled, and requests no votes"));
             return;
         }
-        PeerReply reply = new PeerReply(call, callback);
+        PeerReply reply = new PeerReply(call, callback, learners.pauseAfter(endpoint, request));
         PeerLink link = linkTo(new Key(endpoint, PeerLane.of(call, request)));
         link.send((Message) request, reply, Duration.ofMillis(timeoutMillis));
     }

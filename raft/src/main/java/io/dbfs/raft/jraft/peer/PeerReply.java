@@ -2,18 +2,23 @@ package io.dbfs.raft.jraft.peer;
 
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.google.protobuf.Message;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Passes a peer's reply to JRaft. */
 final class PeerReply {
     private final PeerCall call;
     private final InvokeCallback callback;
+    private final Duration pause;
 
-    PeerReply(PeerCall call, InvokeCallback callback) {
+    /** @param pause of the receiving thread after this reply; see {@link LearnerPace} */
+    PeerReply(PeerCall call, InvokeCallback callback, Duration pause) {
         this.call = call;
         this.callback = callback;
+        this.pause = pause;
     }
 
     PeerCall call() {
@@ -27,6 +32,7 @@ final class PeerReply {
     void complete(Message reply) {
         if (call == PeerCall.APPEND_ENTRIES) {
             run(reply, null);
+            LockSupport.parkNanos(this, pause.toNanos());
         } else {
             execute(reply, null);
         }

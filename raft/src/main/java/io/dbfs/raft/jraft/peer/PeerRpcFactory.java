@@ -6,7 +6,6 @@ import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.SPI;
-import io.dbfs.common.security.TransportSecurity;
 
 /** Makes JRaft use the wire protocol between replicas. Public because JRaft loads it as a service. */
 @SPI(priority = 2)
@@ -16,7 +15,7 @@ public final class PeerRpcFactory implements RaftRpcFactory {
     public void registerProtobufSerializer(String className, Object... arguments) {}
 
     /** Passes the replica's options on to {@link #createRpcClient}. */
-    private record Options(TransportSecurity security) implements ConfigHelper<RpcClient> {
+    private record Options(ProtectedNodeOptions node) implements ConfigHelper<RpcClient> {
         @Override
         public void config(RpcClient client) {
             // The constructor has them.
@@ -25,12 +24,13 @@ public final class PeerRpcFactory implements RaftRpcFactory {
 
     @Override
     public ConfigHelper<RpcClient> defaultJRaftClientConfigHelper(RpcOptions options) {
-        return new Options(((ProtectedNodeOptions) options).security());
+        return new Options((ProtectedNodeOptions) options);
     }
 
     @Override
     public RpcClient createRpcClient(ConfigHelper<RpcClient> options) {
-        return new PeerClient(((Options) options).security());
+        ProtectedNodeOptions node = ((Options) options).node();
+        return new PeerClient(node.security(), node.learners());
     }
 
     /** Not supported: JRaft's server would need a port of its own. */

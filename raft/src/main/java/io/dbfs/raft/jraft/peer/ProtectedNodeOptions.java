@@ -6,6 +6,7 @@ import io.dbfs.common.security.TransportSecurity;
 /** A replica's options, which JRaft passes on to {@link PeerRpcFactory} when it creates the replica's client. */
 public final class ProtectedNodeOptions extends NodeOptions {
     private final TransportSecurity security;
+    private final LearnerPace learners = new LearnerPace();
 
     /** @param security protects the connections to other replicas */
     public ProtectedNodeOptions(TransportSecurity security) {
@@ -14,5 +15,10 @@ public final class ProtectedNodeOptions extends NodeOptions {
 
     TransportSecurity security() {
         return security;
+    }
+
+    /** Is to be told the members of the group. */
+    public LearnerPace learners() {
+        return learners;
     }
 }
