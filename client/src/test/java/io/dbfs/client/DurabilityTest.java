@@ -16,13 +16,14 @@ final class DurabilityTest {
 
     private static final String SYNC = "ChunkControl/SyncChunks";
 
+    private final SilentNode silent = new SilentNode();
     private TestSystem system;
     private TestMount mount;
 
     @BeforeEach
     void start() throws IOException {
         system = new TestSystem();
-        mount = system.patientMount();
+        mount = system.patientMount(silent);
     }
 
     @AfterEach
@@ -36,7 +37,7 @@ final class DurabilityTest {
 
     @Test
     void whatWasWrittenThroughAHandleClosedBeforeIsSynced() {
-        mount.put("file", CHUNK);
+        silent.halfSynced(() -> mount.put("file", CHUNK));
         Fd fd = mount.open("file", 0);
         assertEquals(2L, fsync(mount, fd).get(SYNC), "one for each replica");
         assertEquals(Map.of(), fsync(mount, fd));
@@ -48,7 +49,7 @@ final class DurabilityTest {
 
     @Test
     void whatAnotherMountWroteIsSynced() {
-        mount.put("file", CHUNK);
+        silent.halfSynced(() -> mount.put("file", CHUNK));
         TestMount other = system.patientMount();
         Fd fd = other.open("file", 0);
         assertEquals(2L, fsync(other, fd).get(SYNC));
@@ -58,13 +59,13 @@ final class DurabilityTest {
 
     @Test
     void whatAnotherMountWritesWhileTheFileIsOpenHereIsSynced() {
-        mount.put("file", CHUNK);
+        silent.halfSynced(() -> mount.put("file", CHUNK));
         TestMount other = system.patientMount();
         Fd fd = other.open("file", 0);
         other.fsync(fd);
         Fd writing = mount.open("file", TestMount.READ_WRITE);
         mount.write(writing, 0, CHUNK);
-        mount.close(writing);
+        silent.halfSynced(() -> mount.close(writing));
         Await.until("the change is visible", () -> fsync(other, fd).containsKey(SYNC));
         assertEquals(Map.of(), fsync(other, fd));
         other.close(fd);
@@ -90,7 +91,7 @@ final class DurabilityTest {
 
     @Test
     void theChunksOfACloneAreSynced() {
-        mount.put("source", CHUNK);
+        silent.halfSynced(() -> mount.put("source", CHUNK));
         Fd source = mount.open("source", 0);
         Fd target = mount.create("target");
         mount.copy(source, 0, target, 0, CHUNK.length);
@@ -102,7 +103,7 @@ final class DurabilityTest {
 
     @Test
     void aFileCutToNothingHasNothingToSync() {
-        mount.put("file", CHUNK);
+        silent.halfSynced(() -> mount.put("file", CHUNK));
         Fd fd = mount.open("file", TestMount.READ_WRITE | TestMount.TRUNCATE);
         assertEquals(Map.of(), fsync(mount, fd));
         mount.close(fd);

@@ -72,7 +72,7 @@ final class DurableCopiesTest {
     @Test
     void aChunkWhoseNodeDiedAfterItWasWrittenGetsAnotherCopy() {
         byte[] bytes = random(1 << 20);
-        mount.put("file", bytes);
+        silent.halfSynced(() -> mount.put("file", bytes));
         int victim = holder();
         system.cluster().kill(victim);
         Fd fd = mount.open("file", 0);
@@ -86,9 +86,11 @@ final class DurableCopiesTest {
         byte[] bytes = random(3 << 20);
         Fd fd = mount.create("file");
         mount.write(fd, 0, bytes);
-        mount.fileSystem.flush(fd.inode(), fd.handle());
+        Await.until(
+                "chunks were sent", () -> !chunksOn(2).isEmpty() || !chunksOn(3).isEmpty());
         int victim = holder();
         silent.silence(victim);
+        mount.fileSystem.flush(fd.inode(), fd.handle());
         mount.fsync(fd);
         mount.close(fd);
         assertDurableWithout(victim, "file", bytes);
@@ -111,7 +113,7 @@ final class DurableCopiesTest {
     @Test
     void theChunksOfACloneGetAnotherCopyAsWell() {
         byte[] bytes = random(1 << 20);
-        mount.put("source", bytes);
+        silent.halfSynced(() -> mount.put("source", bytes));
         Fd source = mount.open("source", 0);
         Fd target = mount.create("target");
         mount.copy(source, 0, target, 0, bytes.length);
@@ -126,7 +128,7 @@ final class DurableCopiesTest {
 
     @Test
     void withoutASecondNodeFsyncFailsEveryTime() {
-        mount.put("file", random(1 << 20));
+        silent.halfSynced(() -> mount.put("file", random(1 << 20)));
         Fd fd = mount.open("file", 0);
         system.cluster().kill(2);
         system.cluster().kill(3);
@@ -142,5 +144,19 @@ final class DurableCopiesTest {
         system.cluster().kill(2);
         system.cluster().kill(3);
         TestMount.assertErrno(Errno.EIO, () -> mount.write(fd, 0, random(1 << 20)));
+    }
+
+    /** A loss of power would leave the file with a chunk that no node has, in place of data that was synced. */
+    @Test
+    void aChunkThatIsOnNoDiskIsNotCommitted() {
+        byte[] synced = random(1 << 20);
+        Fd fd = mount.create("file");
+        mount.write(fd, 0, synced);
+        mount.fsync(fd);
+        silent.silenceAll();
+        mount.write(fd, 0, new byte[synced.length]);
+
+        TestMount.assertErrno(Errno.EIO, () -> mount.fileSystem.flush(fd.inode(), fd.handle()));
+        assertArrayEquals(synced, system.patientMount().get("file"));
     }
 }

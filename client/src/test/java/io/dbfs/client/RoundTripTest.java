@@ -163,12 +163,11 @@ final class RoundTripTest {
     }
 
     @Test
-    void fsyncOfDataCommittedBeforeSyncsItsChunksOnly() {
+    void fsyncOfDataCommittedBeforeCostsNothing() {
         Fd fd = mount.create("synced");
         mount.write(fd, 0, new byte[1 << 20]);
         mount.fileSystem.flush(fd.inode(), fd.handle());
-        Map<String, Long> calls = mount.calls(() -> mount.fsync(fd));
-        assertEquals(Map.of("ChunkControl/SyncChunks", 2L), calls, "one for each replica");
+
         assertEquals(Map.of(), mount.calls(() -> mount.fsync(fd)));
         mount.close(fd);
     }

@@ -7,14 +7,29 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.MethodDescriptor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntPredicate;
 
 /** A node that does not reply to syncs, as if its disk hung. Thread-safe. */
 final class SilentNode implements ClientInterceptor {
-    private volatile int silent;
+    private volatile IntPredicate silent = node -> false;
 
     /** The node that does not reply from now on; 0: none. */
     void silence(int node) {
-        silent = node;
+        silent = asked -> asked == node;
+    }
+
+    /** Runs an action that commits one chunk, of which only one replica is confirmed. */
+    void halfSynced(Runnable action) {
+        AtomicBoolean answered = new AtomicBoolean();
+        silent = node -> answered.getAndSet(true);
+        action.run();
+        silence(0);
+    }
+
+    /** No node replies from now on. */
+    void silenceAll() {
+        silent = node -> true;
     }
 
     @Override
@@ -24,7 +39,7 @@ final class SilentNode implements ClientInterceptor {
 
             @Override
             public void sendMessage(Q message) {
-                dropped = message instanceof SyncChunksRequest request && request.getNodeId() == silent;
+                dropped = message instanceof SyncChunksRequest request && silent.test(request.getNodeId());
                 if (!dropped) {
                     super.sendMessage(message);
                 }

@@ -3,6 +3,7 @@ package io.dbfs.client.file;
 import io.dbfs.client.extent.Buffered;
 import io.dbfs.client.extent.RangeMap;
 import io.dbfs.client.upload.ChunkBuffer;
+import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.model.ChunkPlacement;
@@ -108,6 +109,11 @@ public final class BatchCommit {
     /** The buffers whose chunks are committed. The others were overwritten completely, or are inline. */
     public Set<ChunkBuffer> stored() {
         return Collections.unmodifiableSet(stored);
+    }
+
+    /** The chunks of those buffers. */
+    public List<ChunkId> newChunks() {
+        return newChunks.stream().map(StoredChunk::chunk).toList();
     }
 
     /** The extents after the commit. */

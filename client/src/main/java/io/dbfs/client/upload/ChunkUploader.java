@@ -227,9 +227,9 @@ public final class ChunkUploader {
         return result;
     }
 
-    /** Starts {@link #seal}; {@link #await} must follow. */
-    public void startSeal(boolean sync) {
-        if (seal(sync).isCancelled()) {
+    /** Starts {@link #seal} with a sync; {@link #await} must follow. */
+    public void startSeal() {
+        if (seal(true).isCancelled()) {
             throw new FsException(Errno.ECANCELED);
         }
     }
@@ -241,14 +241,14 @@ public final class ChunkUploader {
     }
 
     /**
-     * Seals the chunk and waits until it is stored, trying further chains after failures.
+     * Seals the chunk with a sync, unless it is sealed, and waits until it is stored, trying further chains after failures.
      *
      * @throws FsException when all attempts failed, or after the timeout
      */
-    public ChunkPlacement await(boolean sync) {
+    public ChunkPlacement await() {
         ThreadOperation operation = ThreadOperation.current();
         while (true) {
-            CompletableFuture<StoredChunk> result = seal(sync);
+            CompletableFuture<StoredChunk> result = seal(true);
             operation.waitFor(chain(), null);
             try {
                 result.get(sender.timeout().toNanos(), TimeUnit.NANOSECONDS);
@@ -295,7 +295,7 @@ public final class ChunkUploader {
             sent = 0;
         }
         try {
-            return await(true);
+            return await();
         } finally {
             synchronized (this) {
                 storedBytes = null;

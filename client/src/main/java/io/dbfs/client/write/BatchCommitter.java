@@ -153,7 +153,7 @@ final class BatchCommitter {
             for (ChunkBuffer log : file.commits().freeze(batch)) {
                 ChunkPlacement before = log.delivery.stored();
                 if (before != null) {
-                    durability.replaced(before.chunk());
+                    durability.forget(before.chunk());
                     ChunkPlacement unused = log.delivery.storeAgain();
                 }
             }
@@ -167,7 +167,7 @@ final class BatchCommitter {
         }
         boolean inline = file.commits().isInline(batch);
         if (!inline) {
-            store(batch, sync);
+            store(batch);
         }
         if (sync) {
             // Chunks that could not be synced now are synced after the commit, when the cluster knows them.
@@ -178,18 +178,19 @@ final class BatchCommitter {
             end(batch, file.commits().discard(batch), Set.of());
             return;
         }
+        durability.awaitOneReplica(commit.newChunks());
         long stamp = stamp();
         ContentsOutcome outcome = execute(commit.toCommand(inode, durability.state()));
         durability.committed(commit.before(), outcome.attributes());
         end(batch, file.commits().committed(batch, commit, outcome, stamp), commit.stored());
     }
 
-    private void store(WriteBatch batch, boolean sync) {
+    private void store(WriteBatch batch) {
         List<ChunkBuffer> logs = file.commits().freeze(batch);
         // Start all uploads before waiting for the first.
-        List<ChunkBuffer> sent = untilFull(batch, logs, log -> log.delivery.startSeal(sync));
+        List<ChunkBuffer> sent = untilFull(batch, logs, log -> log.delivery.startSeal());
         untilFull(batch, sent, log -> {
-            ChunkPlacement stored = log.delivery.await(sync);
+            ChunkPlacement stored = log.delivery.await();
             if (!log.delivery.isSynced()) {
                 durability.stored(stored);
             }

@@ -79,8 +79,8 @@ public final class FileDurability {
         pending.put(chunk.chunk(), chunk);
     }
 
-    /** A chunk that was {@link #stored} will not be committed: its data is in another one, which is durable. */
-    void replaced(ChunkId chunk) {
+    /** A chunk that was {@link #stored} will not be committed. */
+    void forget(ChunkId chunk) {
         pending.remove(chunk);
         if (requests != null) {
             requests.remove(chunk);
@@ -118,6 +118,31 @@ public final class FileDurability {
         if (pending.isEmpty()) {
             reached(now);
         }
+    }
+
+    /**
+     * Waits until each of these chunks is on a disk, usually on those of all its replicas. Must precede their commit: the Raft log is synced, so
+     * after a loss of power the file would refer to chunks that no node has, also in place of data that was synced (data=ordered of ext4).
+     *
+     * @throws FsException EIO if no node confirms one of them; they are not pending any more then
+     */
+    void awaitOneReplica(List<ChunkId> chunks) {
+        long deadline = nanoTime.getAsLong() + timeout.toNanos();
+        for (int attempt = 0; chunks.stream().anyMatch(this::isOnNoDisk); attempt++) {
+            if (nanoTime.getAsLong() - deadline >= 0) {
+                chunks.forEach(this::forget);
+                throw new FsException(
+                        Errno.EIO, "no node has confirmed that a new chunk of " + inode + " is on its disk");
+            }
+            if (attempt > 0) {
+                pause(Objects.requireNonNull(requests), attempt - 1);
+            }
+            confirm();
+        }
+    }
+
+    private boolean isOnNoDisk(ChunkId chunk) {
+        return pending.containsKey(chunk) && (requests == null || !requests.isOnADisk(chunk));
     }
 
     /**

@@ -226,6 +226,16 @@ final class SyncRequests {
         }
     }
 
+    /** Whether any node has confirmed the chunk. */
+    boolean isOnADisk(ChunkId chunk) {
+        lock.lock();
+        try {
+            return !copies.nodesOf(chunk).isEmpty();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Chunks with too few confirmations. */
     Set<ChunkId> lacking() {
         lock.lock();
