@@ -17,7 +17,7 @@ final class FaultsHistoryTest {
     private static final int PROGRAMS = 4;
     private static final int SERVERS_OF_A_KIND = 3;
     private static final long FIXED_SEED = 1;
-    private static final Duration DURATION = Duration.ofSeconds(6);
+    private static final Duration DURATION = Duration.ofSeconds(60);
 
     @TempDir
     Path scratch;
