@@ -36,18 +36,18 @@ class System:
     def __exit__(self, *_):
         self.stop()
 
-    def add_mount(self, *arguments):
-        """Returns once files can be created in it."""
+    def add_mount(self, leases=False):
+        """Returns once files can be created in it. Without leases each operation reaches the servers, whose growth is measured."""
         mount = self._home / f"mount{len(self.mounts)}"
         mount.mkdir(exist_ok=True)
         self.mounts.append(mount)
-        self._launch("mount", "mount", self._supernode, str(mount), *arguments)
+        self._launch("mount", "mount", self._supernode, str(mount), "-o", f"leases={str(leases).lower()}")
         self._await(f"{mount} to be usable", lambda: os.path.ismount(mount) and is_writable(mount))
 
     @contextlib.contextmanager
     def leasing_mount(self):
         """One more mount for some time, with directory leases: it creates many files faster."""
-        self.add_mount("-o", "leases=true")
+        self.add_mount(leases=True)
         yield self.mounts[-1]
         _, process = self._processes[-1]
         process.terminate()
