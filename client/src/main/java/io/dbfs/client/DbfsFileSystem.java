@@ -21,6 +21,7 @@ import io.dbfs.client.handle.OpenFiles;
 import io.dbfs.client.handle.OpenFlags;
 import io.dbfs.client.inflight.OperationsInFlight;
 import io.dbfs.client.inflight.TrackedFileSystem;
+import io.dbfs.client.lease.MountCaches;
 import io.dbfs.client.lock.FileLocks;
 import io.dbfs.client.namespace.Directories;
 import io.dbfs.client.namespace.NameCaches;
@@ -95,6 +96,7 @@ public final class DbfsFileSystem implements FileSystem {
     private final LongAdder readBytes = new LongAdder();
     private final LongAdder writtenBytes = new LongAdder();
     private final ReadSources sources = new ReadSources();
+    private final OpenFiles open = new OpenFiles();
     private final InodeCache inodes;
     private final NameCaches nameCaches;
 
@@ -109,7 +111,7 @@ public final class DbfsFileSystem implements FileSystem {
         Session session = services.connection().session();
         this.tree = session.tree();
         Watches watches = services.connection().watches();
-        OpenFiles open = new OpenFiles();
+
         this.validity = new CacheValidity(
                 nanoTime, config.attributeValidity(), config.entryValidity(), watches.names(), watches::contents);
         this.inodes = new InodeCache(validity);
@@ -262,10 +264,25 @@ public final class DbfsFileSystem implements FileSystem {
         return validity;
     }
 
-    /** Drops all cached names and inodes, here and in the kernel, after changes were lost. */
-    void invalidateNames() {
-        inodes.changesLost();
-        remoteInvalidations.allNames();
+    /** The caches, as directory leases see them. */
+    MountCaches caches() {
+        return new MountCaches() {
+            @Override
+            public void invalidateNames() {
+                inodes.changesLost();
+                remoteInvalidations.allNames();
+            }
+
+            @Override
+            public boolean isOpen(InodeId file) {
+                return open.get(file) != null;
+            }
+
+            @Override
+            public void forget(InodeId file) {
+                inodes.forget(file);
+            }
+        };
     }
 
     /** Receives invalidations. */

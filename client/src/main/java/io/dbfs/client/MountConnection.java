@@ -85,7 +85,7 @@ final class MountConnection implements AutoCloseable {
                     .start(changes.ofNames(), changes::contentsOf, threads.watchTimer(), threads.connectors());
         }
         if (leases != null) {
-            leases.start(fileSystem::invalidateNames);
+            leases.start(fileSystem.caches());
         }
         fileSystem.atimes().start(threads.timer(), threads.workers());
     }

@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.rpc.Channels;
+import io.dbfs.proto.ListOwnedRequest;
+import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.NamespaceChecksGrpc;
 import io.dbfs.proto.StrayReply;
 import io.dbfs.proto.StrayRequest;
@@ -19,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -236,5 +241,82 @@ final class DirectoryLeasesTest {
         Await.until("the contents are deleted", () -> !system.hasContents(file));
         network.mend();
         assertThrows(CompletionException.class, syncing::join);
+    }
+
+    @Test
+    void filesThatWaitForALostClusterGetAnotherHome() throws IOException {
+        List<String> names = IntStream.range(0, 70).mapToObj(i -> "f" + i).toList();
+        MemoryCluster second = system.startCluster("second");
+        try (second) {
+            TestMount probes = holder.in("probes");
+            AtomicInteger count = new AtomicInteger();
+            Await.until("the second cluster gets files", () -> {
+                String name = "p" + count.incrementAndGet();
+                probes.put(name, DATA);
+                sync();
+                return !system.hasContents(probes.inode(name).value());
+            });
+            names.forEach(name -> holder.put(name, name.getBytes(StandardCharsets.UTF_8)));
+        }
+
+        sync();
+
+        for (String name : names) {
+            assertEquals(name, new String(other.get(name), StandardCharsets.UTF_8));
+            other.put(name, DATA);
+            assertArrayEquals(DATA, holder.get(name));
+        }
+    }
+
+    @Test
+    void aListOfAUsersFilesHasWhatWasNotShipped() {
+        extract(holder, "file");
+        try (Channels channels = new Channels()) {
+            assertEquals(
+                    1,
+                    NamesGrpc.newBlockingStub(channels.control(system.supernodeAddress()))
+                            .listOwned(ListOwnedRequest.newBuilder().setUid(5).build())
+                            .getNamesCount());
+        }
+    }
+
+    @Test
+    void aColdStatOfAThousandFilesTakesTenRequestsAtMost() {
+        List<String> names = IntStream.range(0, 1_000).mapToObj(i -> "f" + i).toList();
+        names.forEach(name -> holder.put(name, DATA));
+        sync();
+        TestMount cold = system.leasingMount().in("top");
+
+        Map<String, Long> calls = cold.calls(() -> names.forEach(cold::stat));
+
+        assertTrue(sum(calls) <= 10, calls.toString());
+    }
+
+    @Test
+    void aSmallFileIsCopiedAndALargeOneCloned() {
+        holder.put("small", DATA);
+        holder.put("large", new byte[1 << 20]);
+        TestMount.Fd target = holder.create("target");
+
+        TestMount.assertErrno(Errno.EXDEV, () -> holder.copy(holder.open("small", 0), 0, target, 0, DATA.length));
+        assertEquals(1 << 20, holder.copy(holder.open("large", 0), 0, target, 0, 1 << 20));
+    }
+
+    @Test
+    void aTreeThatAnotherMountHasMadeIsRemovedWithFewGrants() {
+        List<String> names = IntStream.range(0, 60).mapToObj(i -> "d" + i).toList();
+        TestMount made = other.in("old");
+        names.forEach(name -> made.in(name).put("file", DATA));
+        TestMount old = holder.in("old");
+
+        Map<String, Long> calls = holder.calls(() -> names.forEach(name -> {
+            old.in(name).unlink("file");
+            old.removeDirectory(name);
+        }));
+
+        assertTrue(
+                calls.getOrDefault("Leases/AcquireLease", 0L) + calls.getOrDefault("Names/Execute", 0L) <= 15,
+                calls.toString());
+        assertEquals(Map.of(), made.list());
     }
 }

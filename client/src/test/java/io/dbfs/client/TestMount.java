@@ -176,6 +176,10 @@ public final class TestMount {
                 length);
     }
 
+    void removeDirectory(String name) {
+        fileSystem.removeDirectory(Caller.ROOT, directory, Name.of(name));
+    }
+
     void unlink(String name) {
         fileSystem.unlink(Caller.ROOT, directory, Name.of(name));
     }

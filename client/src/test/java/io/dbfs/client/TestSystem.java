@@ -83,23 +83,20 @@ public final class TestSystem implements AutoCloseable {
         supernode = SupernodeServer.startInMemory(
                 "127.0.0.1:0", security(TestCertificates.identity(Role.SUPERNODE, "one")), authority);
         settings = LeaderSettings.of(2, 2, CHUNK_SIZE_BYTES).withLockLease(lockLease);
-        cluster = startCluster();
+        cluster = startCluster("local");
     }
 
-    private MemoryCluster startCluster() throws IOException {
+    /** Starts a cluster of three nodes; close it before the system. */
+    MemoryCluster startCluster(String name) throws IOException {
         return MemoryCluster.start(
-                "local",
-                3,
-                List.of(supernode.address()),
-                settings,
-                security(TestCertificates.identity(Role.NODE, "one")));
+                name, 3, List.of(supernode.address()), settings, security(TestCertificates.identity(Role.NODE, "one")));
     }
 
     /** Ends the cluster with everything that it has; {@code meanwhile} runs before an empty one of its name starts. */
     void replaceCluster(Runnable meanwhile) throws IOException {
         cluster.close();
         meanwhile.run();
-        cluster = startCluster();
+        cluster = startCluster("local");
     }
 
     private TransportSecurity security(PeerIdentity identity) throws IOException {

@@ -81,7 +81,7 @@ public final class MountSettings {
     static final Setting<Boolean> LEASES = Setting.of(
             "leases",
             SettingType.flag(),
-            "false",
+            "true",
             "Directory leases: names and small new files are changed in memory, and are durable after `fsync` or about 100 ms later. Ignored with `sync` or `dirsync`, and by mounts of an export.");
 
     public static final Schema SCHEMA = new Schema(

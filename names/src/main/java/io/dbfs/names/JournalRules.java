@@ -67,14 +67,9 @@ public final class JournalRules {
         long sum = 0;
         for (Inode inode : changed(outcome)) {
             long hash = inode.getId() * FNV_PRIME;
-            for (long field : new long[] {
-                inode.getMode(),
-                inode.getUid(),
-                inode.getGid(),
-                inode.getLinkCount(),
-                inode.getSize(),
-                inode.getHomeCluster()
-            }) {
+            for (long field :
+                    new long[] {inode.getMode(), inode.getUid(), inode.getGid(), inode.getLinkCount(), inode.getSize()
+                    }) {
                 hash = (hash ^ field) * FNV_PRIME;
             }
             sum += hash;

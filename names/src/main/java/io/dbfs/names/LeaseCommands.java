@@ -12,6 +12,7 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.NamesTables;
 import io.dbfs.names.state.NamesTransaction;
 import io.dbfs.names.state.Orphans;
+import io.dbfs.proto.AcquireLeaseRequest;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.DecidedOperation;
 import io.dbfs.proto.DirectoryLeaseRecord;
@@ -35,6 +36,9 @@ public final class LeaseCommands {
     /** Entries of a directory that can be granted: they are read at once, and sent in one reply. */
     public static final int GRANTED_ENTRIES_MAX = 8_000;
 
+    /** Leases that are granted along with the one that is needed. */
+    public static final int FURTHER_GRANTS_MAX = 64;
+
     /** Inode ids that a journal gets at a time. When it is revoked, the unused ones are queued for release in one commit. */
     private static final int INODE_RANGE = 8_192;
 
@@ -55,9 +59,7 @@ public final class LeaseCommands {
         try {
             return switch (command.getCommandCase()) {
                 case OPEN -> open(command.getOpen().getSession());
-                case GRANT ->
-                    load(command.getGrant().getJournal())
-                            .grant(command.getGrant().getInode());
+                case GRANT -> load(command.getGrant().getJournal()).grant(command.getGrant());
                 case BATCH -> load(command.getBatch().getJournal()).ship(command.getBatch());
                 case REVOKE -> load(command.getRevoke()).revoke();
                 case COMMAND_NOT_SET -> throw new IllegalStateException("command of a newer version");
@@ -89,22 +91,30 @@ public final class LeaseCommands {
 
     /** Fails with EBUSY unless the journal can have this lease. */
     public static void requireGrantable(NamesReader names, long journal, long lease) {
+        if (!isGrantable(names, journal, lease)) {
+            throw new FsException(Errno.EBUSY, "inode " + lease + " cannot be leased now");
+        }
+    }
+
+    /** Whether the journal can have this lease. */
+    public static boolean isGrantable(NamesReader names, long journal, long lease) {
         long holder = names.leases().holder(lease);
         boolean suits = lease > 0
                 && names.inode(new InodeId(lease))
                         .filter(inode -> inode.getLinkCount() > 1 && inode.getSize() <= GRANTED_ENTRIES_MAX)
                         .isPresent();
         // Files of release 0.1 know their directory only when the index is complete.
-        if (!suits
-                || (holder != LeaseTable.NOBODY && holder != journal)
-                || !names.index().progress().getComplete()) {
-            throw new FsException(Errno.EBUSY, "inode " + lease + " cannot be leased now");
-        }
+        return suits
+                && (holder == LeaseTable.NOBODY || holder == journal)
+                && names.index().progress().getComplete();
     }
 
-    private JournalReply grant(long lease) {
-        requireGrantable(names, journal.getId(), lease);
-        hold(lease);
+    private JournalReply grant(AcquireLeaseRequest request) {
+        requireGrantable(names, journal.getId(), request.getInode());
+        hold(request.getInode());
+        request.getFurtherList().stream()
+                .filter(lease -> isGrantable(names, journal.getId(), lease))
+                .forEach(this::hold);
         return save(0);
     }
 
@@ -127,7 +137,7 @@ public final class LeaseCommands {
     /** Applies an operation if it has the same outcome as in the mount. */
     private boolean repeat(DecidedOperation decided) {
         NameOperation operation = decided.getOperation();
-        if (!JournalRules.isLocal(operation) || (operation.hasCreate() && !(hasIds() && isKnown(decided.getHome())))) {
+        if (!JournalRules.isLocal(operation) || (operation.hasCreate() && !(hasIds() && knowsHomes(decided)))) {
             return false;
         }
         ApplyContext at = state.at();
@@ -140,6 +150,7 @@ public final class LeaseCommands {
         own.mergeInto(state);
         latestNanos = Math.max(latestNanos, nanos);
         if (outcome.getCreated()) {
+            dropContents(decided.getAbandonedHomesList(), journal.getNextInode());
             journal.setNextInode(journal.getNextInode() + 1);
         }
         if (JournalRules.beginsLease(operation, outcome)) {
@@ -154,10 +165,22 @@ public final class LeaseCommands {
     }
 
     /** Clusters are numbered from 1; 0 is none. */
-    private boolean isKnown(HomeOffer home) {
+    private boolean knowsHomes(DecidedOperation decided) {
+        int last = names.namespace().getLastCluster();
+        HomeOffer home = decided.getHome();
         return Math.min(home.getUsual(), home.getMirrored()) >= 0
-                && Math.max(home.getUsual(), home.getMirrored())
-                        <= names.namespace().getLastCluster();
+                && Math.max(home.getUsual(), home.getMirrored()) <= last
+                && decided.getAbandonedHomesList().stream()
+                        .allMatch(left ->
+                                left > 0 && left <= last && left != home.getUsual() && left != home.getMirrored());
+    }
+
+    private void dropContents(List<Integer> clusters, long inode) {
+        if (!clusters.isEmpty()) {
+            NamesTransaction transaction = new NamesTransaction(state, 0);
+            clusters.stream().distinct().forEach(cluster -> Orphans.releaseContents(transaction, cluster, inode));
+            transaction.flush();
+        }
     }
 
     private boolean hasIds() {

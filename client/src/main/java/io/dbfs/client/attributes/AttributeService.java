@@ -108,7 +108,7 @@ public final class AttributeService {
         return cached != null ? cached : ask(inode);
     }
 
-    /** The identity of any age; good for its type and home cluster, which never change. */
+    /** The identity of any age; good for its type and home cluster, which do not change while it is cached. */
     public Identity oldIdentity(InodeId inode) {
         OpenFile file = open.get(inode);
         if (file != null) {

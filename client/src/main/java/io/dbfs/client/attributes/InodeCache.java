@@ -187,7 +187,7 @@ public final class InodeCache implements ContentsCache {
     }
 
     /** Drops the inode. */
-    void forget(InodeId inode) {
+    public void forget(InodeId inode) {
         inodes.invalidate(inode);
     }
 }

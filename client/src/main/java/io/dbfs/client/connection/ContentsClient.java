@@ -11,6 +11,7 @@ import io.dbfs.common.model.FileExtents;
 import io.dbfs.common.model.PlacementOffer;
 import io.dbfs.common.model.RewrittenChunks;
 import io.dbfs.common.model.lock.LockFence;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,15 @@ public interface ContentsClient {
     /** Applies a command with data that was written under a lock; {@code fence} is null when there is none. */
     ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence);
 
-    /** Returns when the cluster has all commands on this file, which it has at once without directory leases. */
+    /** Applies a command that may be repeated; ETIMEDOUT after this time, or the operation timeout if that is shorter. */
+    ContentsOutcome initialize(ContentsCommand.Initialize files, Duration timeout);
+
+    /** Whether a first commit of inline bytes to this file would need no request now. */
+    default boolean canDefer(InodeId inode) {
+        return false;
+    }
+
+    /** Returns when the cluster has all commands on this file, and defers no more of them. Does nothing without directory leases. */
     default void storeDeferred(InodeId inode) {}
 
     /** Attributes and the first {@code extentsMax} extents, as needed by open(2). */

@@ -14,6 +14,7 @@ import io.dbfs.common.model.FileExtents;
 import io.dbfs.common.model.PlacementOffer;
 import io.dbfs.common.model.RewrittenChunks;
 import io.dbfs.common.model.lock.LockFence;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -57,6 +58,11 @@ final class GrpcContentsClient implements ContentsClient {
         return capabilities.with(
                 command::files,
                 rights -> stamps.with(id -> cluster.call(ContentsCalls.execute(id, command, fence, rights))));
+    }
+
+    @Override
+    public ContentsOutcome initialize(ContentsCommand.Initialize files, Duration timeout) {
+        return stamps.with(id -> cluster.call(ContentsCalls.execute(id, files, null, List.of()), timeout));
     }
 
     @Override

@@ -41,13 +41,13 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
     /** Sends no request before a lease is wanted. */
     public DirectoryLeases(Connection connection, LeaseOptions options) {
         this.connection = connection;
-        files = new NewFiles(connection::cluster);
+        files = new NewFiles(connection::cluster, options.timeout());
         lost = new LostChanges(connection.names());
         held = new HeldLeases(files, lost, options);
         shipper = new JournalShipper(held, files, connection, options.timeout());
         LeaseRequests requests = new LeaseRequests(held, shipper, connection, options.nanoTime());
-        LeasedChanges changes =
-                new LeasedChanges(connection.names(), held, shipper, requests, new LeaseDemand(options));
+        LeasedChanges changes = new LeasedChanges(
+                connection.names(), held, shipper, requests, new LeaseDemand(options), new TreeRemoval(options));
         names = new LeasedNamesClient(connection.names(), held, shipper, changes, lost);
         threads = List.of(repeating("dbfs-journal", shipper::shipNext), repeating("dbfs-leases", requests::renewNext));
     }
@@ -69,9 +69,9 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
         });
     }
 
-    /** Starts the threads. {@code invalidateCaches} runs when leases were lost with changes that the caches have; must not block */
-    public void start(Runnable invalidateCaches) {
-        held.onLoss(invalidateCaches);
+    /** Starts the threads. Must precede any operation. */
+    public void start(MountCaches caches) {
+        held.attach(caches);
         threads.forEach(Thread::start);
     }
 

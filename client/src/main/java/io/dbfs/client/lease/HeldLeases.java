@@ -10,6 +10,7 @@ import io.dbfs.names.lease.NotLeasedException;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -27,7 +28,7 @@ final class HeldLeases {
     private final LongSupplier nanoTime;
     private final long delayNanos;
     private final long timeoutNanos;
-    private Runnable invalidateCaches = () -> {};
+    private @Nullable MountCaches caches;
     private @Nullable LeaseHolder holder;
 
     /** What a holder's journal has up to an entry. */
@@ -41,9 +42,8 @@ final class HeldLeases {
         timeoutNanos = options.timeout().toNanos();
     }
 
-    /** {@code task} does not block. */
-    synchronized void onLoss(Runnable task) {
-        invalidateCaches = task;
+    synchronized void attach(MountCaches ofMount) {
+        caches = ofMount;
     }
 
     synchronized @Nullable LeaseHolder current() {
@@ -52,6 +52,10 @@ final class HeldLeases {
 
     synchronized void begin(LeaseHolder opened) {
         holder = opened;
+    }
+
+    synchronized boolean covers(InodeId inode) {
+        return holder != null && holder.covers(inode.value());
     }
 
     /** Reads a holder, current or not. */
@@ -177,6 +181,19 @@ final class HeldLeases {
         return of.isExhausted() ? of.journal().length() : of.journal().due(nanoTime.getAsLong(), delayNanos);
     }
 
+    /** Gives the closed files whose contents wait for this cluster another home, where there is one. */
+    synchronized void leaveHome(LeaseHolder of, ClusterId silent) {
+        MountCaches mount = Objects.requireNonNull(caches);
+        of.leaveHome(silent.value(), (id, home) -> {
+            InodeId file = new InodeId(id);
+            boolean moved = !mount.isOpen(file) && files.move(file, silent, new ClusterId(home));
+            if (moved) {
+                mount.forget(file);
+            }
+            return moved;
+        });
+    }
+
     /** A request for this holder has failed. Unless a retry may succeed, its leases are gone, with all that it has not shipped. */
     void failed(LeaseHolder of, FsException failure) {
         switch (failure.errno()) {
@@ -190,7 +207,7 @@ final class HeldLeases {
             holder = null;
             lost.add(of.journal(), why);
             files.clear();
-            invalidateCaches.run();
+            Objects.requireNonNull(caches).invalidateNames();
             notifyAll();
         }
     }

@@ -3,6 +3,7 @@ package io.dbfs.client.lease;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.client.connection.Connection;
+import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.names.lease.LeaseHolder;
@@ -11,6 +12,8 @@ import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.LeasesGrpc;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -18,6 +21,9 @@ import java.util.concurrent.locks.ReentrantLock;
 final class JournalShipper {
     /** The supernode ends the journal by itself if this fails. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Longer than an election. Doubles with each attempt, for a cluster that is only slow. */
+    private static final Duration CLUSTER_PATIENCE = Duration.ofSeconds(3);
 
     private final HeldLeases held;
     private final NewFiles files;
@@ -62,7 +68,7 @@ final class JournalShipper {
                 if (!holder.equals(held.current())) {
                     return false;
                 }
-                send(holder, held.get(() -> holder.journal().batch(mark.entry())));
+                send(holder, mark.entry());
             }
             return true;
         } finally {
@@ -70,19 +76,41 @@ final class JournalShipper {
         }
     }
 
-    private void send(LeaseHolder holder, LeaseJournal.Batch batch) {
+    private void send(LeaseHolder holder, long upTo) {
+        LeaseJournal.Batch batch = held.get(() -> holder.journal().batch(upTo));
         try {
-            // Nothing would collect contents that are stored after a revocation.
-            held.awaitRenewal(holder);
+
             // Contents first, so that a crash never leaves an empty file where a whole one was renamed.
-            files.storeUpTo(batch.newestFile());
+            storeContents(holder, batch.newestFile());
             // If the journal was lost meanwhile, so were contents that these names need.
             if (holder.equals(held.current())) {
-                JournalReply reply = connection.supernode().call(request(batch.message().toBuilder()));
+                // Its files may have other homes by now.
+                long last = batch.message().getAfter() + batch.message().getEntriesCount();
+                JournalBatch entries =
+                        held.get(() -> holder.journal().batch(last)).message();
+                JournalReply reply = connection.supernode().call(request(entries.toBuilder()));
                 held.update(() -> holder.received(reply));
             }
         } catch (FsException e) {
             held.failed(holder, e);
+        }
+    }
+
+    private void storeContents(LeaseHolder holder, long newestFile) {
+        Duration waited = Duration.ZERO;
+        while (true) {
+            // Nothing would collect contents that are stored after a revocation.
+            held.awaitRenewal(holder);
+            Duration patience = Collections.min(List.of(CLUSTER_PATIENCE.plus(waited), timeout.minus(waited)));
+            List<ClusterId> silent = files.storeUpTo(newestFile, patience);
+            if (silent.isEmpty()) {
+                return;
+            }
+            silent.forEach(cluster -> held.leaveHome(holder, cluster));
+            waited = waited.plus(patience);
+            if (waited.compareTo(timeout) >= 0) {
+                throw new FsException(Errno.ETIMEDOUT, "new files wait for cluster " + silent.get(0));
+            }
         }
     }
 

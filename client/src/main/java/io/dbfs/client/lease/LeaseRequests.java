@@ -13,9 +13,10 @@ import io.dbfs.proto.LeasedNames;
 import io.dbfs.proto.LeasesGrpc;
 import io.dbfs.proto.OpenJournalRequest;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,12 +44,14 @@ final class LeaseRequests {
         nextOpenNanos = nanoTime.getAsLong();
     }
 
-    /** Asks for a lease. Returns what it covers; empty if it was refused. Fails if the supernode does not answer. */
-    Optional<LeasedNames> acquire(long lease) {
+    /** Asks for a lease, and for others along with it. Returns what those cover that were granted; nothing if the first one was refused. Fails if the supernode does not answer. */
+    List<LeasedNames> acquire(long lease, List<Long> wanted) {
         LeaseHolder holder = open();
         if (holder == null || !held.request(holder, lease)) {
-            return Optional.empty();
+            return List.of();
         }
+        List<Long> further =
+                wanted.stream().filter(other -> held.request(holder, other)).toList();
         try {
             shipper.flush();
             long sent = nanoTime.getAsLong();
@@ -59,16 +62,24 @@ final class LeaseRequests {
                             AcquireLeaseRequest.newBuilder()
                                     .setJournal(holder.journal().id())
                                     .setInode(lease)
+                                    .addAllFurther(further)
                                     .build(),
                             JournalReply::getRefusal));
-            held.update(() -> holder.granted(lease, reply, sent));
-            return Optional.of(reply.getNames());
+            held.update(() -> {
+                holder.granted(lease, reply, sent);
+                further.forEach(other -> holder.answered(other, reply, sent));
+            });
+            return Stream.concat(reply.getFurtherMap().values().stream(), Stream.of(reply.getNames()))
+                    .toList();
         } catch (FsException e) {
-            held.update(() -> holder.notGranted(lease));
+            held.update(() -> {
+                holder.notGranted(lease);
+                further.forEach(holder::notGranted);
+            });
             if (e.errno() != Errno.EBUSY && e.errno() != Errno.E2BIG) {
                 held.failed(holder, e);
             }
-            return Optional.empty();
+            return List.of();
         }
     }
 

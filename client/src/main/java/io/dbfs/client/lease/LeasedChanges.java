@@ -20,7 +20,12 @@ import java.util.Optional;
 
 /** Executes commands under leases where it has or can get them, and at the supernode otherwise. Thread-safe; blocks. */
 record LeasedChanges(
-        NamesClient supernode, HeldLeases held, JournalShipper shipper, LeaseRequests requests, LeaseDemand demand) {
+        NamesClient supernode,
+        HeldLeases held,
+        JournalShipper shipper,
+        LeaseRequests requests,
+        LeaseDemand demand,
+        TreeRemoval removal) {
     /** A rename may need those of its source and its target. */
     private static final int FURTHER_LEASES_MAX = 2;
 
@@ -28,9 +33,13 @@ record LeasedChanges(
         if (command instanceof NameCommand.TouchInodes touch) {
             return touch(caller, touch);
         }
+        if (TreeRemoval.includes(command)) {
+            removal.removing(command);
+        }
         if (command instanceof NameCommand.OfEntry change
-                && demand.wants(change.entry().parent())) {
-            acquire(change.entry().parent());
+                && demand.wants(change.entry().parent())
+                && !held.covers(change.entry().parent())) {
+            acquire(change.entry().parent(), command);
         }
         return subject(command).flatMap(inode -> decide(inode, caller, command)).orElseGet(() -> send(caller, command));
     }
@@ -60,7 +69,7 @@ record LeasedChanges(
             } catch (NotLeasedException missing) {
                 // One more lease is cheaper than the recall of those that are here.
                 InodeId inode = new InodeId(missing.inode());
-                if (further == FURTHER_LEASES_MAX || mayBeAncestor(command, inode) || !acquire(inode)) {
+                if (further == FURTHER_LEASES_MAX || mayBeAncestor(command, inode) || !acquire(inode, command)) {
                     return Optional.empty();
                 }
             }
@@ -75,19 +84,27 @@ record LeasedChanges(
     }
 
     @CanIgnoreReturnValue
-    private boolean acquire(InodeId lease) {
+    private boolean acquire(InodeId lease, NameCommand command) {
         if (demand.wasRefused(lease)) {
             return false;
         }
-        Optional<LeasedNames> granted = requests.acquire(lease.value());
+        boolean removes = TreeRemoval.includes(command);
+        List<LeasedNames> granted = requests.acquire(lease.value(), removes ? removal.next() : List.of());
         if (granted.isEmpty()) {
             demand.refused(lease);
             return false;
         }
-        demand.granted(lease);
-        granted.get().getEntriesList().stream()
-                .filter(entry -> entry.getType() == InodeType.DIRECTORY)
-                .forEach(entry -> demand.expect(new InodeId(entry.getInodeId())));
+        for (LeasedNames names : granted) {
+            demand.granted(new InodeId(names.getInodes(0).getInode().getId()));
+            List<Long> directories = names.getEntriesList().stream()
+                    .filter(entry -> entry.getType() == InodeType.DIRECTORY)
+                    .map(entry -> entry.getInodeId())
+                    .toList();
+            directories.forEach(directory -> demand.expect(new InodeId(directory)));
+            if (removes) {
+                removal.found(directories);
+            }
+        }
         return true;
     }
 

@@ -14,6 +14,7 @@ import io.dbfs.common.model.FileExtents;
 import io.dbfs.common.model.PlacementOffer;
 import io.dbfs.common.model.RewrittenChunks;
 import io.dbfs.common.model.lock.LockFence;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,7 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
                 fence == null && inodes.size() == 1 ? files.defer(inodes.get(0), command) : Optional.empty();
         return deferred.orElseGet(() -> {
             files.store(inodes);
+            files.requireHome(id, inodes);
             if (!(command instanceof ContentsCommand.Touch)) {
                 inodes.forEach(lost::requireExisting);
             }
@@ -38,8 +40,19 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
     }
 
     @Override
+    public ContentsOutcome initialize(ContentsCommand.Initialize first, Duration timeout) {
+        return cluster.initialize(first, timeout);
+    }
+
+    @Override
+    public boolean canDefer(InodeId inode) {
+        return files.canDefer(inode);
+    }
+
+    @Override
     public void storeDeferred(InodeId inode) {
         files.store(List.of(inode));
+        files.requireHome(id, List.of(inode));
     }
 
     @Override
@@ -54,6 +67,7 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
 
     private FileExtents map(InodeId inode, Supplier<FileExtents> request) {
         return files.deferred(inode).map(FirstContents::extents).orElseGet(() -> {
+            files.requireHome(id, List.of(inode));
             lost.requireExisting(inode);
             return request.get();
         });
@@ -62,12 +76,14 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
     @Override
     public List<ContentsAttributes> stat(List<InodeId> inodes) {
         files.store(deferredOf(inodes));
+        files.requireHome(id, inodes);
         return cluster.stat(inodes);
     }
 
     @Override
     public FilesSnapshot statWithMaps(List<InodeId> inodes, int inlineBytesMax) {
         files.store(deferredOf(inodes));
+        files.requireHome(id, inodes);
         return cluster.statWithMaps(inodes, inlineBytesMax);
     }
 

@@ -3,9 +3,12 @@ package io.dbfs.client.lease;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.client.connection.Clusters;
 import io.dbfs.common.ClusterId;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.model.ContentsCommand;
 import io.dbfs.common.model.ContentsOutcome;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +29,11 @@ final class NewFiles {
     private static final long REQUEST_BYTES = 1 << 20;
     private static final int REQUEST_FILES_MAX = 1_000;
 
+    /** Those of several full journals. */
+    private static final int MOVED_MAX = 16_384;
+
     private final Clusters clusters;
+    private final Duration timeout;
 
     /** Those whose last outcome said that they accept deferred contents. */
     private final Set<ClusterId> accepting = ConcurrentHashMap.newKeySet();
@@ -34,10 +41,13 @@ final class NewFiles {
     /** By id, which is the order of their creation. */
     private final NavigableMap<Long, NewFile> files = new TreeMap<>();
 
+    /** The homes of the files that have moved last. */
+    private final NavigableMap<Long, ClusterId> moved = new TreeMap<>();
+
     private long bytes;
 
     private static final class NewFile {
-        final ClusterId home;
+        ClusterId home;
 
         @Nullable
         FirstContents contents;
@@ -50,8 +60,9 @@ final class NewFiles {
         }
     }
 
-    NewFiles(Clusters clusters) {
+    NewFiles(Clusters clusters, Duration timeout) {
         this.clusters = clusters;
+        this.timeout = timeout;
     }
 
     synchronized void created(long file, ClusterId home) {
@@ -61,7 +72,7 @@ final class NewFiles {
     /** Returns the outcome if the command can wait for the journal. */
     synchronized Optional<ContentsOutcome> defer(InodeId inode, ContentsCommand command) {
         NewFile file = files.get(inode.value());
-        if (file == null || file.sealed || bytes >= BYTES_MAX || !accepting.contains(file.home)) {
+        if (file == null || !takesMore(file)) {
             return Optional.empty();
         }
         FirstContents before = file.contents;
@@ -70,6 +81,15 @@ final class NewFiles {
             file.contents = after;
             return new ContentsOutcome(after.attributes(), 0, 0, false, List.of(), true);
         });
+    }
+
+    synchronized boolean canDefer(InodeId inode) {
+        NewFile file = files.get(inode.value());
+        return file != null && file.contents == null && takesMore(file);
+    }
+
+    private boolean takesMore(NewFile file) {
+        return !file.sealed && bytes < BYTES_MAX && accepting.contains(file.home);
     }
 
     /** Empty if the cluster has all that there is. */
@@ -90,18 +110,53 @@ final class NewFiles {
 
     /** Returns when their clusters have the deferred contents of these files; nothing more is deferred for them. Fails like a request. */
     void store(List<InodeId> inodes) {
-        seal(inodes).forEach(this::send);
+        seal(inodes).forEach((home, contents) -> send(home, contents, timeout));
     }
 
-    /** The same for all files up to an id. */
-    void storeUpTo(long newest) {
+    /** The same for all files up to an id. Returns the clusters that did not answer in this time, whose files still wait. */
+    List<ClusterId> storeUpTo(long newest, Duration patience) {
         List<InodeId> inodes;
         synchronized (this) {
             inodes = files.headMap(newest, true).keySet().stream()
                     .map(InodeId::new)
                     .toList();
         }
-        store(inodes);
+        List<ClusterId> silent = new ArrayList<>();
+        seal(inodes).forEach((home, contents) -> {
+            try {
+                send(home, contents, patience);
+            } catch (FsException e) {
+                if (e.errno() != Errno.ETIMEDOUT) {
+                    throw e;
+                }
+                accepting.remove(home);
+                silent.add(home);
+            }
+        });
+        return silent;
+    }
+
+    /** Changes the home of a file whose contents all wait here; false if it is no such file, or the new home would not take them. */
+    synchronized boolean move(InodeId inode, ClusterId from, ClusterId to) {
+        NewFile file = files.get(inode.value());
+        if (file == null || file.contents == null || !file.home.equals(from) || !accepting.contains(to)) {
+            return false;
+        }
+        file.home = to;
+        moved.put(inode.value(), to);
+        if (moved.size() > MOVED_MAX) {
+            moved.pollFirstEntry();
+        }
+        return true;
+    }
+
+    /** ESTALE if a file has left this cluster during the caller's operation. The kernel then looks its path up again. */
+    synchronized void requireHome(ClusterId home, List<InodeId> inodes) {
+        for (InodeId inode : inodes) {
+            if (!moved.getOrDefault(inode.value(), home).equals(home)) {
+                throw new FsException(Errno.ESTALE, inode + " has left cluster " + home + ", which did not answer");
+            }
+        }
     }
 
     private synchronized Map<ClusterId, List<FirstContents>> seal(List<InodeId> inodes) {
@@ -119,7 +174,7 @@ final class NewFiles {
     }
 
     /** The command is idempotent, so a thread never waits for another one that sends the same file. */
-    private void send(ClusterId home, List<FirstContents> all) {
+    private void send(ClusterId home, List<FirstContents> all, Duration patience) {
         for (int from = 0, to = 0; from < all.size(); from = to) {
             for (long size = 0; to < all.size() && size < REQUEST_BYTES && to - from < REQUEST_FILES_MAX; to++) {
                 size += all.get(to).bytes();
@@ -128,15 +183,21 @@ final class NewFiles {
             observed(
                     home,
                     clusters.of(home)
-                            .execute(new ContentsCommand.Initialize(
-                                    part.stream().map(FirstContents::commit).toList())));
-            stored(part);
+                            .initialize(
+                                    new ContentsCommand.Initialize(part.stream()
+                                            .map(FirstContents::commit)
+                                            .toList()),
+                                    patience));
+            stored(home, part);
         }
     }
 
-    private synchronized void stored(List<FirstContents> part) {
+    private synchronized void stored(ClusterId home, List<FirstContents> part) {
         for (FirstContents contents : part) {
-            if (files.remove(contents.commit().inode().value()) != null) {
+            long inode = contents.commit().inode().value();
+            NewFile file = files.get(inode);
+            if (file != null && file.home.equals(home)) {
+                files.remove(inode);
                 bytes -= contents.bytes();
             }
         }

@@ -269,6 +269,9 @@ public final class FileOperations {
     /** Makes everything durable. Fails only with errors allowed for fsync(2), which excludes ETIMEDOUT. */
     private void sync(OpenFile file, WriteErrors.Cursor errors) {
         try {
+            // An open file cannot get another home, so its contents would block the journal if its cluster did not
+            // answer.
+            files.home(file).contents().storeDeferred(file.inode());
             file.writer().flush(true);
             names.sync(file.inode());
             file.errors().check(errors);
@@ -320,7 +323,7 @@ public final class FileOperations {
     }
 
     /**
-     * syncfs(2). Closed files need nothing: they are committed, and their nodes write the chunks to disk in the background.
+     * syncfs(2). Closed files need nothing: they are committed, and their chunks are on disk.
      *
      * @throws FsException the first failure, after all files were tried
      */
@@ -410,6 +413,11 @@ public final class FileOperations {
         if (!from.file().identity().home().equals(to.file().identity().home())) {
             throw new FsException(
                     Errno.EXDEV, source.inode() + " and " + target.inode() + " are in different clusters");
+        }
+        if (to.file().writer().canDefer(from.file().contents().sizeBytes())) {
+            // The kernel then reads and writes by itself.
+            throw new FsException(
+                    Errno.EXDEV, "a clone of " + source.inode() + " would cost a commit, and a copy costs none");
         }
         dropCapability(caller, to.file());
         commit(from);

@@ -127,6 +127,11 @@ public final class FileWriter {
         }
     }
 
+    /** Whether contents of this size would wait in the mount, under a directory lease. */
+    public boolean canDefer(long sizeBytes) {
+        return sizeBytes <= services.limits().inlineBytes() && home.contents().canDefer(inode);
+    }
+
     /** Adds times to a pending commit; false when there is none. */
     public boolean setTimesWithCommit(OptionalLong atimeNanos, OptionalLong mtimeNanos) {
         return file.writes().setTimesWithCommit(atimeNanos, mtimeNanos);

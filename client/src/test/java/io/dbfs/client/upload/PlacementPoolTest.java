@@ -183,6 +183,11 @@ final class PlacementPoolTest {
         }
 
         @Override
+        public ContentsOutcome initialize(ContentsCommand.Initialize files, Duration timeout) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public FileExtents open(InodeId inode, int extentsMax) {
             throw new UnsupportedOperationException();
         }

@@ -4,6 +4,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.machine.Transaction;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.state.NamesReader;
+import io.dbfs.names.state.NamesTables;
 import io.dbfs.proto.DecidedOperation;
 import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.HomeOffer;
@@ -156,6 +157,47 @@ public final class LeaseHolder {
         }
     }
 
+    /** Moves the contents of a file whose creation was never sent; false if they cannot move to that cluster. */
+    public interface ContentsMover {
+        boolean move(long file, int cluster);
+    }
+
+    /** Gives new files another home than this cluster, if the supernode offers one and their contents can move there. */
+    public void leaveHome(int silent, ContentsMover mover) {
+        journal.replaceAll(pending -> {
+            DecidedOperation creation = pending.entry().getDecided();
+            // Its directory may require a mirror.
+            boolean mirrored = creation.getHome().getMirrored() == silent;
+            for (HomeOffer offer : homes) {
+                int home = mirrored ? offer.getMirrored() : offer.getUsual();
+                if (pending.newFile() != 0
+                        && home != 0
+                        && home != silent
+                        && !creation.getAbandonedHomesList().contains(home)
+                        && mover.move(pending.newFile(), home)) {
+                    setHome(pending.newFile(), home);
+                    JournalEntry.Builder entry = pending.entry().toBuilder();
+                    entry.getDecidedBuilder()
+                            .setHome(HomeOffer.newBuilder().setUsual(home).setMirrored(mirrored ? home : 0))
+                            .addAbandonedHomes(silent);
+                    return new LeaseJournal.Pending(
+                            entry.build(), pending.changed(), pending.newFile(), pending.addedNanos());
+                }
+            }
+            return pending;
+        });
+    }
+
+    private void setHome(long file, int home) {
+        Transaction changes = state.begin(0);
+        state.inode(file)
+                .ifPresent(inode -> NamesTables.INODES.put(
+                        changes,
+                        new InodeId(file),
+                        inode.toBuilder().setHomeCluster(home).build()));
+        state.commit(changes);
+    }
+
     /**
      * Begins to ask for a lease; false if that is needless. The journal has to be shipped after this call and before the request, since it
      * may return the same lease. {@link #granted} or {@link #notGranted} must follow.
@@ -177,6 +219,18 @@ public final class LeaseHolder {
         state.commit(changes);
         leases.put(lease, nanoTime.getAsLong());
         makeRoom();
+    }
+
+    /** As {@link #granted} or {@link #notGranted}, for a lease that was asked for along with another. */
+    public void answered(long further, JournalReply reply, long sentNanos) {
+        if (reply.containsFurther(further)) {
+            granted(
+                    further,
+                    reply.toBuilder().setNames(reply.getFurtherOrThrow(further)).build(),
+                    sentNanos);
+        } else {
+            notGranted(further);
+        }
     }
 
     /** A request has failed. The lease is returned all the same, because an attempt whose reply was lost may have got it. */

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.function.UnaryOperator;
 
 /** What a mount has done under its leases and the supernode has not confirmed, in order. Entries count from 1. Not thread-safe. */
 public final class LeaseJournal {
@@ -79,6 +80,16 @@ public final class LeaseJournal {
         bytes += pending.entry().getSerializedSize();
         if (pending.newFile() != 0) {
             newestFile = length();
+        }
+    }
+
+    /** Replaces entries that were never sent. */
+    void replaceAll(UnaryOperator<Pending> change) {
+        for (int left = entries.size(); left > 0; left--) {
+            Pending before = entries.removeFirst();
+            Pending after = change.apply(before);
+            bytes += after.entry().getSerializedSize() - before.entry().getSerializedSize();
+            entries.addLast(after);
         }
     }
 

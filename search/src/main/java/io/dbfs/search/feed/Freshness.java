@@ -9,10 +9,18 @@ import io.dbfs.proto.ChangeLogGrpc;
 import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.DescribeLogReply;
 import io.dbfs.proto.DescribeLogRequest;
+import io.dbfs.proto.JournalReply;
+import io.dbfs.proto.LeasesGrpc;
+import io.dbfs.proto.RecallLeasesRequest;
+import io.dbfs.proto.Refusal;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Waits until an index has everything that was acknowledged before. Thread-safe. */
@@ -38,6 +46,7 @@ public final class Freshness {
      */
     public void await(IndexFeed index, long deadlineNanos) throws InterruptedException, IOException {
         groups.refresh();
+        recallLeases(deadlineNanos);
         for (int group : groups.groups()) {
             // Just after the index was built, a cluster may not have answered yet.
             boolean known = index.await(group, 0, deadlineNanos);
@@ -63,18 +72,40 @@ public final class Freshness {
         }
     }
 
+    /** Has mounts ship what they have done under directory leases. */
+    private void recallLeases(long deadlineNanos) throws InterruptedException {
+        JournalReply unused = askLeader(
+                GroupLogs.NAMES,
+                LeasesGrpc.getRecallLeasesMethod(),
+                RecallLeasesRequest.getDefaultInstance(),
+                JournalReply::getRefusal,
+                deadlineNanos);
+    }
+
     /** Of the group's leader, which knows everything that was acknowledged. */
     private long lastChange(int group, ChangePosition since, long deadlineNanos) throws InterruptedException {
-        DescribeLogRequest request =
-                DescribeLogRequest.newBuilder().setSince(since).build();
+        return askLeader(
+                        group,
+                        ChangeLogGrpc.getDescribeLogMethod(),
+                        DescribeLogRequest.newBuilder().setSince(since).build(),
+                        DescribeLogReply::getRefusal,
+                        deadlineNanos)
+                .getLastChange();
+    }
+
+    private <Q, A> A askLeader(
+            int group, MethodDescriptor<Q, A> method, Q request, Function<A, Refusal> refusal, long deadlineNanos)
+            throws InterruptedException {
         while (nanoTime.getAsLong() - deadlineNanos < 0) {
             for (String replica : groups.replicas(group)) {
                 try {
-                    DescribeLogReply reply = ChangeLogGrpc.newBlockingStub(channels.calls(replica))
-                            .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                            .describeLog(request);
-                    if (!Refusals.refused(reply.getRefusal())) {
-                        return reply.getLastChange();
+                    A reply = ClientCalls.blockingUnaryCall(
+                            channels.calls(replica),
+                            method,
+                            CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS),
+                            request);
+                    if (!Refusals.refused(refusal.apply(reply))) {
+                        return reply;
                     }
                 } catch (StatusRuntimeException e) {
                     // The leader is another one, or is being elected.
@@ -82,7 +113,9 @@ public final class Freshness {
             }
             TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
         }
-        throw new FsException(Errno.ETIMEDOUT, name(group) + " has no leader");
+        throw new FsException(
+                Errno.ETIMEDOUT,
+                "no leader of " + name(group) + " has answered " + method.getBareMethodName() + " in time");
     }
 
     private static String name(int group) {

@@ -3,6 +3,7 @@ package io.dbfs.supernode.gateway;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.watch.InvalidationSubscribers;
 import io.dbfs.names.JournalRules;
@@ -19,17 +20,22 @@ import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.JournalState;
 import io.dbfs.proto.KeepLeasesRequest;
 import io.dbfs.proto.LeaseCommand;
+import io.dbfs.proto.LeasedNames;
 import io.dbfs.proto.LeasesGrpc;
 import io.dbfs.proto.OpenJournalRequest;
+import io.dbfs.proto.RecallLeasesRequest;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +45,11 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
 
     /** Enough for the shares of the clusters to show, since each reply has new ones. */
     private static final int HOME_OFFERS = 7;
+
+    /** A larger directory is worth a commit of its own. */
+    private static final int FURTHER_ENTRIES_MAX = 128;
+
+    private static final int FURTHER_BYTES_MAX = 1 << 20;
 
     /** Far above any valid batch; keeps garbage out of the log. */
     private static final int BATCH_BYTES_MAX = 4 << 20;
@@ -93,26 +104,56 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
                         .anyMatch(session -> session.getVersion().startsWith(RELEASE_WITHOUT_LEASES))) {
             throw new FsException(Errno.EBUSY, "recalled recently, or the disk is full, or a mount is of release 0.1");
         }
-        return LeaseCommand.newBuilder().setGrant(request);
+        return LeaseCommand.newBuilder()
+                .setGrant(request.toBuilder()
+                        .clearFurther()
+                        .addAllFurther(further(request)
+                                .filter(lease -> LeaseCommands.isGrantable(names, journal.getId(), lease)
+                                        && !namespace.recalls().isCoolingDown(lease)
+                                        && isSmall(names, lease))
+                                .toList()));
+    }
+
+    private static Stream<Long> further(AcquireLeaseRequest request) {
+        return request.getFurtherList().stream().limit(LeaseCommands.FURTHER_GRANTS_MAX);
+    }
+
+    private static boolean isSmall(NamesReader names, long directory) {
+        return names.inode(new InodeId(directory)).orElseThrow().getSize() <= FURTHER_ENTRIES_MAX;
     }
 
     private static JournalReply withNames(NamesReader names, AcquireLeaseRequest request, JournalReply granted) {
         if (names.leases().holder(request.getInode()) != request.getJournal()) {
             throw new FsException(Errno.EBUSY, "the lease was recalled already");
         }
-        return granted.toBuilder()
-                .setNames(LeasedRecords.read(names, request.getInode()))
-                .build();
+        JournalReply.Builder reply = granted.toBuilder().setNames(LeasedRecords.read(names, request.getInode()));
+        long bytes = 0;
+        for (long lease : further(request).toList()) {
+            if (names.leases().holder(lease) == request.getJournal()) {
+                LeasedNames covered = LeasedRecords.read(names, lease);
+                bytes += covered.getSerializedSize();
+                if (bytes > FURTHER_BYTES_MAX) {
+                    // The mount returns those that the reply lacks.
+                    break;
+                }
+                reply.putFurther(lease, covered);
+            }
+        }
+        return reply.build();
     }
 
     /** Since the grant's commit nobody else can read what the lease covers, so its batches need no invalidations. */
     private CompletableFuture<JournalReply> invalidate(long lease, JournalReply granted) {
-        List<Long> inodes = granted.getNames().getInodesList().stream()
-                .map(leased -> leased.getInode().getId())
-                .toList();
-        return subscribers
-                .directoryLeased(lease, inodes, granted.getJournal().getSession())
-                .thenApply(dropped -> granted);
+        Map<Long, LeasedNames> all = new HashMap<>(granted.getFurtherMap());
+        all.put(lease, granted.getNames());
+        List<CompletableFuture<Void>> drops = new ArrayList<>();
+        all.forEach((directory, names) -> drops.add(subscribers.directoryLeased(
+                directory,
+                names.getInodesList().stream()
+                        .map(leased -> leased.getInode().getId())
+                        .toList(),
+                granted.getJournal().getSession())));
+        return CompletableFuture.allOf(drops.toArray(CompletableFuture[]::new)).thenApply(dropped -> granted);
     }
 
     @Override
@@ -165,6 +206,11 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
                         .setJournal(journal)
                         .addAllRecalled(recalls.recalled(journal.getId()))
                         .build());
+    }
+
+    @Override
+    public void recallLeases(RecallLeasesRequest request, StreamObserver<JournalReply> client) {
+        send("recall leases", namespace.recallAll().thenApply(returned -> JournalReply.getDefaultInstance()), client);
     }
 
     /** Revokes the leases of silent mounts; called about once a second, whether this process leads or not. */

@@ -239,8 +239,10 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
 
     @Override
     public void listOwned(ListOwnedRequest request, StreamObserver<ListOwnedReply> client) {
+        CompletableFuture<Void> shipped =
+                request.hasAfter() ? CompletableFuture.completedFuture(null) : namespace.recallAll();
         NamesReplies.send(
-                namespace.read(names -> IndexReads.listOwned(names, request)),
+                shipped.thenCompose(done -> namespace.read(names -> IndexReads.listOwned(names, request))),
                 client,
                 failure -> ListOwnedReply.newBuilder()
                         .setRefusal(refusal("list files of user " + request.getUid(), failure))

@@ -68,7 +68,8 @@ final class LeaseWaits {
                         : CompletableFuture.failedFuture(failure));
     }
 
-    private CompletableFuture<Void> recall(Collection<Long> leases, @Nullable ServedRequest request) {
+    /** Completes when their present holders have returned these leases; fails with EAGAIN if that takes seconds. */
+    CompletableFuture<Void> recall(Collection<Long> leases, @Nullable ServedRequest request) {
         CompletableFuture<Void> returned;
         try (StateView view = group.view(KvStore.NEWEST)) {
             LeaseTable table = new NamesReader(view).leases();

@@ -7,6 +7,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
+import io.dbfs.common.request.ServedRequest;
 import io.dbfs.common.rpc.Refusals;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KvStore;
@@ -294,6 +295,12 @@ public final class Namespace {
      */
     public <R> CompletableFuture<R> readCurrent(long session, Function<NamesReader, R> question) {
         return leases.retrying(() -> read(names -> LeaseWaits.answer(names, session, question)));
+    }
+
+    /** Completes when the state has all that mounts have done under leases so far. Fails as {@link #readCurrent}. */
+    public CompletableFuture<Void> recallAll() {
+        ServedRequest request = ServedRequest.current();
+        return read(names -> names.leases().all()).thenCompose(held -> leases.recall(held, request));
     }
 
     /** As {@link #readCurrent}, also with the position in the log of the state that is read. */

@@ -133,10 +133,19 @@ final class Bench {
         try (Deployment deployment = Deployment.start(options.launcher(), home, 2, pageCache, ports);
                 Watchdog watchdog = new Watchdog(WORK_LIMIT)) {
             workspace.closeFirst(deployment);
-            Path second = deployment.mountAgain();
+            Path second = deployment.mountAgain("second");
             progress.step(suite);
             watchdog.within(suite, () -> {
                 new CoherenceExperiment(suite, deployment.directory(), second, options.quick(), report).run();
+                return true;
+            });
+            progress.step("two mounts in one directory");
+            List<Path> leasing = List.of(deployment.mountAgain("ping"), deployment.mountAgain("pong"));
+            List<Path> plain = List.of(
+                    deployment.mountAgain("plain-ping", "leases=false"),
+                    deployment.mountAgain("plain-pong", "leases=false"));
+            watchdog.within(suite, () -> {
+                PingPongExperiment.run(leasing, plain, options.quick(), report);
                 return true;
             });
         }

@@ -24,8 +24,8 @@ public final class Mounted implements AutoCloseable {
     /** Every user gets there, and it is on a disk, which /tmp is not everywhere. */
     private static final Path SCRATCH = Path.of("/var/tmp");
 
-    /** {@code -Ddbfs.leases=true} runs the same tests with directory leases on every mount. */
-    private static final String LEASES = "leases=" + Boolean.getBoolean("dbfs.leases");
+    /** {@code -Ddbfs.leases=false} runs the same tests without directory leases. */
+    private static final String LEASES = "leases=" + System.getProperty("dbfs.leases", "true");
 
     private final FileSystemUnderTest fileSystem;
     private final Path scratch;

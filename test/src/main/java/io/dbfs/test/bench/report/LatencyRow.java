@@ -3,7 +3,7 @@ package io.dbfs.test.bench.report;
 import java.util.List;
 
 /**
- * How long after a call had returned on one mount its effect was seen on another.
+ * A time that two mounts take, such as until one shows what the other has changed.
  *
  * @param samples how often it was measured
  */

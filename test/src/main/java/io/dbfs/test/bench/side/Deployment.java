@@ -10,11 +10,13 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** A supernode, three nodes and a mount on loopback, each a process of its own, as on several hosts. */
 public final class Deployment implements Side, AutoCloseable {
@@ -26,7 +28,7 @@ public final class Deployment implements Side, AutoCloseable {
     private final Path launcher;
     private final Path home;
     private final Path mountPoint;
-    private final Path secondMountPoint;
+
     private final PageCache pageCache;
     private final FreePorts ports;
     private final Optional<Path> security;
@@ -38,7 +40,7 @@ public final class Deployment implements Side, AutoCloseable {
     private final List<Daemon> servers = new ArrayList<>();
     private final String supernode;
     private Daemon mount;
-    private Optional<Daemon> secondMount = Optional.empty();
+    private final Map<Path, Daemon> furtherMounts = new LinkedHashMap<>();
 
     private Deployment(
             Path launcher,
@@ -56,7 +58,7 @@ public final class Deployment implements Side, AutoCloseable {
         this.pageCache = pageCache;
         this.ports = ports;
         mountPoint = Files.createDirectory(home.resolve("mount"));
-        secondMountPoint = home.resolve("second");
+
         supernode = address(ports);
         try {
             startServers(copies, ports);
@@ -198,10 +200,10 @@ public final class Deployment implements Side, AutoCloseable {
     }
 
     /** Mounts the same system on another directory as well, which is returned. */
-    public Path mountAgain() throws IOException {
-        Files.createDirectory(secondMountPoint);
-        secondMount = Optional.of(startMount("second", secondMountPoint));
-        return secondMountPoint;
+    public Path mountAgain(String name, String... options) throws IOException {
+        Path directory = Files.createDirectory(home.resolve(name));
+        furtherMounts.put(directory, startMount(name, directory, options));
+        return directory;
     }
 
     /**
@@ -242,8 +244,9 @@ public final class Deployment implements Side, AutoCloseable {
         }
     }
 
-    private Daemon startMount(String name, Path directory) throws IOException {
+    private Daemon startMount(String name, Path directory, String... options) throws IOException {
         List<String> command = new ArrayList<>(List.of("mount", supernodeApi(), directory.toString()));
+        List.of(options).forEach(option -> command.addAll(List.of("-o", option)));
         security.ifPresent(path -> command.addAll(List.of("-o", "security=" + path)));
         metricsOf(name).ifPresent(address -> command.addAll(List.of("-o", "metrics=" + address)));
         Daemon daemon = Daemon.start(launcher, name, home, command);
@@ -317,18 +320,19 @@ public final class Deployment implements Side, AutoCloseable {
     @Override
     public void close() throws IOException {
         try {
-            if (secondMount.isPresent()) {
-                secondMount.get().stop();
+            for (Daemon further : furtherMounts.values()) {
+                further.stop();
             }
             mount.stop();
             for (Daemon server : servers) {
                 server.stop();
             }
         } finally {
-            secondMount.ifPresent(Daemon::kill);
+            furtherMounts.values().forEach(Daemon::kill);
             mount.kill();
             servers.forEach(Daemon::kill);
-            for (Path directory : List.of(secondMountPoint, mountPoint)) {
+            for (Path directory : Stream.concat(furtherMounts.keySet().stream(), Stream.of(mountPoint))
+                    .toList()) {
                 if (isMounted(directory)) {
                     ShortCommands.run("umount", "-l", directory.toString());
                 }

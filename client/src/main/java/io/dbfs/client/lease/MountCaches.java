@@ -1,0 +1,15 @@
+package io.dbfs.client.lease;
+
+import io.dbfs.common.InodeId;
+
+/** What a mount remembers of inodes besides its leases. Thread-safe; no method blocks. */
+public interface MountCaches {
+    /** Leases were lost with changes that the caches have. */
+    void invalidateNames();
+
+    /** Whether a program has the file open, which binds it to its home cluster. */
+    boolean isOpen(InodeId file);
+
+    /** The file has got another home cluster. */
+    void forget(InodeId file);
+}

@@ -1,0 +1,66 @@
+package io.dbfs.client.lease;
+
+import io.dbfs.common.model.NameCommand;
+import io.dbfs.names.LeaseCommands;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Guesses the directories that a recursive removal will reach, so that one commit grants many of their leases. Other changes take no leases
+ * ahead, because those would be in the way of other mounts. Bounded; thread-safe.
+ */
+final class TreeRemoval {
+    private static final int AHEAD_MAX = 4_096;
+
+    /** After this many ship delays without a removal it is over. */
+    private static final int PAUSE_DELAYS = 5;
+
+    private final LongSupplier nanoTime;
+    private final long pauseNanos;
+
+    /** Deepest first. */
+    private final Deque<Long> ahead = new ArrayDeque<>();
+
+    private long removedNanos;
+    private boolean isRecursive;
+
+    TreeRemoval(LeaseOptions options) {
+        nanoTime = options.nanoTime();
+        pauseNanos = PAUSE_DELAYS * options.shipDelay().toNanos();
+        removedNanos = nanoTime.getAsLong();
+    }
+
+    static boolean includes(NameCommand command) {
+        return command instanceof NameCommand.Unlink || command instanceof NameCommand.RemoveDirectory;
+    }
+
+    /** A command that it {@link #includes} begins. */
+    synchronized void removing(NameCommand command) {
+        long now = nanoTime.getAsLong();
+        if (now - removedNanos > pauseNanos) {
+            ahead.clear();
+            isRecursive = false;
+        }
+        removedNanos = now;
+        isRecursive |= command instanceof NameCommand.RemoveDirectory;
+    }
+
+    /** A lease that was granted for a removal has these sub-directories. */
+    synchronized void found(List<Long> directories) {
+        for (int i = directories.size() - 1; i >= 0; i--) {
+            ahead.push(directories.get(i));
+        }
+        while (ahead.size() > AHEAD_MAX) {
+            ahead.removeLast();
+        }
+    }
+
+    /** Takes the leases to ask for along with the next one. */
+    synchronized List<Long> next() {
+        int count = isRecursive ? Math.min(ahead.size(), LeaseCommands.FURTHER_GRANTS_MAX) : 0;
+        return Stream.generate(ahead::pop).limit(count).toList();
+    }
+}
