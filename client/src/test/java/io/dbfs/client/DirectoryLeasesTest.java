@@ -278,6 +278,7 @@ final class DirectoryLeasesTest {
                             .listOwned(ListOwnedRequest.newBuilder().setUid(5).build())
                             .getNamesCount());
         }
+        assertEquals(Map.of(), holder.calls(() -> holder.put("next", DATA)), "the lease is kept");
     }
 
     @Test

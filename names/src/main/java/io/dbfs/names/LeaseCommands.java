@@ -70,6 +70,13 @@ public final class LeaseCommands {
         }
     }
 
+    /** For a restored state. A revocation would delete the contents of the files that were created after the backup. */
+    static void endAll(Transaction state) {
+        for (JournalState open : new NamesReader(state).leases().journals()) {
+            JournalReply unused = new LeaseCommands(state).load(open.getId()).end();
+        }
+    }
+
     private LeaseCommands load(long id) {
         journal.mergeFrom(names.leases().journal(id));
         return this;

@@ -98,6 +98,7 @@ public final class NamesMachine implements StateMachine {
 
     @Override
     public void restored(Transaction state) {
+        LeaseCommands.endAll(state);
         NamesTransaction transaction = new NamesTransaction(state, 0);
         transaction.reserveInodes(RESTORE_GAP);
         transaction.flush();

@@ -10,9 +10,10 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.names.lease.LeaseHolder;
 import java.util.List;
-import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -24,6 +25,9 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
 
     /** After a failure that came at once, such as a refused certificate. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** A daemon exits 30 s after it was told to, and must have logged its losses by then. */
+    private static final long CLOSE_SECONDS = 20;
 
     private final Connection connection;
     private final NewFiles files;
@@ -86,19 +90,32 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
         return clusters.computeIfAbsent(cluster, id -> new LeasedContentsClient(id, direct, files, lost));
     }
 
-    /** Ships the journal and returns all leases. Logs what could not be shipped within the operation timeout. */
+    /** Ships the journal and returns all leases. Logs what could not be shipped in time. */
     @Override
     public void close() {
         LeaseHolder holder = held.current();
         try {
-            if (holder != null && shipper.flush()) {
+            if (holder != null) {
+                end(holder);
+            }
+        } finally {
+            threads.forEach(Thread::interrupt);
+        }
+    }
+
+    private void end(LeaseHolder holder) {
+        Future<?> deadline = CompletableFuture.runAsync(
+                () -> held.lose(holder, "the mount ends, and the servers do not answer"),
+                CompletableFuture.delayedExecutor(CLOSE_SECONDS, TimeUnit.SECONDS));
+        try {
+            if (shipper.flush()) {
                 threads.forEach(Thread::interrupt);
                 shipper.end(holder);
             }
         } catch (FsException e) {
-            held.lose(Objects.requireNonNull(holder), "the mount ends: " + e.getMessage());
+            held.lose(holder, "the mount ends: " + e.getMessage());
         } finally {
-            threads.forEach(Thread::interrupt);
+            deadline.cancel(false);
         }
     }
 }

@@ -184,14 +184,7 @@ final class HeldLeases {
     /** Gives the closed files whose contents wait for this cluster another home, where there is one. */
     synchronized void leaveHome(LeaseHolder of, ClusterId silent) {
         MountCaches mount = Objects.requireNonNull(caches);
-        of.leaveHome(silent.value(), (id, home) -> {
-            InodeId file = new InodeId(id);
-            boolean moved = !mount.isOpen(file) && files.move(file, silent, new ClusterId(home));
-            if (moved) {
-                mount.forget(file);
-            }
-            return moved;
-        });
+        of.leaveHome(silent.value(), (file, home) -> files.move(new InodeId(file), silent, new ClusterId(home), mount));
     }
 
     /** A request for this holder has failed. Unless a retry may succeed, its leases are gone, with all that it has not shipped. */

@@ -66,8 +66,9 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
     }
 
     private FileExtents map(InodeId inode, Supplier<FileExtents> request) {
-        return files.deferred(inode).map(FirstContents::extents).orElseGet(() -> {
-            files.requireHome(id, List.of(inode));
+        Optional<FirstContents> deferred = files.deferred(inode);
+        files.requireHome(id, List.of(inode));
+        return deferred.map(FirstContents::extents).orElseGet(() -> {
             lost.requireExisting(inode);
             return request.get();
         });

@@ -10,6 +10,6 @@ public interface MountCaches {
     /** Whether a program has the file open, which binds it to its home cluster. */
     boolean isOpen(InodeId file);
 
-    /** The file has got another home cluster. */
+    /** Drops what is cached of a file, including its home cluster. */
     void forget(InodeId file);
 }

@@ -136,10 +136,15 @@ final class NewFiles {
         return silent;
     }
 
-    /** Changes the home of a file whose contents all wait here; false if it is no such file, or the new home would not take them. */
-    synchronized boolean move(InodeId inode, ClusterId from, ClusterId to) {
+    /** Changes the home of a closed file whose contents all wait here; false if it is no such file, or the new home would not take them. */
+    synchronized boolean move(InodeId inode, ClusterId from, ClusterId to, MountCaches mount) {
         NewFile file = files.get(inode.value());
         if (file == null || file.contents == null || !file.home.equals(from) || !accepting.contains(to)) {
+            return false;
+        }
+        // In this order: an open that comes later finds no cached extents, and so gets to requireHome.
+        mount.forget(inode);
+        if (mount.isOpen(inode)) {
             return false;
         }
         file.home = to;

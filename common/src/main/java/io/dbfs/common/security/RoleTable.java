@@ -86,7 +86,7 @@ public final class RoleTable {
                     row("Leases/AcquireLease", MOUNT),
                     row("Leases/ShipJournal", MOUNT),
                     row("Leases/KeepLeases", MOUNT),
-                    row("Leases/RecallLeases", SUPERNODE),
+                    row("Leases/AwaitJournals", SUPERNODE),
                     row("Changes/Watch", MOUNT, GATEWAY),
                     // Nodes of a mirror copy what has changed in the other cluster.
                     row("ChangeLog/Follow", SUPERNODE, GATEWAY, NODE),

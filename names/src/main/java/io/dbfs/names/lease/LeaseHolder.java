@@ -110,7 +110,7 @@ public final class LeaseHolder {
                 DecidedOperation.newBuilder().setOperation(operation).setTimeNanos(clock.now());
         boolean makesFile = operation.getCreate().getType() == InodeType.REGULAR;
         if (makesFile) {
-            decided.setHome(homes.get((int) (nextInode % homes.size())));
+            decided.setHome(nextHome(operation.getCreate().getParent()));
         }
         Transaction changes = state.begin(decided.getTimeNanos());
         NameOutcome outcome = JournalRules.decide(changes, decided, nextInode, journal.id());
@@ -140,6 +140,15 @@ public final class LeaseHolder {
         return outcome;
     }
 
+    /** With a mirrored cluster only if the directory requires one, so that {@link #leaveHome} knows. */
+    private HomeOffer nextHome(long directory) {
+        HomeOffer offer = homes.get((int) (nextInode % homes.size()));
+        return offer.getMirrored() == 0
+                        || state.inode(directory).filter(Inode::getMirrored).isPresent()
+                ? offer
+                : offer.toBuilder().clearMirrored().build();
+    }
+
     private void track(Transaction changes, Inode inode, long nowNanos) {
         long lease = leases.remove(inode.getId()) != null ? inode.getId() : inode.getParent();
         if (inode.getLinkCount() == 0) {
@@ -166,8 +175,8 @@ public final class LeaseHolder {
     public void leaveHome(int silent, ContentsMover mover) {
         journal.replaceAll(pending -> {
             DecidedOperation creation = pending.entry().getDecided();
-            // Its directory may require a mirror.
-            boolean mirrored = creation.getHome().getMirrored() == silent;
+
+            boolean mirrored = creation.getHome().getMirrored() != 0;
             for (HomeOffer offer : homes) {
                 int home = mirrored ? offer.getMirrored() : offer.getUsual();
                 if (pending.newFile() != 0

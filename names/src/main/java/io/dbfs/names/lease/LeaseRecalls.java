@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * What the leader of one term knows about leases beside the state: who waits for which, and which holders are silent. A new leader begins
@@ -38,6 +40,9 @@ public final class LeaseRecalls {
     private static final class Holder {
         /** By lease: completes when it is returned. */
         final Map<Long, CompletableFuture<Void>> recalled = new HashMap<>();
+
+        /** The same for barriers, which are no reason to revoke. */
+        final Map<Long, CompletableFuture<Void>> barriers = new ConcurrentHashMap<>();
 
         /** Completes when there is a recall that was not sent yet. */
         CompletableFuture<Void> news = new CompletableFuture<>();
@@ -82,7 +87,8 @@ public final class LeaseRecalls {
         if (holder.news.isDone()) {
             holder.news = new CompletableFuture<>();
         }
-        return List.copyOf(holder.recalled.keySet());
+        return Stream.concat(holder.recalled.keySet().stream(), holder.barriers.keySet().stream())
+                .toList();
     }
 
     /** Recalls leases. Completes when {@link #update} finds that their present holders have them no longer. */
@@ -103,6 +109,47 @@ public final class LeaseRecalls {
         }
         news.forEach(future -> future.complete(null));
         return CompletableFuture.allOf(returns.toArray(CompletableFuture[]::new));
+    }
+
+    /**
+     * Completes when these journals are shipped as far as they are written now, except silent ones. Holders keep their leases: they are
+     * asked for one that does not exist, whose return follows all earlier entries. The caller completes it when it stops waiting.
+     *
+     * @param id negative, and unique among all leaders
+     */
+    public CompletableFuture<Void> barrier(List<JournalState> journals, long id) {
+        Map<Holder, CompletableFuture<Void>> returns = new HashMap<>();
+        List<CompletableFuture<Void>> news = new ArrayList<>();
+        synchronized (this) {
+            for (JournalState journal : journals) {
+                Holder holder = holder(journal.getId());
+                if (journal.getLeases() > 0
+                        && nanoTime.getAsLong() - holder.renewedNanos <= LeaseTimes.REVOKE.toNanos()) {
+                    returns.put(holder, holder.barriers.computeIfAbsent(id, first -> new CompletableFuture<>()));
+                    news.add(holder.news);
+                }
+            }
+        }
+        news.forEach(future -> future.complete(null));
+        CompletableFuture<Void> all = CompletableFuture.allOf(returns.values().toArray(CompletableFuture[]::new));
+        CompletableFuture<Void> unused =
+                all.thenRun(() -> returns.keySet().forEach(holder -> holder.barriers.remove(id)));
+        return all;
+    }
+
+    /** A batch that returns these leases was applied, and has left its journal in this state. Ends the barriers that it has passed. */
+    public void shipped(JournalState journal, Collection<Long> returned) {
+        Map<Long, CompletableFuture<Void>> barriers;
+        synchronized (this) {
+            barriers = holder(journal.getId()).barriers;
+        }
+        barriers.forEach((id, passed) -> {
+            // Without leases a mount asks for no recalls.
+            if (journal.getLeases() == 0 || returned.contains(id)) {
+                barriers.remove(id);
+                passed.complete(null);
+            }
+        });
     }
 
     /** Ends the recalls that are over in this state. */

@@ -43,13 +43,6 @@ public final class LeaseTable {
                 .orElse(NOBODY);
     }
 
-    /** All leases that are held. */
-    public List<Long> all() {
-        List<Long> held = new ArrayList<>();
-        NamesTables.LEASES.scan(state, (lease, record) -> held.add(lease));
-        return held;
-    }
-
     /** The leases of a journal. Reads those of all journals. */
     public List<Long> heldBy(long journal) {
         List<Long> held = new ArrayList<>();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
+import io.dbfs.names.state.LeaseTable;
 import io.dbfs.proto.AcquireLeaseRequest;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.HomeOffer;
@@ -71,6 +72,8 @@ final class HostileJournalTest {
         List<Consumer<JournalBatch.Builder>> wrong = List.of(
                 batch -> batch.setAfter(1),
                 batch -> batch.setAfter(-1),
+                batch -> batch.getEntriesBuilder(0).getDecidedBuilder().addAbandonedHomes(1),
+                batch -> batch.getEntriesBuilder(0).getDecidedBuilder().addAbandonedHomes(2),
                 batch -> batch.getEntriesBuilder(0).clear(),
                 batch -> batch.addEntries(0, JournalEntry.newBuilder().setReturned(ROOT)),
                 batch -> batch.getEntriesBuilder(0).getDecidedBuilder().setDigest(1),
@@ -94,5 +97,13 @@ final class HostileJournalTest {
         assertEquals(
                 0, ship(batch -> batch.getEntriesBuilder(0).getDecidedBuilder().setTimeNanos(Long.MAX_VALUE)));
         assertTrue(names.reader().directory(InodeId.ROOT).getCtimeNanos() < TimeUnit.HOURS.toNanos(1));
+    }
+
+    @Test
+    void aRestoredStateHasNoJournalsWhoseRevocationWouldDeleteNewerContents() {
+        assertTrue(leaseRoot().covers(ROOT));
+        names.restored();
+        assertEquals(List.of(), names.reader().leases().journals());
+        assertEquals(LeaseTable.NOBODY, names.reader().leases().holder(ROOT));
     }
 }

@@ -85,6 +85,10 @@ final class ModelNames {
         return new NamesReader(state);
     }
 
+    void restored() {
+        MACHINE.restored(state);
+    }
+
     long openSession() {
         return apply(
                         NamesCommand.newBuilder().setOpenSession(OpenSessionCommand.getDefaultInstance()),

@@ -5,13 +5,13 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.changes.GroupLogs;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.rpc.Refusals;
+import io.dbfs.proto.AwaitJournalsRequest;
 import io.dbfs.proto.ChangeLogGrpc;
 import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.DescribeLogReply;
 import io.dbfs.proto.DescribeLogRequest;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.LeasesGrpc;
-import io.dbfs.proto.RecallLeasesRequest;
 import io.dbfs.proto.Refusal;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
@@ -46,7 +46,7 @@ public final class Freshness {
      */
     public void await(IndexFeed index, long deadlineNanos) throws InterruptedException, IOException {
         groups.refresh();
-        recallLeases(deadlineNanos);
+        awaitJournals(deadlineNanos);
         for (int group : groups.groups()) {
             // Just after the index was built, a cluster may not have answered yet.
             boolean known = index.await(group, 0, deadlineNanos);
@@ -73,11 +73,11 @@ public final class Freshness {
     }
 
     /** Has mounts ship what they have done under directory leases. */
-    private void recallLeases(long deadlineNanos) throws InterruptedException {
+    private void awaitJournals(long deadlineNanos) throws InterruptedException {
         JournalReply unused = askLeader(
                 GroupLogs.NAMES,
-                LeasesGrpc.getRecallLeasesMethod(),
-                RecallLeasesRequest.getDefaultInstance(),
+                LeasesGrpc.getAwaitJournalsMethod(),
+                AwaitJournalsRequest.getDefaultInstance(),
                 JournalReply::getRefusal,
                 deadlineNanos);
     }

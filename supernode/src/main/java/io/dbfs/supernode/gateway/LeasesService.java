@@ -13,6 +13,7 @@ import io.dbfs.names.lease.LeaseTimes;
 import io.dbfs.names.lease.LeasedRecords;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.AcquireLeaseRequest;
+import io.dbfs.proto.AwaitJournalsRequest;
 import io.dbfs.proto.HomeOffer;
 import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalEntry;
@@ -23,7 +24,6 @@ import io.dbfs.proto.LeaseCommand;
 import io.dbfs.proto.LeasedNames;
 import io.dbfs.proto.LeasesGrpc;
 import io.dbfs.proto.OpenJournalRequest;
-import io.dbfs.proto.RecallLeasesRequest;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;
@@ -168,14 +168,17 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
                     "batch too large (expected: <= " + JournalRules.BATCH_ENTRIES_MAX + " entries, " + BATCH_BYTES_MAX
                             + " bytes)"));
         }
+        List<Long> returned = batch.getEntriesList().stream()
+                .filter(JournalEntry::hasReturned)
+                .map(JournalEntry::getReturned)
+                .toList();
         // The mount has cached names of these directories that it never asked this process for.
         subscribers.watchNames(
-                batch.getSession(),
-                batch.getEntriesList().stream()
-                        .filter(JournalEntry::hasReturned)
-                        .map(JournalEntry::getReturned)
-                        .toList());
-        return namespace.lease(LeaseCommand.newBuilder().setBatch(batch));
+                batch.getSession(), returned.stream().filter(lease -> lease > 0).toList());
+        return namespace.lease(LeaseCommand.newBuilder().setBatch(batch)).thenApply(reply -> {
+            namespace.recalls().shipped(reply.getJournal(), returned);
+            return reply;
+        });
     }
 
     @Override
@@ -209,8 +212,11 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     }
 
     @Override
-    public void recallLeases(RecallLeasesRequest request, StreamObserver<JournalReply> client) {
-        send("recall leases", namespace.recallAll().thenApply(returned -> JournalReply.getDefaultInstance()), client);
+    public void awaitJournals(AwaitJournalsRequest request, StreamObserver<JournalReply> client) {
+        send(
+                "await journals",
+                namespace.awaitJournals().thenApply(returned -> JournalReply.getDefaultInstance()),
+                client);
     }
 
     /** Revokes the leases of silent mounts; called about once a second, whether this process leads or not. */

@@ -240,7 +240,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     @Override
     public void listOwned(ListOwnedRequest request, StreamObserver<ListOwnedReply> client) {
         CompletableFuture<Void> shipped =
-                request.hasAfter() ? CompletableFuture.completedFuture(null) : namespace.recallAll();
+                request.hasAfter() ? CompletableFuture.completedFuture(null) : namespace.awaitJournals();
         NamesReplies.send(
                 shipped.thenCompose(done -> namespace.read(names -> IndexReads.listOwned(names, request))),
                 client,

@@ -11,9 +11,11 @@ import io.dbfs.names.lease.LeaseRecalls;
 import io.dbfs.names.state.LeaseConflicts;
 import io.dbfs.names.state.LeaseTable;
 import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.JournalState;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -68,8 +70,7 @@ final class LeaseWaits {
                         : CompletableFuture.failedFuture(failure));
     }
 
-    /** Completes when their present holders have returned these leases; fails with EAGAIN if that takes seconds. */
-    CompletableFuture<Void> recall(Collection<Long> leases, @Nullable ServedRequest request) {
+    private CompletableFuture<Void> recall(Collection<Long> leases, @Nullable ServedRequest request) {
         CompletableFuture<Void> returned;
         try (StateView view = group.view(KvStore.NEWEST)) {
             LeaseTable table = new NamesReader(view).leases();
@@ -87,6 +88,13 @@ final class LeaseWaits {
         return returned.orTimeout(WAIT_MILLIS, TimeUnit.MILLISECONDS).exceptionally(late -> {
             throw new FsException(Errno.EAGAIN, "a mount has not returned its directory lease yet; see: dbfs slow");
         });
+    }
+
+    /** As {@link LeaseRecalls#barrier}; also completes after some seconds, so that one mount cannot block all readers. */
+    CompletableFuture<Void> barrier(List<JournalState> journals) {
+        return recalls()
+                .barrier(journals, ThreadLocalRandom.current().nextLong(Long.MIN_VALUE, 0))
+                .completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Lets requests go on whose leases are free now. */

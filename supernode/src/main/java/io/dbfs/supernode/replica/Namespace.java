@@ -7,7 +7,6 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
-import io.dbfs.common.request.ServedRequest;
 import io.dbfs.common.rpc.Refusals;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KvStore;
@@ -297,10 +296,9 @@ public final class Namespace {
         return leases.retrying(() -> read(names -> LeaseWaits.answer(names, session, question)));
     }
 
-    /** Completes when the state has all that mounts have done under leases so far. Fails as {@link #readCurrent}. */
-    public CompletableFuture<Void> recallAll() {
-        ServedRequest request = ServedRequest.current();
-        return read(names -> names.leases().all()).thenCompose(held -> leases.recall(held, request));
+    /** Completes when the state has all that mounts have done under leases so far, except those that are silent or take seconds. */
+    public CompletableFuture<Void> awaitJournals() {
+        return read(names -> names.leases().journals()).thenCompose(leases::barrier);
     }
 
     /** As {@link #readCurrent}, also with the position in the log of the state that is read. */
