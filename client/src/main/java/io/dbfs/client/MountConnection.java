@@ -41,7 +41,7 @@ final class MountConnection implements AutoCloseable {
         this.leases = config.shipDelay().isZero() || channels.isLimited()
                 ? null
                 : new DirectoryLeases(
-                        connection, new LeaseOptions(config.shipDelay(), config.operationTimeout(), System::nanoTime));
+                        connection, new LeaseOptions(config.shipDelay(), config.operationTimeout(), TimeSource.SYSTEM));
         this.channels = channels;
         this.connection = connection;
     }

@@ -49,7 +49,7 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
         lost = new LostChanges(connection.names());
         held = new HeldLeases(files, lost, options);
         shipper = new JournalShipper(held, files, connection, options.timeout());
-        LeaseRequests requests = new LeaseRequests(held, shipper, connection, options.nanoTime());
+        LeaseRequests requests = new LeaseRequests(held, shipper, connection, options.time());
         LeasedChanges changes = new LeasedChanges(
                 connection.names(), held, shipper, requests, new LeaseDemand(options), new TreeRemoval(options));
         names = new LeasedNamesClient(connection.names(), held, shipper, changes, lost);

@@ -4,6 +4,7 @@ import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.client.connection.Connection;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.TimeSource;
 import io.dbfs.names.lease.LeaseHolder;
 import io.dbfs.names.lease.LeaseTimes;
 import io.dbfs.proto.AcquireLeaseRequest;
@@ -33,14 +34,16 @@ final class LeaseRequests {
     private final HeldLeases held;
     private final JournalShipper shipper;
     private final Connection connection;
+    private final TimeSource time;
     private final LongSupplier nanoTime;
     private long nextOpenNanos;
 
-    LeaseRequests(HeldLeases held, JournalShipper shipper, Connection connection, LongSupplier nanoTime) {
+    LeaseRequests(HeldLeases held, JournalShipper shipper, Connection connection, TimeSource time) {
         this.held = held;
         this.shipper = shipper;
         this.connection = connection;
-        this.nanoTime = nanoTime;
+        this.time = time;
+        nanoTime = time.monotonic();
         nextOpenNanos = nanoTime.getAsLong();
     }
 
@@ -94,7 +97,7 @@ final class LeaseRequests {
                         .call(
                                 RemoteCall.of(LeasesGrpc.getOpenJournalMethod(), request, JournalReply::getRefusal),
                                 OPEN_TIMEOUT);
-                held.begin(new LeaseHolder(opened, nanoTime));
+                held.begin(new LeaseHolder(opened, nanoTime, time::epochNanos));
             } catch (FsException e) {
                 LOG.info("going on without directory leases for now: {}", e.getMessage());
                 nextOpenNanos = nanoTime.getAsLong() + OPEN_PAUSE_NANOS;

@@ -55,10 +55,13 @@ public final class LeaseHolder {
     private long validUntilNanos;
     private long changedNanos;
 
-    /** @param nanoTime a monotonic clock */
-    public LeaseHolder(JournalReply opened, LongSupplier nanoTime) {
+    /**
+     * @param nanoTime a monotonic clock
+     * @param wallNanos this host's time since the epoch, which may be wrong
+     */
+    public LeaseHolder(JournalReply opened, LongSupplier nanoTime, LongSupplier wallNanos) {
         this.nanoTime = nanoTime;
-        clock = new SupernodeClock(nanoTime);
+        clock = new SupernodeClock(nanoTime, wallNanos);
         journal = new LeaseJournal(opened.getJournal().getId());
         validUntilNanos = nanoTime.getAsLong();
         changedNanos = validUntilNanos;
@@ -255,6 +258,7 @@ public final class LeaseHolder {
             validUntilNanos = until;
         }
         received(reply);
+        clock.asked(sentNanos, reply.getTimeNanos());
         if (reply.getRecalledCount() > 0) {
             // Recalls are repeated while the journal cannot be shipped, and must not fill it.
             Set<Long> returning = new HashSet<>();

@@ -3,7 +3,9 @@ package io.dbfs.names.lease;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** A mount's lower bound of the supernode's time, so that the mount's own wall clock does not matter. Never goes back. Not thread-safe. */
+/**
+ * The supernode's time as a mount knows it. That is the mount's wall clock while replies agree with it: writes get their times from
+ * there, and a chmod(2) must have a later one than the write before it. Otherwise it is a lower bound. Never goes back. Not thread-safe. */
 final class SupernodeClock {
     /** This host's clock may be faster by one part in this many. */
     private static final int DRIFT = 1_000;
@@ -12,11 +14,19 @@ final class SupernodeClock {
     private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final LongSupplier nanoTime;
+    private final LongSupplier wallNanos;
     private long reportedNanos;
     private long receivedNanos;
     private long latestNanos;
 
-    SupernodeClock(LongSupplier nanoTime) {
+    /** The supernode's clock was at most at this time when the monotonic one was at {@link #askedNanos}. */
+    private long limitNanos;
+
+    private long askedNanos;
+
+    SupernodeClock(LongSupplier nanoTime, LongSupplier wallNanos) {
+        this.wallNanos = wallNanos;
+        askedNanos = nanoTime.getAsLong();
         this.nanoTime = nanoTime;
         receivedNanos = nanoTime.getAsLong();
     }
@@ -31,9 +41,27 @@ final class SupernodeClock {
         latestNanos = Math.max(latestNanos, epochNanos);
     }
 
+    /** The request whose reply was just {@link #reported} had been sent at {@code sentNanos}, by the monotonic clock. */
+    void asked(long sentNanos, long epochNanos) {
+        long known = upperBound(limitNanos, askedNanos);
+        if (known < epochNanos || upperBound(epochNanos, sentNanos) < known) {
+            limitNanos = epochNanos;
+            askedNanos = sentNanos;
+        }
+    }
+
+    private long upperBound(long epochNanos, long sentNanos) {
+        long elapsed = nanoTime.getAsLong() - sentNanos;
+        return epochNanos + elapsed + elapsed / DRIFT;
+    }
+
     /** Nanoseconds since the epoch. */
     long now() {
         latestNanos = Math.max(latestNanos, estimate());
+        long wall = wallNanos.getAsLong();
+        if (wall <= upperBound(limitNanos, askedNanos)) {
+            latestNanos = Math.max(latestNanos, wall);
+        }
         return latestNanos;
     }
 

@@ -33,6 +33,7 @@ final class HostileJournalTest {
         LeaseHolder holder = new LeaseHolder(
                 names.apply(LeaseCommand.newBuilder()
                         .setOpen(OpenJournalRequest.newBuilder().setSession(session))),
+                () -> 0,
                 () -> 0);
         assertTrue(holder.request(ROOT));
         JournalReply granted = names.apply(LeaseCommand.newBuilder()

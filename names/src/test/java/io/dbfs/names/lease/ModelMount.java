@@ -97,7 +97,7 @@ final class ModelMount {
 
     private void open() {
         ask(() -> supernode.open(session), reply -> {
-            LeaseHolder opened = new LeaseHolder(reply, this::clock);
+            LeaseHolder opened = new LeaseHolder(reply, this::clock, this::clock);
             holder = opened;
             supernode.reference.opened(opened);
             renew(opened);
