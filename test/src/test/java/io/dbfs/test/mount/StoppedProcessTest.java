@@ -27,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class StoppedProcessTest {
     private static final int FILE_BYTES = 3 << 20;
     private static final int ROUNDS = 6;
+
+    /** Too many to be inline, too few to be sent before the fsync. */
+    private static final int UNSENT_BYTES = 48 << 10;
     /** Else a mount on the nodes' host would hardly miss them. */
     private static final String FROM_NODES = "read_host_files=false";
 
@@ -64,6 +67,8 @@ final class StoppedProcessTest {
             List<ServerProcess> followers = deployment.followingNodes();
             followers.forEach(ServerProcess::pause);
             try {
+                // The first bytes are durable: the child process that sent the signal closed the file.
+                channel.write(ByteBuffer.wrap(bytes, 0, UNSENT_BYTES));
                 assertThrows(IOException.class, () -> channel.force(true));
             } finally {
                 followers.forEach(ServerProcess::resume);
