@@ -263,9 +263,12 @@ public final class LeaseHolder {
             // Recalls are repeated while the journal cannot be shipped, and must not fill it.
             Set<Long> returning = new HashSet<>();
             journal.pending().forEach(pending -> returning.add(pending.entry().getReturned()));
-            reply.getRecalledList().stream()
-                    .filter(lease -> !returning.contains(lease))
-                    .forEach(this::giveBack);
+            for (long lease : reply.getRecalledList()) {
+                // Negative ones are barriers, of which each search adds another.
+                if (!returning.contains(lease) && (lease > 0 || !journal.isFull())) {
+                    giveBack(lease);
+                }
+            }
             journal.hurry();
         }
     }

@@ -107,4 +107,15 @@ final class HostileJournalTest {
         assertEquals(List.of(), names.reader().leases().journals());
         assertEquals(LeaseTable.NOBODY, names.reader().leases().holder(ROOT));
     }
+
+    @Test
+    void barriersDoNotGrowAJournalThatIsFull() {
+        LeaseHolder holder = leaseRoot();
+        JournalReply.Builder reply = JournalReply.newBuilder();
+        for (long barrier = -1; barrier > -10_000; barrier--) {
+            reply.addRecalled(barrier);
+        }
+        holder.renewed(reply.build(), 0);
+        assertTrue(holder.journal().length() < reply.getRecalledCount());
+    }
 }
