@@ -152,6 +152,11 @@ public final class LeaseRecalls {
         });
     }
 
+    /** Whether anybody waits for a lease. */
+    public synchronized boolean isRecalling() {
+        return holders.values().stream().anyMatch(holder -> !holder.recalled.isEmpty());
+    }
+
     /** Ends the recalls that are over in this state. */
     public void update(LeaseTable table) {
         List<CompletableFuture<Void>> over = new ArrayList<>();

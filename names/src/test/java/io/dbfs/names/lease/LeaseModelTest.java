@@ -13,18 +13,18 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Ddbfs.lease.schedules} sets the length of the long one.
  */
 final class LeaseModelTest {
-    private static final int SCHEDULES = 60;
-    private static final int LONG_SCHEDULES = Integer.getInteger("dbfs.lease.schedules", 20_000);
+    private static final int SCHEDULES = 500;
+    private static final int LONG_SCHEDULES = Integer.getInteger("dbfs.lease.schedules", 100_000);
 
     @Test
     void allMountsSeeOneNamespace() {
-        run(seed(), SCHEDULES, Mistake.NONE);
+        run(seed(), SCHEDULES);
     }
 
     @Test
     @Tag("long")
     void allMountsSeeOneNamespaceForLong() {
-        run(seed(), LONG_SCHEDULES, Mistake.NONE);
+        run(seed(), LONG_SCHEDULES);
     }
 
     @Tag("long")
@@ -33,11 +33,11 @@ final class LeaseModelTest {
     void eachMistakeIsFound(Mistake mistake) {
         for (int seed = 0; seed < LONG_SCHEDULES; seed++) {
             try {
-                run(seed, 1, mistake);
+                new Schedule(seed, mistake).run();
             } catch (AssertionError found) {
                 System.out.printf("%s: %.120s%n", mistake, found.getMessage());
                 // The mistake is the cause.
-                run(seed, 1, Mistake.NONE);
+                new Schedule(seed, Mistake.NONE).run();
                 return;
             }
         }
@@ -50,9 +50,11 @@ final class LeaseModelTest {
         return seed;
     }
 
-    private static void run(long seed, int schedules, Mistake mistake) {
+    private static void run(long seed, int schedules) {
+        long calls = 0;
         for (int i = 0; i < schedules; i++) {
-            new Schedule(seed + i, mistake).run();
+            calls += new Schedule(seed + i, Mistake.NONE).run();
         }
+        System.out.printf("%d schedules with %d calls are right%n", schedules, calls);
     }
 }

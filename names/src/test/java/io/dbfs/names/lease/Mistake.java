@@ -7,6 +7,8 @@ enum Mistake {
     DIRECT_REQUEST_OVERTAKES_JOURNAL,
     GRANT_BEFORE_CACHES_ARE_DROPPED,
     IDS_GIVEN_TWICE,
+    /** A directory is moved although the target's ancestors were only read. The supernode refuses that before two mounts can make a cycle. */
+    ANCESTORS_NOT_LEASED,
     /** A lease is asked for while its earlier return is still in the journal. */
     GRANT_OVERTAKES_RETURN,
     /** A grant arrives after its lease was recalled and returned. */

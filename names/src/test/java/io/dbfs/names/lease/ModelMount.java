@@ -3,11 +3,13 @@ package io.dbfs.names.lease;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.Errno;
+import io.dbfs.common.InodeId;
 import io.dbfs.names.JournalRules;
 import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** One life of a mount: a real {@link LeaseHolder} with its messages, and a cache of names in directories of others. */
 final class ModelMount {
     private static final long RETRY_MILLIS = 100;
-    private static final long TICK_MILLIS = 25;
+    private static final long RETRY_MILLIS_MAX = 1_600;
+    private static final long TICK_MILLIS = 100;
     private static final long DELAY_NANOS = 100_000_000;
     private static final long CACHE_NANOS = 5 * DELAY_NANOS;
     private static final long IDLE_NANOS = 15 * DELAY_NANOS;
@@ -35,6 +38,10 @@ final class ModelMount {
     private final long clockRate;
 
     private final Map<Long, Cached> cache = new HashMap<>();
+
+    /** Go on at the next change of the holder, as the threads of a mount do. */
+    private final List<Runnable> waiting = new ArrayList<>();
+
     private @Nullable LeaseHolder holder;
     private boolean shipping;
     private boolean dead;
@@ -50,7 +57,6 @@ final class ModelMount {
         clockRate = 950L + simulation.random.nextInt(100);
         session = supernode.names.openSession();
         open();
-        tick();
     }
 
     private long clock() {
@@ -61,8 +67,9 @@ final class ModelMount {
         dead = true;
     }
 
-    boolean isDead() {
-        return dead;
+    private void wake() {
+        waiting.forEach(thread -> after(simulation.random.nextInt(3), thread));
+        waiting.clear();
     }
 
     void after(long millis, Runnable action) {
@@ -75,8 +82,12 @@ final class ModelMount {
 
     /** Repeats a request until one of its answers arrives. */
     private <A> void call(Consumer<Consumer<A>> request, Consumer<A> answer) {
+        call(RETRY_MILLIS, request, answer);
+    }
+
+    private <A> void call(long patienceMillis, Consumer<Consumer<A>> request, Consumer<A> answer) {
         boolean[] answered = {false};
-        attempt(request, () -> answered[0], (A reply) -> {
+        attempt(patienceMillis, request, () -> answered[0], (A reply) -> {
             if (!answered[0] && !dead) {
                 answered[0] = true;
                 answer.accept(reply);
@@ -84,10 +95,13 @@ final class ModelMount {
         });
     }
 
-    private <A> void attempt(Consumer<Consumer<A>> request, BooleanSupplier answered, Consumer<A> answer) {
+    private <A> void attempt(
+            long patienceMillis, Consumer<Consumer<A>> request, BooleanSupplier answered, Consumer<A> answer) {
         if (!answered.getAsBoolean()) {
             simulation.send(host, () -> request.accept(reply -> simulation.send(host, () -> answer.accept(reply))));
-            after(RETRY_MILLIS, () -> attempt(request, answered, answer));
+            after(
+                    patienceMillis,
+                    () -> attempt(Math.min(4 * patienceMillis, RETRY_MILLIS_MAX), request, answered, answer));
         }
     }
 
@@ -101,6 +115,7 @@ final class ModelMount {
             holder = opened;
             supernode.reference.opened(opened);
             renew(opened);
+            tick(opened);
         });
     }
 
@@ -109,30 +124,44 @@ final class ModelMount {
             holder = null;
             open();
         }
+        wake();
         return !reply.hasRefusal();
     }
 
     private void renew(LeaseHolder of) {
         if (!of.isActive()) {
-            after(RETRY_MILLIS, () -> renew(of));
+            waiting.add(() -> renew(of));
             return;
         }
         long sent = clock();
-        ask(() -> supernode.keep(of.journal().id()), reply -> {
-            if (succeeded(of, reply)) {
-                of.renewed(reply, sent);
-                after(simulation.random.nextLong(RETRY_MILLIS), () -> renew(of));
-            }
-        });
+        boolean waits = of.validNanos() > 2 * LeaseTimes.POLL.toNanos();
+        this.<JournalReply>call(
+                LeaseTimes.POLL.toMillis() + RETRY_MILLIS,
+                reply -> supernode.keep(of.journal().id(), waits, reply),
+                reply -> {
+                    if (succeeded(of, reply)) {
+                        of.renewed(reply, sent);
+                        shipDue(of);
+                        renew(of);
+                    }
+                });
     }
 
-    private void tick() {
-        LeaseHolder current = holder;
-        if (current != null) {
-            current.giveBackIdle(IDLE_NANOS);
-            ship(current, current.journal().due(clock(), DELAY_NANOS));
+    private void tick(LeaseHolder of) {
+        if (!of.equals(holder)) {
+            return;
         }
-        after(TICK_MILLIS, this::tick);
+        of.giveBackIdle(IDLE_NANOS);
+        shipDue(of);
+        if (of.isActive()) {
+            after(TICK_MILLIS, () -> tick(of));
+        } else {
+            waiting.add(() -> tick(of));
+        }
+    }
+
+    private void shipDue(LeaseHolder of) {
+        ship(of, of.journal().due(clock(), DELAY_NANOS));
     }
 
     private void ship(LeaseHolder of, long upTo) {
@@ -171,7 +200,7 @@ final class ModelMount {
             then.run();
         } else {
             ship(of, upTo);
-            after(TICK_MILLIS / 2, () -> flush(of, upTo, then));
+            waiting.add(() -> flush(of, upTo, then));
         }
     }
 
@@ -189,9 +218,15 @@ final class ModelMount {
     }
 
     private void acquire(LeaseHolder of, long lease, Runnable then) {
+        long other = ModelNames.TREE
+                .get(simulation.random.nextInt(ModelNames.TREE.size()))
+                .getInode()
+                .getId();
+        List<Long> further = simulation.oneIn(4) && of.request(other) ? List.of(other) : List.of();
+        wake();
         flush(Mistake.GRANT_OVERTAKES_RETURN, () -> {
             long sent = clock();
-            this.<JournalReply>call(reply -> supernode.acquire(of.journal().id(), lease, reply), reply -> {
+            this.<JournalReply>call(reply -> supernode.acquire(of.journal().id(), lease, further, reply), reply -> {
                 if (succeeded(of, reply)) {
                     of.granted(lease, reply, sent);
                     if (mistake == Mistake.LATE_GRANT_ACCEPTED && of.request(lease)) {
@@ -200,6 +235,7 @@ final class ModelMount {
                 } else {
                     of.notGranted(lease);
                 }
+                further.forEach(along -> of.answered(along, reply, sent));
                 then.run();
             });
         });
@@ -212,7 +248,7 @@ final class ModelMount {
                 && current.isActive()
                 && current.validNanos() <= 0
                 && mistake != Mistake.HOLDER_IGNORES_ITS_TIME) {
-            after(TICK_MILLIS, () -> run(local, remote));
+            waiting.add(() -> run(local, remote));
             return;
         }
         try {
@@ -234,20 +270,46 @@ final class ModelMount {
         Object id = new Object();
         run(
                 leases -> {
-                    NameOutcome outcome = leases.decide(operation);
+                    NameOutcome outcome = decide(leases, operation);
                     simulation.note(() -> "journal " + leases.journal().id() + ": " + operation + outcome.getRefusal());
                     supernode.reference.changed(operation, outcome);
                     JournalRules.changed(outcome).forEach(inode -> drop(inode.getId()));
+                    if (!outcome.hasRefusal()) {
+                        supernode.mounts.forEach(ModelMount::checkCache);
+                    }
                     done.accept(outcome);
                 },
                 () -> call(reply -> supernode.execute(id, operation, reply), done));
     }
 
+    private NameOutcome decide(LeaseHolder leases, NameOperation operation) {
+        try {
+            return leases.decide(operation);
+        } catch (NotLeasedException missing) {
+            long ancestor = missing.inode();
+            long target = operation.getRename().getNewParent();
+            if (mistake != Mistake.ANCESTORS_NOT_LEASED
+                    || target == 0
+                    || !leases.covers(target)
+                    || leases.names().inode(new InodeId(target)).orElseThrow().getParent() != ancestor
+                    || ancestor == operation.getRename().getParent()
+                    || !leases.request(ancestor)) {
+                throw missing;
+            }
+            leases.granted(
+                    ancestor,
+                    JournalReply.newBuilder()
+                            .setNames(LeasedRecords.read(supernode.names.reader(), ancestor))
+                            .build(),
+                    0);
+            return decide(leases, operation);
+        }
+    }
+
     void list(long directory, Runnable done) {
         long asked = clock();
         long dropsBefore = drops;
-        cache.values().removeIf(cached -> asked - cached.askedNanos() > CACHE_NANOS);
-        cache.forEach((id, cached) -> supernode.reference.cached(id, cached.entries()));
+        checkCache();
         run(
                 leases -> {
                     supernode.reference.listed(directory, ModelNames.list(leases.names(), directory));
@@ -259,6 +321,12 @@ final class ModelMount {
                     }
                     done.run();
                 }));
+    }
+
+    /** A program could use any of it now. */
+    private void checkCache() {
+        cache.values().removeIf(cached -> clock() - cached.askedNanos() > CACHE_NANOS);
+        cache.forEach((id, cached) -> supernode.reference.cached(id, cached.entries()));
     }
 
     /** Invalidates the names of a directory, also those that are being read. */

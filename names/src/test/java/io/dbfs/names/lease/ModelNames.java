@@ -2,20 +2,25 @@ package io.dbfs.names.lease;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import io.dbfs.machine.ApplyContext;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.MessageCommand;
+import io.dbfs.machine.StateReader;
 import io.dbfs.machine.Transaction;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.names.NameReads;
 import io.dbfs.names.NamesMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.NamesTables;
+import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.EndSessionCommand;
 import io.dbfs.proto.EndSessionOutcome;
 import io.dbfs.proto.Inode;
+import io.dbfs.proto.InodeType;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.LeaseCommand;
 import io.dbfs.proto.NameOperation;
@@ -32,20 +37,29 @@ import io.dbfs.proto.ReservedInodes;
 import io.dbfs.proto.StampedNameOperation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /** A whole namespace, decided by the supernode's state machine. */
 final class ModelNames {
     static final NamesMachine MACHINE = new NamesMachine();
 
-    private static final byte[] ALL = {};
+    private static final StateReader NOTHING = new MemoryKvStore().live();
+    private static final ModelNames FIRST = withRoot();
 
-    private final Transaction state = new Transaction(new MemoryKvStore().live(), at(1));
+    /** The creations of the tree that each schedule begins with. */
+    static final List<NameOutcome> TREE = FIRST.plant();
+
+    private final Transaction state = new Transaction(NOTHING, at(1));
     private long index = 1;
 
     private ModelNames() {}
 
-    /** With a root directory. */
+    /** With the {@link #TREE}. */
     static ModelNames create() {
+        return FIRST.withoutLeases();
+    }
+
+    private static ModelNames withRoot() {
         ModelNames names = new ModelNames();
         MACHINE.upgrade(names.state);
         // Random operations guess low ids. No program can know the id of an inode that another mount has not shipped.
@@ -66,16 +80,45 @@ final class ModelNames {
         return names;
     }
 
+    /** Two branches, so that two mounts can each move one below the other. */
+    private List<NameOutcome> plant() {
+        List<NameOutcome> made = new ArrayList<>();
+        for (String branch : List.of("a", "b")) {
+            long parent = InodeId.ROOT.value();
+            for (String name : List.of(branch, "c")) {
+                NameOutcome directory = apply(creation(parent, name, true), 0);
+                parent = directory.getInode().getId();
+                made.add(directory);
+                made.add(apply(creation(parent, "d", false), 0));
+            }
+        }
+        return made;
+    }
+
+    static NameOperation creation(long parent, String name, boolean directory) {
+        return NameOperation.newBuilder()
+                .setCreate(CreateOperation.newBuilder()
+                        .setParent(parent)
+                        .setName(ByteString.copyFromUtf8(name))
+                        .setType(directory ? InodeType.DIRECTORY : InodeType.REGULAR))
+                .build();
+    }
+
+    Inode anyInode(SplittableRandom random) {
+        List<Inode> all = reader().inodesAfter(0, Integer.MAX_VALUE);
+        return all.get(random.nextInt(all.size()));
+    }
+
     private static ApplyContext at(long index) {
         return new ApplyContext(index, 0, 1, FeatureLevel.LOCAL_DECISIONS);
     }
 
     ModelNames withoutLeases() {
         ModelNames copy = new ModelNames();
-        state.scan(ALL, ALL, (key, value) -> {
-            if (!NamesTables.LEASES.owns(key)) {
-                copy.state.put(key, value);
-            }
+        copy.index = index;
+        state.mergeInto(copy.state);
+        NamesTables.LEASES.scan(state, (lease, record) -> {
+            NamesTables.LEASES.delete(copy.state, lease);
             return true;
         });
         return copy;

@@ -28,12 +28,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The supernode with its real state machine and recalls, and one cluster. A request that has to wait is not answered, and is repeated. */
+/** The supernode with its real state machine and recalls, and one cluster.  */
 final class ModelSupernode {
-    private static final long TICK_MILLIS = 250;
+    private static final long TICK_MILLIS = 500;
 
     /** How long a mount may use names that it has cached, with a margin for clocks. */
     private static final long CACHE_MILLIS = 850;
@@ -64,6 +65,10 @@ final class ModelSupernode {
         if (mistake == Mistake.NEW_LEADER_REVOKES_AT_ONCE) {
             table().journals().forEach(this::revoke);
         }
+    }
+
+    boolean isQuiet() {
+        return !recalls.isRecalling() && reference.isShipped();
     }
 
     LeaseTable table() {
@@ -103,7 +108,7 @@ final class ModelSupernode {
                 outcomes.put(id, outcome);
             }
         }
-        if (isFree(outcome.getAwaitedLeasesList())) {
+        if (isFree(outcome.getAwaitedLeasesList(), () -> execute(id, operation, answer))) {
             answer.accept(outcome);
         }
     }
@@ -111,7 +116,8 @@ final class ModelSupernode {
     void list(long session, long directory, Consumer<List<EntryRecord>> answer) {
         LeaseConflicts conflicts = LeaseConflicts.ofReader(table(), session);
         Object listing = ModelNames.list(names.reader().observed(conflicts), directory);
-        if (mistake == Mistake.READ_IGNORES_LEASES || isFree(conflicts.leases())) {
+        if (mistake == Mistake.READ_IGNORES_LEASES
+                || isFree(conflicts.leases(), () -> list(session, directory, answer))) {
             // Otherwise another program of the same mount has made changes since this call began.
             if (table().journals().stream()
                     .noneMatch(own -> own.getSession() == session && reference.isAhead(own.getId()))) {
@@ -121,8 +127,12 @@ final class ModelSupernode {
         }
     }
 
-    private boolean isFree(Collection<Long> conflicts) {
-        var unused = recalls.recall(table(), conflicts);
+    /** If not, the request is repeated after the recall, unless the leader changes before. */
+    private boolean isFree(Collection<Long> conflicts, Runnable request) {
+        if (!conflicts.isEmpty()) {
+            var unused = recalls.recall(table(), conflicts)
+                    .thenRun(() -> simulation.after(simulation.random.nextInt(1, 5), request));
+        }
         return conflicts.isEmpty();
     }
 
@@ -131,28 +141,35 @@ final class ModelSupernode {
                 .setOpen(OpenJournalRequest.newBuilder().setSession(session)));
     }
 
-    void acquire(long journal, long lease, Consumer<JournalReply> answer) {
+    void acquire(long journal, long lease, List<Long> further, Consumer<JournalReply> answer) {
         JournalReply reply = refusing(() -> {
             JournalState unused = recalls.renew(table(), journal);
             if (recalls.isCoolingDown(lease)) {
                 throw new FsException(Errno.EBUSY);
             }
             return apply(LeaseCommand.newBuilder()
-                    .setGrant(
-                            AcquireLeaseRequest.newBuilder().setJournal(journal).setInode(lease)));
+                    .setGrant(AcquireLeaseRequest.newBuilder()
+                            .setJournal(journal)
+                            .setInode(lease)
+                            .addAllFurther(further)));
         });
         if (reply.hasRefusal()) {
             answer.accept(reply);
             return;
         }
-        JournalReply granted = reply.toBuilder()
-                .setNames(LeasedRecords.read(names.reader(), lease))
-                .build();
+        JournalReply.Builder records = reply.toBuilder().setNames(LeasedRecords.read(names.reader(), lease));
+        for (long other : further) {
+            if (table().holder(other) == journal) {
+                records.putFurther(other, LeasedRecords.read(names.reader(), other));
+            }
+        }
+        JournalReply granted = records.build();
         Set<ModelMount> awaited = new HashSet<>(mounts);
         simulation.after(
                 mistake == Mistake.GRANT_BEFORE_CACHES_ARE_DROPPED ? 0 : CACHE_MILLIS, () -> answer.accept(granted));
         mounts.forEach(mount -> simulation.send(mount.host, () -> {
             mount.drop(lease);
+            granted.getFurtherMap().keySet().forEach(mount::drop);
             simulation.send(mount.host, () -> {
                 if (awaited.remove(mount) && awaited.isEmpty()) {
                     answer.accept(granted);
@@ -161,11 +178,15 @@ final class ModelSupernode {
         }));
     }
 
-    JournalReply keep(long journal) {
-        return refusing(() -> JournalReply.newBuilder()
-                .setJournal(recalls.renew(table(), journal))
-                .addAllRecalled(recalls.recalled(journal))
+    void keep(long journal, boolean waits, Consumer<JournalReply> answer) {
+        LeaseRecalls leader = recalls;
+        JournalReply renewed = refusing(() -> JournalReply.newBuilder()
+                .setJournal(leader.renew(table(), journal))
                 .build());
+        CompletableFuture<Void> news = leader.news(journal);
+        simulation.after(waits && !renewed.hasRefusal() ? LeaseTimes.POLL.toMillis() : 0, () -> news.complete(null));
+        var unused = news.thenRun(() -> answer.accept(
+                renewed.toBuilder().addAllRecalled(leader.recalled(journal)).build()));
     }
 
     JournalReply ship(JournalBatch batch) {

@@ -24,6 +24,7 @@ final class Reference {
     private final Map<Long, LeaseHolder> holders = new TreeMap<>();
 
     private final Set<Long> ids = new HashSet<>();
+    private final Set<Long> revoked = new HashSet<>();
     private final ModelNames supernode;
     private ModelNames names;
 
@@ -39,8 +40,7 @@ final class Reference {
     }
 
     boolean isOpen(LeaseHolder holder) {
-        return supernode.reader().leases().journals().stream()
-                .anyMatch(open -> open.getId() == holder.journal().id());
+        return !revoked.contains(holder.journal().id());
     }
 
     /** Whether the supernode lacks entries of this journal. */
@@ -49,6 +49,10 @@ final class Reference {
         return holder != null
                 && holder.journal().length()
                         > supernode.reader().leases().journal(journal).getApplied();
+    }
+
+    boolean isShipped() {
+        return holders.keySet().stream().noneMatch(this::isAhead);
     }
 
     void changed(NameOperation operation, NameOutcome outcome) {
@@ -80,6 +84,7 @@ final class Reference {
     /** What a revoked journal had not shipped is taken back. The journals of all others must apply as before, in any order. */
     void revoked(long journal) {
         holders.remove(journal);
+        revoked.add(journal);
         names = supernode.withoutLeases();
         holders.forEach((id, holder) -> {
             JournalState known = supernode.reader().leases().journal(id);

@@ -2,51 +2,65 @@ package io.dbfs.names.lease;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.ByteString;
 import io.dbfs.common.InodeId;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.RandomOperations;
-import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.Inode;
-import io.dbfs.proto.InodeType;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Some seconds of three mounts with three programs each, under faults that a seed decides. */
+/**
+ * Some seconds of mounts and their programs under faults. The seed also decides how many there are, and how much they do ("swarm testing",
+ * Groce et al. 2012). Most schedules are short, since a race needs few operations but a rare order.
+ */
 final class Schedule {
-    private static final int HOSTS = 3;
-    private static final long WORK_MILLIS = 8_000;
+    private static final int STEPS = 14;
+    private static final int LONG_ONE_IN = 100;
+    private static final int LONG_FACTOR = 10;
+    private static final long FAULTY_MILLIS_PER_STEP = 500;
+
+    /** Without faults, all calls return and all journals are shipped or revoked in this time. */
     private static final long REST_MILLIS = 12_000;
+
     private static final long SESSION_MILLIS = 5_000;
+
+    /** Programs that pause go on at the same moment, so that they meet. */
+    private static final int BURST_MILLIS = 1_200;
 
     private final long seed;
     private final Mistake mistake;
     private final Simulation simulation;
     private final ModelSupernode supernode;
+    private final int steps;
 
     /** Once for each program that has not ended. */
     private final List<ModelMount> running = new ArrayList<>();
+
+    private int calls;
 
     Schedule(long seed, Mistake mistake) {
         this.seed = seed;
         this.mistake = mistake;
         simulation = new Simulation(seed);
         supernode = new ModelSupernode(simulation, mistake);
+        steps = simulation.oneIn(LONG_ONE_IN) ? LONG_FACTOR * STEPS : STEPS;
     }
 
-    /** Fails with the last events if anything is wrong. */
-    void run() {
+    /** Returns how many calls programs have made. Fails with the last events if anything is wrong. */
+    int run() {
         try {
-            IntStream.range(0, HOSTS).forEach(this::mount);
-            simulation.after(simulation.random.nextInt(2_000), this::fault);
-            simulation.runUntil(WORK_MILLIS);
+            IntStream.range(0, simulation.oneIn(3) ? 3 : 2).forEach(this::mount);
+            simulation.after(untilFault(), this::fault);
+            simulation.runUntil(running::isEmpty, steps * FAULTY_MILLIS_PER_STEP);
             simulation.heal();
-            simulation.runUntil(WORK_MILLIS + REST_MILLIS);
-            assertTrue(running.stream().allMatch(ModelMount::isDead), "a call never returns");
+            simulation.runUntil(() -> false, REST_MILLIS);
+            assertTrue(running.isEmpty(), "a call never returns");
+            assertTrue(supernode.isQuiet(), "a journal or a recall never ends");
             supernode.reference.requireShipped();
+            return calls;
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
                     "seed " + seed + " at " + simulation.millis() + " ms: "
@@ -59,48 +73,56 @@ final class Schedule {
         ModelMount mount = new ModelMount(host, simulation, mistake, supernode);
         supernode.mounts.add(mount);
         RandomOperations operations = new RandomOperations(simulation.random);
-        for (int i = 0; i < 2; i++) {
+        ModelNames.TREE.forEach(operations::add);
+        for (int programs = simulation.random.nextInt(1, 3); programs > 0; programs--) {
             running.add(mount);
-            step(mount, operations);
+            mount.after(pause(), () -> step(mount, operations, steps));
         }
-        fill(mount, InodeId.ROOT.value());
+        if (simulation.oneIn(3)) {
+            running.add(mount);
+            mount.after(pause(), () -> fill(mount, InodeId.ROOT.value(), steps));
+        }
+    }
+
+    private boolean goesOn(ModelMount mount, int left) {
+        if (left == 0 || simulation.isHealed()) {
+            running.remove(mount);
+            return false;
+        }
+        calls++;
+        return true;
     }
 
     /** A program that stays within its own new directories, as tar(1) does, and so goes on while its mount is cut off. */
-    private void fill(ModelMount mount, long directory) {
-        if (simulation.millis() >= WORK_MILLIS) {
+    private void fill(ModelMount mount, long directory, int left) {
+        if (!goesOn(mount, left)) {
             return;
         }
-        boolean descends = directory == InodeId.ROOT.value() || simulation.random.nextInt(10) == 0;
-        CreateOperation.Builder create = CreateOperation.newBuilder()
-                .setParent(directory)
-                .setName(ByteString.copyFromUtf8(mount.host + "-" + simulation.millis()))
-                .setType(descends ? InodeType.DIRECTORY : InodeType.REGULAR);
-        mount.change(NameOperation.newBuilder().setCreate(create).build(), outcome -> {
+        boolean descends = directory == InodeId.ROOT.value() || simulation.oneIn(10);
+        NameOperation create = ModelNames.creation(directory, mount.host + "-" + simulation.millis(), descends);
+        mount.change(create, outcome -> {
             long next = !outcome.getCreated()
                     ? InodeId.ROOT.value()
                     : descends ? outcome.getInode().getId() : directory;
-            mount.after(simulation.random.nextInt(1, 400), () -> fill(mount, next));
+            mount.after(simulation.random.nextInt(1, 800), () -> fill(mount, next, left - 1));
         });
     }
 
-    private void step(ModelMount mount, RandomOperations operations) {
-        if (simulation.millis() >= WORK_MILLIS) {
-            running.remove(mount);
+    private void step(ModelMount mount, RandomOperations operations, int left) {
+        if (!goesOn(mount, left)) {
             return;
         }
-        Runnable next = () -> mount.after(simulation.random.nextInt(1, 20), () -> step(mount, operations));
+        Runnable next = () -> mount.after(pause(), () -> step(mount, operations, left - 1));
         NameOperation operation = operations.next().build();
-        if (JournalRules.isLocal(operation)) {
+        if (JournalRules.isLocal(operation) && !simulation.oneIn(10)) {
             mount.change(operation, outcome -> {
                 operations.add(outcome);
                 next.run();
             });
-        } else if (simulation.random.nextInt(4) == 0) {
+        } else if (simulation.oneIn(4)) {
             mount.sync(next);
         } else {
-            List<Inode> shipped = supernode.names.reader().inodesAfter(0, Integer.MAX_VALUE);
-            Inode found = shipped.get(simulation.random.nextInt(shipped.size()));
+            Inode found = supernode.names.anyInode(simulation.random);
             // From now on it also works in what another mount has made.
             operations.add(NameOutcome.newBuilder()
                     .setCreated(found.getId() > 0)
@@ -110,14 +132,30 @@ final class Schedule {
         }
     }
 
+    private long pause() {
+        return simulation.random.nextInt(1, 20) + (simulation.oneIn(10) ? untilBurst() : 0);
+    }
+
+    private long untilBurst() {
+        return Math.floorMod(-simulation.millis(), BURST_MILLIS);
+    }
+
+    /** Half of the faults come in the middle of a burst. */
+    private long untilFault() {
+        return simulation.oneIn(2)
+                ? untilBurst() + simulation.random.nextInt(1, 200)
+                : simulation.random.nextInt(1, 5_000);
+    }
+
     private void fault() {
-        if (simulation.millis() >= WORK_MILLIS) {
+        if (simulation.isHealed()) {
             return;
         }
-        ModelMount mount = supernode.mounts.get(simulation.random.nextInt(HOSTS));
+        ModelMount mount = supernode.mounts.get(simulation.random.nextInt(supernode.mounts.size()));
         switch (simulation.random.nextInt(5)) {
             case 0 -> {
                 mount.crash();
+                running.removeIf(mount::equals);
                 supernode.mounts.remove(mount);
                 simulation.after(SESSION_MILLIS, () -> supernode.names.endSession(mount.session));
                 mount(mount.host);
@@ -125,6 +163,6 @@ final class Schedule {
             case 1, 2 -> simulation.cutOff(mount.host, simulation.random.nextInt(50, 5_000));
             default -> supernode.elect();
         }
-        simulation.after(simulation.random.nextInt(200, 4_000), this::fault);
+        simulation.after(untilFault(), this::fault);
     }
 }

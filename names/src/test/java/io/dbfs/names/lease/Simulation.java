@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,7 @@ final class Simulation {
     private static final int LATE_PERCENT = 3;
     private static final int DELAY_MILLIS_MAX = 5;
     private static final int LATE_MILLIS_MAX = 900;
+    private static final int CHECK_MILLIS = 500;
 
     final SplittableRandom random;
     private final PriorityQueue<Event> events = new PriorityQueue<>();
@@ -85,13 +87,24 @@ final class Simulation {
         reliable = true;
     }
 
-    /** Lets everything happen up to this time. */
-    void runUntil(long endMillis) {
-        while (!events.isEmpty() && events.peek().millis <= endMillis) {
-            Event next = events.remove();
-            millis = next.millis;
-            next.action.run();
+    /** Lets everything happen until the condition holds, which is checked now and then, or this time is over. */
+    void runUntil(BooleanSupplier condition, long withinMillis) {
+        for (long end = millis + withinMillis; millis < end && !condition.getAsBoolean(); ) {
+            long check = millis + CHECK_MILLIS;
+            while (!events.isEmpty() && events.peek().millis <= check) {
+                Event next = events.remove();
+                millis = next.millis;
+                next.action.run();
+            }
+            millis = check;
         }
-        millis = endMillis;
+    }
+
+    boolean oneIn(int times) {
+        return random.nextInt(times) == 0;
+    }
+
+    boolean isHealed() {
+        return reliable;
     }
 }
