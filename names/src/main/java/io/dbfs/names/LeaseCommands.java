@@ -6,6 +6,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
 import io.dbfs.common.rpc.Refusals;
 import io.dbfs.machine.ApplyContext;
+import io.dbfs.machine.CachedReader;
 import io.dbfs.machine.Transaction;
 import io.dbfs.names.state.LeaseTable;
 import io.dbfs.names.state.NamesReader;
@@ -50,12 +51,20 @@ public final class LeaseCommands {
     private final JournalState.Builder journal = JournalState.newBuilder();
     private long latestNanos;
 
-    LeaseCommands(Transaction state) {
+    private LeaseCommands(Transaction state) {
         this.state = state;
         this.names = new NamesReader(state);
     }
 
-    JournalReply apply(LeaseCommand command) {
+    static JournalReply decide(Transaction state, LeaseCommand command) {
+        // The entries of a batch ask for the same few leases again and again.
+        Transaction changes = new Transaction(new CachedReader(state), state.at());
+        JournalReply reply = new LeaseCommands(changes).apply(command);
+        changes.mergeInto(state);
+        return reply;
+    }
+
+    private JournalReply apply(LeaseCommand command) {
         try {
             return switch (command.getCommandCase()) {
                 case OPEN -> open(command.getOpen().getSession());

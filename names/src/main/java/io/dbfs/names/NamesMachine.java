@@ -73,7 +73,7 @@ public final class NamesMachine implements StateMachine {
     public <O> O decide(Transaction state, Command<O> command) {
         NamesCommand message = (NamesCommand) ((MessageCommand<?, ?>) command).message();
         MessageLite outcome = message.hasLease()
-                ? new LeaseCommands(state).apply(message.getLease())
+                ? LeaseCommands.decide(state, message.getLease())
                 : decideFor(LeaseTable.NOBODY, state, message);
         return command.typed(
                 message.getOperation().getOperation().getWithLogPosition()

@@ -23,7 +23,8 @@ public final class Table<K, V> {
 
     /** The record with this key. */
     public Optional<V> get(StateReader state, K key) {
-        return state.get(keys.encode(key)).map(values::decode);
+        Optional<byte[]> value = state.get(keys.encode(key));
+        return value.isPresent() ? Optional.of(values.decode(value.get())) : Optional.empty();
     }
 
     /** The value of a record of the state; empty if it belongs to another table. */

@@ -84,7 +84,7 @@ public final class LeaseHolder {
 
     /** Whether a lease covers the inode. */
     public boolean covers(long inode) {
-        return leases.containsKey(inode) || state.inode(inode).isPresent();
+        return state.covers(inode);
     }
 
     /** Whether the journal has to be shipped before the next operation: it is full, or has used all of its ids. */
@@ -178,7 +178,6 @@ public final class LeaseHolder {
     public void leaveHome(int silent, ContentsMover mover) {
         journal.replaceAll(pending -> {
             DecidedOperation creation = pending.entry().getDecided();
-
             boolean mirrored = creation.getHome().getMirrored() != 0;
             for (HomeOffer offer : homes) {
                 int home = mirrored ? offer.getMirrored() : offer.getUsual();

@@ -105,7 +105,9 @@ public final class LeasedRecords {
             NamesTables.SYMLINKS.delete(state, id);
         }
         if (inode.getType() == InodeType.DIRECTORY) {
-            NamesTables.ENTRIES.deleteAll(state, Name.first(id), 1);
+            for (EntryRecord entry : new NamesReader(state).entriesAfter(id, 0, Integer.MAX_VALUE)) {
+                NamesTables.ENTRIES.delete(state, Name.of(id, entry.getName()));
+            }
             NamesTables.COOKIES.deleteAll(state, new Pair(id.value(), 0), 1);
         } else if (inode.getLinkCount() > 1) {
             NamesTables.LINKS.removeAll(state, new Link(id.value(), 0, 0), 1);

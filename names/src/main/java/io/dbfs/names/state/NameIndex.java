@@ -13,7 +13,6 @@ import io.dbfs.proto.InodeType;
 import io.dbfs.proto.NameIndexRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +115,7 @@ public final class NameIndex {
      */
     static void listWithOwner(Transaction state, @Nullable Pair before, Inode.Builder inode) {
         Pair after = ownerKey(inode);
-        if (Objects.equals(before, after)) {
+        if (before != null && after != null && before.first() == after.first()) {
             return;
         }
         if (before != null) {

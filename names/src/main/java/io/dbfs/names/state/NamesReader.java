@@ -279,7 +279,7 @@ public final class NamesReader {
         return inode;
     }
 
-    Inode requireInode(InodeId id) {
+    private Inode requireInode(InodeId id) {
         return inode(id).orElseThrow(() -> new FsException(Errno.ENOENT));
     }
 

@@ -31,7 +31,7 @@ public final class NamesTables {
     private static final KeyCodec<Long> ID = KeyCodec.ofLong(id -> id, id -> id);
     private static final KeyCodec<InodeId> INODE = KeyCodec.ofLong(InodeId::value, InodeId::new);
     private static final KeyCodec<Name> NAME = KeyCodec.of(ID, Name::inode, KeyCodec.NAME, Name::name, Name::new);
-    private static final KeyCodec<Pair> PAIR = KeyCodec.of(ID, Pair::first, ID, Pair::second, Pair::new);
+    private static final KeyCodec<Pair> PAIR = KeyCodec.ofLongs(Pair::first, Pair::second, Pair::new);
 
     public static final Table<InodeId, Inode> INODES = new Table<>(2, INODE, Codec.of(Inode.parser()));
     /** Directory and name. */

@@ -13,6 +13,7 @@ import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.NamespaceRecord;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,6 +37,9 @@ public final class NamesTransaction {
     private final Map<InodeId, Inode.Builder> edited = new LinkedHashMap<>();
     /** How the edited inodes were listed with their owners before the command. */
     private final Map<InodeId, Pair> listed = new HashMap<>();
+
+    /** Inodes as they were before the command: each reading would decode one again, and check its lease. */
+    private final Map<InodeId, Inode> read = new HashMap<>();
 
     private final Set<InodeId> removed = new HashSet<>();
     private final Cookies cookies;
@@ -139,14 +143,22 @@ public final class NamesTransaction {
     /** An inode including this command's changes. */
     public Optional<Inode> find(InodeId id) {
         Inode.Builder builder = edited.get(id);
-        return builder != null ? Optional.of(builder.build()) : reader.inode(id);
+        Inode known = builder != null ? builder.build() : read.get(id);
+        if (known != null) {
+            return Optional.of(known);
+        }
+        Optional<Inode> stored = reader.inode(id);
+        if (stored.isPresent()) {
+            read.put(id, stored.get());
+        }
+        return stored;
     }
 
     /** An inode for editing; ENOENT. */
     public Inode.Builder edit(InodeId id) {
         Inode.Builder builder = edited.get(id);
         if (builder == null) {
-            builder = reader.requireInode(id).toBuilder();
+            builder = get(id).toBuilder();
             edited.put(id, builder);
             Pair owner = NameIndex.ownerKey(builder);
             if (owner != null) {
@@ -204,6 +216,7 @@ public final class NamesTransaction {
             NamesTables.SYMLINKS.delete(state, id);
         }
         NamesTables.INODES.delete(state, id);
+        read.remove(id);
         removed.add(id);
         namespace.setInodes(namespace.getInodes() - 1);
     }
@@ -260,7 +273,11 @@ public final class NamesTransaction {
 
     /** The changed inodes, in the order in which they were first changed. */
     public List<Inode> changed() {
-        return edited.values().stream().map(Inode.Builder::build).toList();
+        List<Inode> changed = new ArrayList<>(edited.size());
+        for (Inode.Builder inode : edited.values()) {
+            changed.add(inode.build());
+        }
+        return changed;
     }
 
     /** Writes edited inodes and the counters. */

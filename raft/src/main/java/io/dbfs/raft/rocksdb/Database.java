@@ -26,6 +26,10 @@ import org.rocksdb.WriteOptions;
  */
 final class Database {
     private static final int BLOOM_BITS_PER_KEY = 10;
+
+    /** About 10 bits for each key. Every new name is first looked for in vain, which would walk the memtable's skip list. */
+    private static final double MEMTABLE_FILTER_SHARE = 0.02;
+
     private static final int CACHE_SHARD_BITS = 2;
     /** Share of the block cache reserved for indexes and filters. */
     private static final double CACHE_INDEX_SHARE = 0.5;
@@ -175,6 +179,8 @@ final class Database {
                 .setCreateIfMissing(true)
                 .setTableFormatConfig(table)
                 .setWriteBufferSize(limits.memtableBytes())
+                .setMemtableWholeKeyFiltering(true)
+                .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
                 .setMaxWriteBufferNumber(RocksOptions.MEMTABLES_MAX)
                 .setMaxOpenFiles(limits.openFilesMax())
                 .setMaxBackgroundJobs(BACKGROUND_JOBS)

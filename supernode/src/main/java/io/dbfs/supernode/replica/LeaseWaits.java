@@ -99,6 +99,10 @@ final class LeaseWaits {
 
     /** Lets requests go on whose leases are free now. */
     void update() {
+        if (!recalls().isRecalling()) {
+            // A view would wait for the last commit to be written to the store.
+            return;
+        }
         try (StateView view = group.view(KvStore.NEWEST)) {
             recalls().update(new NamesReader(view).leases());
         }
