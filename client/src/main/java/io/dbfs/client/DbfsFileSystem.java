@@ -266,23 +266,7 @@ public final class DbfsFileSystem implements FileSystem {
 
     /** The caches, as directory leases see them. */
     MountCaches caches() {
-        return new MountCaches() {
-            @Override
-            public void invalidateNames() {
-                inodes.changesLost();
-                remoteInvalidations.allNames();
-            }
-
-            @Override
-            public boolean isOpen(InodeId file) {
-                return open.get(file) != null;
-            }
-
-            @Override
-            public void forget(InodeId file) {
-                inodes.forget(file);
-            }
-        };
+        return new FileSystemCaches(inodes, open, remoteInvalidations);
     }
 
     /** Receives invalidations. */

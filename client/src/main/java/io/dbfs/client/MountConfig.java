@@ -53,7 +53,6 @@ public record MountConfig(
     /** Per open file, as far as there is memory for it. */
     public static final long DEFAULT_FILE_READ_AHEAD_BYTES = 32L << 20;
 
-    private static final int INLINE_BYTES = 32 << 10;
     private static final long BATCH_BYTES = 64L << 20;
     private static final int BATCHES_MAX = 4;
 
@@ -124,7 +123,7 @@ public record MountConfig(
     }
 
     WriteLimits writeLimits() {
-        return new WriteLimits(INLINE_BYTES, BATCH_BYTES, BATCHES_MAX, commitDelay, operationTimeout);
+        return new WriteLimits(WriteLimits.INLINE_BYTES, BATCH_BYTES, BATCHES_MAX, commitDelay, operationTimeout);
     }
 
     private static void requirePositive(String name, Duration value) {

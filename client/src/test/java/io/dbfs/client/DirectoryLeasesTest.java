@@ -320,4 +320,29 @@ final class DirectoryLeasesTest {
                 calls.toString());
         assertEquals(Map.of(), made.list());
     }
+
+    @Test
+    void aDeepTreeIsRemovedWithoutRecallingOwnLeases() {
+        plant(other.in("old"), 5);
+        Map<String, Long> calls = holder.calls(() -> clear(holder.in("old"), 5));
+        assertTrue(calls.getOrDefault("Names/Execute", 0L) <= 10, calls.toString());
+        assertTrue(calls.getOrDefault("Leases/AcquireLease", 0L) <= 31, calls.toString());
+        assertEquals(Map.of(), other.in("old").list());
+    }
+
+    /** Too few entries in each directory for a run of changes. */
+    private static void plant(TestMount directory, int depth) {
+        if (depth > 0) {
+            List.of("a", "b").forEach(name -> plant(directory.in(name), depth - 1));
+        }
+        directory.put("file", DATA);
+    }
+
+    private static void clear(TestMount directory, int depth) {
+        for (String name : depth > 0 ? List.of("a", "b") : List.<String>of()) {
+            clear(directory.in(name), depth - 1);
+            directory.removeDirectory(name);
+        }
+        directory.unlink("file");
+    }
 }

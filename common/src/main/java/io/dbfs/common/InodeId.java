@@ -26,6 +26,17 @@ public record InodeId(long value) {
         return new InodeId(id);
     }
 
+    /** A record's own methods are several times slower without the optimizing compiler, and this is the key of most caches. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof InodeId id && id.value == value;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(value);
+    }
+
     @Override
     public String toString() {
         return "#" + Long.toUnsignedString(value);

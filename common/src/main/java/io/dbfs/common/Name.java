@@ -37,7 +37,7 @@ public final class Name implements Comparable<Name> {
                 throw new FsException(Errno.EINVAL, "name holds '/' or NUL");
             }
         }
-        return new Name(bytes.clone());
+        return new Name(Arrays.copyOf(bytes, bytes.length));
     }
 
     /** The name of these characters in UTF-8; fails as {@link #of(byte[])}. */
@@ -51,7 +51,7 @@ public final class Name implements Comparable<Name> {
 
     /** The bytes, copied. */
     public byte[] toBytes() {
-        return bytes.clone();
+        return Arrays.copyOf(bytes, bytes.length);
     }
 
     /** The number of bytes, 1 to 255. */

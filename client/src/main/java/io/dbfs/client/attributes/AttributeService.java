@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 public final class AttributeService {
     /** Files per stat request. */
     private static final int FILES_PER_REQUEST = 1_000;
-    /** The same with contents, which are up to 32 KiB long. */
-    private static final int FILES_AHEAD_PER_REQUEST = 250;
 
     private static final int INLINE_AHEAD_BYTES = 1 << 20;
 
@@ -242,6 +240,11 @@ public final class AttributeService {
         maps.forget(inode);
     }
 
+    /** The attributes the cluster would return to an open now; null when they must be fetched. */
+    public @Nullable ContentsAttributes certainContents(InodeId inode) {
+        return cache.certainContents(inode);
+    }
+
     /** The extents the cluster would return to an open now; null when they must be fetched. */
     @Nullable
     public FileExtents certainMap(InodeId inode) {
@@ -343,27 +346,21 @@ public final class AttributeService {
                 .toList();
     }
 
-    /** Caches attributes, extents and small contents of files that are likely to be opened next. */
-    public void readAhead(List<Identity> identities) {
-        Map<ClusterId, List<InodeId>> wanted = new LinkedHashMap<>();
-        for (Identity identity : identities) {
-            if (identity.hasContents() && certainMap(identity.inode()) == null) {
-                wanted.computeIfAbsent(identity.home(), cluster -> new ArrayList<>())
-                        .add(identity.inode());
-            }
-        }
-        wanted.forEach(this::readAhead);
+    /** The cached attributes of a file of this cluster whose extents are not cached; null for any other inode. Makes no request. */
+    public @Nullable ContentsAttributes lackingMap(InodeId inode, ClusterId home) {
+        Identity identity = cache.oldIdentity(inode);
+        return identity != null && identity.hasContents() && identity.home().equals(home) && certainMap(inode) == null
+                ? certainContents(inode)
+                : null;
     }
 
-    private void readAhead(ClusterId cluster, List<InodeId> inodes) {
-        ContentsClient home = clusters.of(cluster);
-        for (int from = 0; from < inodes.size(); from += FILES_AHEAD_PER_REQUEST) {
-            long stamp = cache.stamp(cluster);
-            List<InodeId> part = inodes.subList(from, Math.min(inodes.size(), from + FILES_AHEAD_PER_REQUEST));
-            FilesSnapshot files = home.statWithMaps(part, INLINE_AHEAD_BYTES);
-            files.attributes().forEach(file -> update(file, stamp));
-            files.maps().forEach(file -> update(file, stamp));
-        }
+    /** Caches attributes, extents and inline contents of at most 1000 files with one request; false if no extents came. */
+    public boolean readAhead(ClusterId home, List<InodeId> inodes) {
+        long stamp = cache.stamp(home);
+        FilesSnapshot files = clusters.of(home).statWithMaps(inodes, INLINE_AHEAD_BYTES);
+        files.attributes().forEach(file -> update(file, stamp));
+        files.maps().forEach(file -> maps.put(file.attributes().inode(), file));
+        return !files.maps().isEmpty();
     }
 
     private List<ContentsAttributes> ask(ClusterId cluster, List<InodeId> inodes) {

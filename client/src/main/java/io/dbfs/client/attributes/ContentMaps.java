@@ -1,9 +1,10 @@
 package io.dbfs.client.attributes;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.model.FileExtents;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,11 +18,12 @@ final class ContentMaps {
     /** Approximate size of an extent without inline bytes. */
     private static final int EXTENT_BYTES = 100;
 
-    private final Cache<InodeId, FileExtents> maps = Caffeine.newBuilder()
-            .maximumWeight(BYTES_MAX)
-            .weigher((InodeId inode, FileExtents map) -> weight(map))
-            .executor(Runnable::run)
-            .build();
+    /** Oldest first. Not a Caffeine cache, which would refuse what is fetched ahead in favour of what was used once. */
+    @GuardedBy("this")
+    private final Map<InodeId, FileExtents> maps = new LinkedHashMap<>();
+
+    @GuardedBy("this")
+    private long bytes;
 
     private static int weight(FileExtents map) {
         return Math.toIntExact(ENTRY_BYTES + (long) EXTENT_BYTES * map.extents().size() + map.inlineBytes());
@@ -29,17 +31,23 @@ final class ContentMaps {
 
     /** The extents of this version; null when they are not cached. */
     @Nullable
-    FileExtents get(InodeId inode, long version) {
-        FileExtents cached = maps.getIfPresent(inode);
+    synchronized FileExtents get(InodeId inode, long version) {
+        FileExtents cached = maps.get(inode);
         return cached != null && cached.attributes().version() == version ? cached : null;
     }
 
-    void put(InodeId inode, FileExtents map) {
+    synchronized void put(InodeId inode, FileExtents map) {
+        forget(inode);
         maps.put(inode, map);
+        bytes += weight(map);
+        while (bytes > BYTES_MAX) {
+            forget(maps.keySet().iterator().next());
+        }
     }
 
     /** Drops the extents, because a chunk has moved. */
-    void forget(InodeId inode) {
-        maps.invalidate(inode);
+    synchronized void forget(InodeId inode) {
+        FileExtents dropped = maps.remove(inode);
+        bytes -= dropped == null ? 0 : weight(dropped);
     }
 }

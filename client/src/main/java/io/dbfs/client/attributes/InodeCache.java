@@ -74,7 +74,7 @@ public final class InodeCache implements ContentsCache {
 
     /** The identity of any age; good for what never changes, such as type and home cluster. */
     @Nullable
-    Identity oldIdentity(InodeId inode) {
+    public Identity oldIdentity(InodeId inode) {
         CachedInode cached = inodes.getIfPresent(inode);
         return cached == null ? null : cached.identity();
     }

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * What a cluster knows of many files.
  *
- * @param attributes one for each file
+ * @param attributes of the files that were read
  * @param maps the whole extents of some of them, which so need no request when they are opened and read
  */
 public record FilesSnapshot(List<ContentsAttributes> attributes, List<FileExtents> maps) {

@@ -29,8 +29,8 @@ import io.dbfs.proto.ReadLinkReply;
 import io.dbfs.proto.ReadLinkRequest;
 import io.dbfs.proto.StatFilesystemReply;
 import io.dbfs.proto.StatFilesystemRequest;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Requests to the supernode's namespace. */
 public final class NameCalls {
@@ -67,7 +67,7 @@ public final class NameCalls {
         return new NameOutcome(
                 outcome.hasInode() ? InodeCodec.identity(outcome.getInode()) : null,
                 outcome.getCreated(),
-                identities(outcome.getAlsoChangedList().stream()));
+                identities(outcome.getAlsoChangedList()));
     }
 
     private static void pass(Inode file, ByteString capability, Granted granted) {
@@ -76,8 +76,12 @@ public final class NameCalls {
         }
     }
 
-    private static List<Identity> identities(Stream<Inode> inodes) {
-        return inodes.map(InodeCodec::identity).toList();
+    private static List<Identity> identities(List<Inode> inodes) {
+        List<Identity> identities = new ArrayList<>(inodes.size());
+        for (Inode inode : inodes) {
+            identities.add(InodeCodec.identity(inode));
+        }
+        return identities;
     }
 
     /** {@code cachedBy}: the session that receives invalidations and caches the name; 0 for none. */
@@ -111,7 +115,7 @@ public final class NameCalls {
         GetInodesRequest.Builder request = GetInodesRequest.newBuilder();
         inodes.forEach(inode -> request.addIds(inode.value()));
         return RemoteCall.of(NamesGrpc.getGetInodesMethod(), request.build(), GetInodesReply::getRefusal)
-                .map(reply -> identities(reply.getInodesList().stream()));
+                .map(reply -> identities(reply.getInodesList()));
     }
 
     /** The target of a symlink. */
@@ -170,7 +174,11 @@ public final class NameCalls {
         return new DirectoryPage(
                 reply.getParent() == 0 ? InodeId.ROOT : new InodeId(reply.getParent()),
                 reply.getEntriesList().stream().map(NameCalls::entry).toList(),
-                withInodes ? identities(reply.getEntriesList().stream().map(entry -> entry.getInode())) : List.of(),
+                withInodes
+                        ? identities(reply.getEntriesList().stream()
+                                .map(entry -> entry.getInode())
+                                .toList())
+                        : List.of(),
                 reply.getEnd());
     }
 

@@ -11,13 +11,22 @@ import io.dbfs.common.InodeId;
 public final class KernelPages {
     private static final long FILES_MAX = 32_768;
 
-    private final Cache<InodeId, Long> versions =
+    private final Cache<InodeId, Pages> versions =
             Caffeine.newBuilder().maximumSize(FILES_MAX).executor(Runnable::run).build();
+
+    /** @param opened whether the file was opened at this version, rather than written up to it */
+    private record Pages(long version, boolean opened) {}
+
+    /** Whether the last open was at this version, so that the kernel probably has the pages that a reader wants. */
+    public boolean wasOpenedAt(InodeId inode, long version) {
+        Pages pages = versions.getIfPresent(inode);
+        return pages != null && pages.opened() && pages.version() == version;
+    }
 
     /** Records an open at {@code version}. Returns whether the pages cached before are still valid. */
     public boolean keepAt(InodeId inode, long version) {
-        Long before = versions.asMap().put(inode, version);
-        return before != null && before == version;
+        Pages before = versions.asMap().put(inode, new Pages(version, true));
+        return before != null && before.version() == version;
     }
 
     /** Marks the pages as stale at the next open, because they may contain data that was never committed. */
@@ -27,6 +36,8 @@ public final class KernelPages {
 
     /** Records the version that this mount's own commit has created. */
     public void changed(InodeId inode, long version) {
-        versions.asMap().replace(inode, version - 1, version);
+        versions.asMap()
+                .computeIfPresent(
+                        inode, (same, pages) -> pages.version() == version - 1 ? new Pages(version, false) : pages);
     }
 }

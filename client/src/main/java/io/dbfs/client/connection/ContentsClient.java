@@ -50,7 +50,7 @@ public interface ContentsClient {
     /** Attributes of at most 1000 files. */
     List<ContentsAttributes> stat(List<InodeId> inodes);
 
-    /** As {@link #stat}, with the extents of files that have few, up to this many inline bytes in all; or without, from some. */
+    /** For reading ahead: as {@link #stat}, with the extents of files that have few, up to this many inline bytes in all. May leave out any. */
     default FilesSnapshot statWithMaps(List<InodeId> inodes, int inlineBytesMax) {
         return new FilesSnapshot(stat(inodes), List.of());
     }

@@ -11,4 +11,7 @@ import java.time.Duration;
  * @param commitDelay a batch is committed after this at the latest
  * @param timeout limit of every wait
  */
-public record WriteLimits(int inlineBytes, long batchBytes, int batchesMax, Duration commitDelay, Duration timeout) {}
+public record WriteLimits(int inlineBytes, long batchBytes, int batchesMax, Duration commitDelay, Duration timeout) {
+    /** The {@link #inlineBytes} of mounts. */
+    public static final int INLINE_BYTES = 32 << 10;
+}

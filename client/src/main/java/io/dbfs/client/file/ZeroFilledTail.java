@@ -107,6 +107,9 @@ public final class ZeroFilledTail {
 
     /** Completes when all pages that are being dropped now are gone. */
     public CompletableFuture<Void> allGone() {
+        if (leaving.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
         return CompletableFuture.allOf(leaving.stream().map(Leaving::gone).toArray(CompletableFuture[]::new));
     }
 }

@@ -23,6 +23,9 @@ public final class OpenFile {
     private volatile boolean orphan;
     /** The file was an orphan and has been linked since; an older list of orphans may still contain it. */
     private volatile boolean named;
+
+    private volatile boolean lacksMap;
+
     /** Guarded by {@link OpenFiles}. */
     private int handles;
 
@@ -112,6 +115,18 @@ public final class OpenFile {
     /** Updates attributes and extents from the reply to another open. */
     public void opened(FileExtents reply) {
         state.opened(reply);
+        lacksMap = false;
+    }
+
+    /** Updates the attributes at an open that leaves the extents to the first read. */
+    public void openedWithoutMap(ContentsAttributes known) {
+        state.observe(known);
+        lacksMap = known.sizeBytes() > 0;
+    }
+
+    /** Whether the last open was {@link #openedWithoutMap}, and the file has extents. */
+    public boolean lacksMap() {
+        return lacksMap;
     }
 
     /** Another mount has changed the contents: drops the cached extents. */

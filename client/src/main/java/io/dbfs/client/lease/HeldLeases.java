@@ -46,6 +46,10 @@ final class HeldLeases {
         caches = ofMount;
     }
 
+    synchronized MountCaches caches() {
+        return Objects.requireNonNull(caches);
+    }
+
     synchronized @Nullable LeaseHolder current() {
         return holder;
     }
@@ -183,7 +187,7 @@ final class HeldLeases {
 
     /** Gives the closed files whose contents wait for this cluster another home, where there is one. */
     synchronized void leaveHome(LeaseHolder of, ClusterId silent) {
-        MountCaches mount = Objects.requireNonNull(caches);
+        MountCaches mount = caches();
         of.leaveHome(silent.value(), (file, home) -> files.move(new InodeId(file), silent, new ClusterId(home), mount));
     }
 
@@ -200,7 +204,7 @@ final class HeldLeases {
             holder = null;
             lost.add(of.journal(), why);
             files.clear();
-            Objects.requireNonNull(caches).invalidateNames();
+            caches().invalidateNames();
             notifyAll();
         }
     }

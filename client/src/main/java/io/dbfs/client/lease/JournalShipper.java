@@ -79,7 +79,6 @@ final class JournalShipper {
     private void send(LeaseHolder holder, long upTo) {
         LeaseJournal.Batch batch = held.get(() -> holder.journal().batch(upTo));
         try {
-
             // Contents first, so that a crash never leaves an empty file where a whole one was renamed.
             storeContents(holder, batch.newestFile());
             // If the journal was lost meanwhile, so were contents that these names need.

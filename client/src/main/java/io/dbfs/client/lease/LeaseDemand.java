@@ -14,8 +14,8 @@ final class LeaseDemand {
     private static final int DIRECTORIES_MAX = 16_384;
     private static final int RUN_MIN = 3;
 
-    /** Listing this many entries costs about as much as a commit. */
-    private static final int ENTRIES_PER_CHANGE = 64;
+    /** A grant of this many entries takes about as long as a commit that has to ship the journal first. */
+    static final int ENTRIES_PER_CHANGE = 256;
 
     private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(1);
 

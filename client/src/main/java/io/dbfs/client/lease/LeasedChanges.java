@@ -33,15 +33,21 @@ record LeasedChanges(
         if (command instanceof NameCommand.TouchInodes touch) {
             return touch(caller, touch);
         }
-        if (TreeRemoval.includes(command)) {
-            removal.removing(command);
-        }
+
+        boolean removesTree = TreeRemoval.includes(command) && removal.removing(command);
         if (command instanceof NameCommand.OfEntry change
-                && demand.wants(change.entry().parent())
-                && !held.covers(change.entry().parent())) {
+                && !held.covers(change.entry().parent())
+                && wants(change.entry().parent(), removesTree)) {
             acquire(change.entry().parent(), command);
         }
         return subject(command).flatMap(inode -> decide(inode, caller, command)).orElseGet(() -> send(caller, command));
+    }
+
+    /** Trees are removed from below. Without the parent's lease, each rmdir would recall that of the child. */
+    private boolean wants(InodeId directory, boolean removesTree) {
+        return demand.wants(directory)
+                || (removesTree
+                        && held.caches().entries(directory).orElse(Long.MAX_VALUE) <= LeaseDemand.ENTRIES_PER_CHANGE);
     }
 
     /** An inode that the command needs in any case. */

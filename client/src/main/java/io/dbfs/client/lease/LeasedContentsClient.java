@@ -83,9 +83,16 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
 
     @Override
     public FilesSnapshot statWithMaps(List<InodeId> inodes, int inlineBytesMax) {
-        files.store(deferredOf(inodes));
+        List<FileExtents> deferred = inodes.stream()
+                .flatMap(inode -> files.deferred(inode).stream())
+                .map(FirstContents::extents)
+                .toList();
         files.requireHome(id, inodes);
-        return cluster.statWithMaps(inodes, inlineBytesMax);
+        // Reading ahead is not worth a commit.
+        return deferred.isEmpty()
+                ? cluster.statWithMaps(inodes, inlineBytesMax)
+                : new FilesSnapshot(
+                        deferred.stream().map(FileExtents::attributes).toList(), deferred);
     }
 
     /** Seldom any, because the attributes of such files are cached. */

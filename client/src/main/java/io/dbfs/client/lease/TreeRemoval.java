@@ -18,6 +18,9 @@ final class TreeRemoval {
     /** After this many ship delays without a removal it is over. */
     private static final int PAUSE_DELAYS = 5;
 
+    /** Removals before that of a directory counts as part of a tree's. */
+    private static final int RUN_MIN = 3;
+
     private final LongSupplier nanoTime;
     private final long pauseNanos;
 
@@ -25,6 +28,7 @@ final class TreeRemoval {
     private final Deque<Long> ahead = new ArrayDeque<>();
 
     private long removedNanos;
+    private long run;
     private boolean isRecursive;
 
     TreeRemoval(LeaseOptions options) {
@@ -37,15 +41,18 @@ final class TreeRemoval {
         return command instanceof NameCommand.Unlink || command instanceof NameCommand.RemoveDirectory;
     }
 
-    /** A command that it {@link #includes} begins. */
-    synchronized void removing(NameCommand command) {
+    /** A command that it {@link #includes} begins. Returns whether it seems to belong to the removal of a tree. */
+    synchronized boolean removing(NameCommand command) {
         long now = nanoTime.getAsLong();
         if (now - removedNanos > pauseNanos) {
             ahead.clear();
             isRecursive = false;
+            run = 0;
         }
         removedNanos = now;
-        isRecursive |= command instanceof NameCommand.RemoveDirectory;
+        run++;
+        isRecursive |= run > RUN_MIN && command instanceof NameCommand.RemoveDirectory;
+        return isRecursive;
     }
 
     /** A lease that was granted for a removal has these sub-directories. */

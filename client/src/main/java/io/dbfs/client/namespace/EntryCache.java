@@ -6,9 +6,9 @@ import io.dbfs.client.coherence.CacheValidity;
 import io.dbfs.client.coherence.InvalidationTable;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.model.EntryName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +32,7 @@ final class EntryCache {
     /** Names that referred to an inode. */
     private final Cache<InodeId, List<EntryName>> names = Caffeine.newBuilder()
             .maximumWeight(BYTES_MAX)
-            .weigher((InodeId inode, List<EntryName> keys) ->
-                    keys.stream().mapToInt(EntryCache::bytes).sum())
+            .weigher((InodeId inode, List<EntryName> keys) -> bytes(keys))
             .executor(Runnable::run)
             .build();
 
@@ -46,6 +45,14 @@ final class EntryCache {
 
     EntryCache(CacheValidity validity) {
         this.validity = validity;
+    }
+
+    private static int bytes(List<EntryName> entries) {
+        int bytes = 0;
+        for (int i = 0; i < entries.size(); i++) {
+            bytes += bytes(entries.get(i));
+        }
+        return bytes;
     }
 
     private static int bytes(EntryName entry) {
@@ -88,8 +95,10 @@ final class EntryCache {
 
     private static List<EntryName> with(List<EntryName> cached, EntryName added) {
         int kept = Math.min(cached.size(), NAMES_OF_INODE_MAX - 1);
-        return Stream.concat(cached.subList(cached.size() - kept, cached.size()).stream(), Stream.of(added))
-                .toList();
+        List<EntryName> all = new ArrayList<>(kept + 1);
+        all.addAll(cached.subList(cached.size() - kept, cached.size()));
+        all.add(added);
+        return all;
     }
 
     /** Cached names that referred to the inode. */

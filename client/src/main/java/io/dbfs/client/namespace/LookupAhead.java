@@ -9,15 +9,13 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.model.DirectoryEntry;
 import io.dbfs.common.model.DirectoryPage;
-import io.dbfs.common.model.EntryName;
-import io.dbfs.common.model.Identity;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Lists a directory, with attributes, once a program looks up one of its names after the other, so that the next ones need no
- * request ("statahead" of Lustre). If the program opens the files as well, the extents and contents of small ones come with it.
+ * request ("statahead" of Lustre).
  *
  * <p>A page of a large directory is read only if the one before was of use. Thread-safe; blocks while it lists.
  */
@@ -56,7 +54,7 @@ final class LookupAhead {
             return;
         }
         try {
-            walk.listed(list(caller, directory, after, walk.opens));
+            walk.listed(list(caller, directory, after));
         } catch (FsException e) {
             // A caller that may search a directory may be forbidden to list it.
             LOG.debug("{} is not listed ahead: {}", directory, e.getMessage());
@@ -72,34 +70,17 @@ final class LookupAhead {
         }
     }
 
-    /** A file is opened whose extents are not cached. */
-    void opening(InodeId file) {
-        for (EntryName name : caches.namesOf(file)) {
-            Walk walk = walks.getIfPresent(name.parent());
-            if (walk != null) {
-                walk.opens = true;
-            }
-        }
-    }
-
     /** Caches the page after this cookie. Returns the cookie of its last entry; 0 if it was the last page. */
-    private long list(Caller caller, InodeId directory, long after, boolean opens) {
+    private long list(Caller caller, InodeId directory, long after) {
         long stamp = caches.stamp();
         DirectoryPage page = names.readDirectory(caller, directory, after, PAGE_ENTRIES);
-        List<Identity> inodes = caches.listed(directory, after, page, stamp);
-        if (opens) {
-            stats.readAhead(inodes);
-        } else {
-            stats.of(inodes);
-        }
+        stats.of(caches.listed(directory, after, page, stamp));
         List<DirectoryEntry> entries = page.entries();
         return page.end() ? 0 : entries.get(entries.size() - 1).cookie();
     }
 
     /** The lookups in one directory. */
     private static final class Walk {
-        /** Whether files that were looked up are opened. */
-        private volatile boolean opens;
 
         private int misses;
         private int missesWanted = FIRST_MISSES;

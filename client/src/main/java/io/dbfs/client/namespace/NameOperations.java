@@ -12,11 +12,12 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.model.EntryName;
+import io.dbfs.common.model.FileExtents;
 import io.dbfs.common.model.Identity;
 import io.dbfs.common.model.NameCommand;
 import io.dbfs.common.model.NameOutcome;
 import java.util.List;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Lookups and changes of names. Each needs at most one request to the supernode's namespace. Thread-safe; blocks. */
 public final class NameOperations {
@@ -25,6 +26,7 @@ public final class NameOperations {
     private final AttributeService stats;
     private final NameNotices kernel;
     private final LookupAhead ahead;
+    private final OpenAhead openAhead;
 
     public NameOperations(NamesClient names, NameCaches caches, AttributeService stats, NameNotices kernel) {
         this.names = names;
@@ -32,6 +34,7 @@ public final class NameOperations {
         this.stats = stats;
         this.kernel = kernel;
         this.ahead = new LookupAhead(names, caches, stats);
+        this.openAhead = new OpenAhead(caches, stats);
     }
 
     public FileSystem.Entry lookup(Caller caller, InodeId parent, Name name) {
@@ -73,9 +76,9 @@ public final class NameOperations {
         names.sync(inode);
     }
 
-    /** Called before a file is opened whose extents are not cached. */
-    public void opening(InodeId file) {
-        ahead.opening(file);
+    /** As {@link AttributeService#certainMap}, for a file that is being opened. May fetch it along with those of its neighbours. */
+    public @Nullable FileExtents mapForOpen(Identity file) {
+        return openAhead.map(file);
     }
 
     /** How long the kernel may cache that a name does not exist, in nanoseconds. */
@@ -182,10 +185,11 @@ public final class NameOperations {
 
     /** Directories that the kernel locks during the command. */
     private static List<InodeId> directoriesOf(NameCommand command) {
+        if (command instanceof NameCommand.Rename rename) {
+            return List.of(rename.entry().parent(), rename.from().parent());
+        }
         return command instanceof NameCommand.OfEntry change
-                ? Stream.concat(Stream.of(change.entry()), change.source().stream())
-                        .map(EntryName::parent)
-                        .toList()
+                ? List.of(change.entry().parent())
                 : List.of();
     }
 }

@@ -27,6 +27,7 @@ import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.model.ContentsAttributes;
 import io.dbfs.common.model.EntryName;
 import io.dbfs.common.model.FileExtents;
 import io.dbfs.common.model.Identity;
@@ -126,7 +127,7 @@ public final class FileOperations {
                 dropCapability(caller, file);
                 file.writer().change(ContentsChange.size(identity, 0));
             } else {
-                revalidate(file);
+                revalidate(file, flags);
                 requireAllowed(file, flags);
             }
             return opened(file, flags);
@@ -157,13 +158,21 @@ public final class FileOperations {
         }
     }
 
-    private void revalidate(OpenFile file) {
-        FileExtents reply = stats.certainMap(file.inode());
-        if (reply == null) {
-            names.opening(file.inode());
-            reply = fetchExtents(file);
+    private void revalidate(OpenFile file, OpenFlags flags) {
+        ContentsAttributes known = flags.writes() ? null : stats.certainContents(file.inode());
+        if (known != null
+                && (known.sizeBytes() == 0 || kernel.pages().wasOpenedAt(file.inode(), known.version()))
+                && stats.certainMap(file.inode()) == null) {
+            // Probably no read will reach this daemon.
+            file.openedWithoutMap(known);
+        } else {
+            loadMap(file);
         }
-        file.opened(reply);
+    }
+
+    private void loadMap(OpenFile file) {
+        FileExtents map = names.mapForOpen(file.identity());
+        file.opened(map != null ? map : fetchExtents(file));
     }
 
     private FileExtents fetchExtents(OpenFile file) {
@@ -197,6 +206,9 @@ public final class FileOperations {
     public int read(HandleId id, long offset, ByteBuffer target) {
         FileHandle handle = handles.get(id);
         locks.requireKept(handle.file());
+        if (handle.file().lacksMap()) {
+            loadMap(handle.file());
+        }
         int count = handle.usesPages() ? readPages(handle, offset, target) : readCurrent(handle, offset, target);
         if (count > 0 && !handle.flags().keepsAccessTime()) {
             stats.atimes().read(handle.file());
