@@ -40,9 +40,10 @@ public final class Rehearsal {
         });
     }
 
-    /** Lists {@value #DIRECTORIES} directories, then reads and writes {@value #FILES} small files. Returns when that is done. */
+    /** Lists {@value #DIRECTORIES} directories, then reads, writes, renames and removes {@value #FILES} small files. Returns when that is done. */
     static void run() {
-        try (DbfsFileSystem fileSystem = DbfsFileSystem.connect(config(), new Channels(SampleSystem.replies()));
+        try (DbfsFileSystem fileSystem =
+                        DbfsFileSystem.connect(config(), new Channels(SampleLeases.addTo(SampleSystem.replies())));
                 KernelRehearsal kernel = new KernelRehearsal(fileSystem.tracked(), MountOptions.DEFAULTS)) {
             long directory = 0;
             for (int number = 1; number <= DIRECTORIES; number++) {
@@ -55,6 +56,14 @@ public final class Rehearsal {
             }
             for (int number = 0; number < FILES; number++) {
                 kernel.write(directory, SampleSystem.file(SampleSystem.FILES + number), SampleSystem.FILE_BYTES);
+            }
+            // By now the directory is leased.
+            for (int number = 0; number < FILES; number++) {
+                String name = SampleSystem.file(SampleSystem.FILES + FILES + number);
+                require("inodes", 0, kernel.lookup(directory, name));
+                kernel.rename(directory, SampleSystem.file(number), name);
+                kernel.unlink(directory, name);
+                kernel.makeAndRemove(directory, name);
             }
         }
     }
@@ -76,10 +85,10 @@ public final class Rehearsal {
                 false,
                 AccessTimes.NEVER,
                 AccessTimes.NEVER,
-                Duration.ZERO);
+                MountConfig.SHIP_DELAY);
     }
 
-    private static void require(String what, int expected, int actual) {
+    private static void require(String what, long expected, long actual) {
         if (actual != expected) {
             throw new IllegalStateException(actual + " " + what + " (expected: " + expected + ")");
         }

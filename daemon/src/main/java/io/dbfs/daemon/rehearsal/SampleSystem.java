@@ -17,6 +17,7 @@ import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeReply;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.KeepAliveReply;
+import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.NodeAddress;
@@ -48,7 +49,7 @@ final class SampleSystem {
     /** Of all servers; nothing connects to it. */
     static final String ADDRESS = "127.0.0.1:1";
 
-    private static final int CLUSTER = 1;
+    static final int CLUSTER = 1;
     private static final int LEASE_MILLIS = 60_000;
     private static final long ROOT = 1;
     /** Inodes of files begin here; those of directories are their names. */
@@ -112,20 +113,23 @@ final class SampleSystem {
                                 .setInode(inode(named(request.getParent(), request.getName())))
                                 .build())
                 .on(NamesGrpc.getReadDirectoryMethod(), SampleSystem::list)
-                .on(
-                        NamesGrpc.getExecuteMethod(),
-                        request -> request.hasCreate()
-                                ? NameOutcome.newBuilder()
-                                        .setCreated(true)
-                                        .setInode(inode(named(
-                                                request.getCreate().getParent(),
-                                                request.getCreate().getName())))
-                                        .build()
-                                : NameOutcome.getDefaultInstance())
+                .on(NamesGrpc.getExecuteMethod(), SampleSystem::change)
                 .on(ContentsGrpc.getStatMethod(), SampleSystem::stat)
                 .on(ContentsGrpc.getOpenMethod(), request -> map(request.getInode()))
                 .on(ContentsGrpc.getAllocateMethod(), SampleSystem::allocate)
                 .on(ContentsGrpc.getExecuteMethod(), SampleSystem::commit);
+    }
+
+    private static NameOutcome change(NameOperation request) {
+        if (!request.hasCreate()) {
+            return NameOutcome.getDefaultInstance();
+        }
+        long parent = request.getCreate().getParent();
+        return NameOutcome.newBuilder()
+                .setCreated(true)
+                .setInode(inode(named(parent, request.getCreate().getName())))
+                .addAlsoChanged(inode(parent))
+                .build();
     }
 
     private static WatchReply watch(WatchRequest request) {
@@ -145,7 +149,7 @@ final class SampleSystem {
         return FIRST_FILE + directory * FILES_MAX + number;
     }
 
-    private static Inode inode(long id) {
+    static Inode inode(long id) {
         boolean isFile = id >= FIRST_FILE;
         Inode.Builder inode = Inode.newBuilder()
                 .setId(id)
@@ -157,11 +161,14 @@ final class SampleSystem {
                 .setAtimeNanos(2)
                 .setBirthNanos(1);
         return isFile
-                ? inode.setType(InodeType.REGULAR).setHomeCluster(CLUSTER).build()
+                ? inode.setType(InodeType.REGULAR)
+                        .setHomeCluster(CLUSTER)
+                        .setCookie(FIRST_COOKIE + id % FILES_MAX)
+                        .build()
                 : inode.setType(InodeType.DIRECTORY).setSize(FILES).build();
     }
 
-    private static ReadDirectoryReply list(ReadDirectoryRequest request) {
+    static ReadDirectoryReply list(ReadDirectoryRequest request) {
         ReadDirectoryReply.Builder reply =
                 ReadDirectoryReply.newBuilder().setParent(ROOT).setEnd(true);
         int first = (int) Math.max(0, request.getAfterCookie() + 1 - FIRST_COOKIE);
@@ -228,11 +235,11 @@ final class SampleSystem {
     }
 
     private static ContentsOutcome commit(ContentsOperation request) {
+        ContentsOutcome.Builder outcome = ContentsOutcome.newBuilder().setAcceptsInitialize(true);
         if (!request.hasCommit()) {
-            return ContentsOutcome.getDefaultInstance();
+            return outcome.build();
         }
-        return ContentsOutcome.newBuilder()
-                .setAttributes(attributes(request.getCommit().getInode()).toBuilder()
+        return outcome.setAttributes(attributes(request.getCommit().getInode()).toBuilder()
                         .setVersion(request.getOp().getSequence() + 1))
                 .build();
     }

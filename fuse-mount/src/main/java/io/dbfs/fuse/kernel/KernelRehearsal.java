@@ -1,6 +1,7 @@
 package io.dbfs.fuse.kernel;
 
 import com.kenai.jffi.MemoryIO;
+import io.dbfs.common.Errno;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.fuse.MountOptions;
@@ -36,6 +37,12 @@ public final class KernelRehearsal implements AutoCloseable {
     private static final int LISTING_BYTES = 32 << 10;
     private static final int WRITE_ONLY = 1;
     private static final int MODE = 0100644;
+
+    /** {@code struct fuse_setattr_in}. */
+    private static final int SETATTR_BYTES = 88;
+
+    private static final int SET_MODE_AND_OWNER = 0b111;
+    private static final int SET_MTIME = 1 << 5;
 
     private final RequestMemory memory = new RequestMemory();
     private final Requests requests;
@@ -73,9 +80,10 @@ public final class KernelRehearsal implements AutoCloseable {
         return true;
     }
 
-    /** Returns the node of a name. */
+    /** Returns the node of a name; 0 if there is none. */
     public long lookup(long directory, String name) {
-        return send(Opcode.LOOKUP, directory, body -> name(body, name)).getLong(REPLY_HEADER_BYTES);
+        ByteBuffer entry = send(Opcode.LOOKUP, directory, body -> name(body, name));
+        return entry.limit() == REPLY_HEADER_BYTES ? 0 : entry.getLong(REPLY_HEADER_BYTES);
     }
 
     /** Lists a directory with attributes, as for {@code ls -l}; returns the number of entries. */
@@ -110,7 +118,7 @@ public final class KernelRehearsal implements AutoCloseable {
         return read;
     }
 
-    /** Creates, writes and closes a file. */
+    /** Creates, writes and closes a file, and sets its time, mode and owner as tar(1) does. */
     public void write(long directory, String name, int bytes) {
         ByteBuffer created = send(Opcode.CREATE, directory, body -> {
             body.putInt(WRITE_ONLY).putInt(MODE).putLong(0);
@@ -122,7 +130,29 @@ public final class KernelRehearsal implements AutoCloseable {
             range(body, handle, 0, bytes);
             body.position(body.position() + bytes);
         });
+        for (int changed : new int[] {SET_MTIME, SET_MODE_AND_OWNER}) {
+            send(Opcode.SETATTR, file, body -> body.putInt(changed).put(new byte[SETATTR_BYTES - Integer.BYTES]));
+        }
         close(file, handle);
+    }
+
+    /** Renames within a directory. */
+    public void rename(long directory, String name, String newName) {
+        send(Opcode.RENAME, directory, body -> {
+            name(body.putLong(directory), name);
+            name(body, newName);
+        });
+    }
+
+    /** Removes the name of a file. */
+    public void unlink(long directory, String name) {
+        send(Opcode.UNLINK, directory, body -> name(body, name));
+    }
+
+    /** Makes a directory, and removes it again. */
+    public void makeAndRemove(long directory, String name) {
+        send(Opcode.MKDIR, directory, body -> name(body.putLong(0), name));
+        send(Opcode.RMDIR, directory, body -> name(body, name));
     }
 
     private void close(long file, long handle) {
@@ -149,7 +179,7 @@ public final class KernelRehearsal implements AutoCloseable {
         dispatcher.register(request, length);
         dispatcher.dispatch(request, length, reply);
         int errno = answer.getInt(4);
-        if (errno != 0) {
+        if (errno != 0 && !(opcode == Opcode.LOOKUP && errno == -Errno.ENOENT.code())) {
             throw new IllegalStateException(opcode + " of " + node + " failed with errno " + -errno);
         }
         return answer;
