@@ -10,10 +10,10 @@ freeze_build() {
   export DBFS=$1/scripts/dbfs
 }
 
-# start_own_system DATA DIR: runs `dbfs up` with a separate run directory, so that it does not affect other systems.
+# start_own_system DATA DIR [ARGUMENT...]: runs `dbfs up` with a separate run directory, so that it does not affect other systems.
 start_own_system() {
   export DBFS_RUN=$1.run
-  start_mount_daemon "$2" up "$2" --data "$1"
+  start_mount_daemon "$2" up "$2" --data "$1" "${@:3}"
 }
 
 # start_second_mount DIR DIR2: mounts the filesystem of DIR on DIR2 too, unless already mounted.

@@ -28,7 +28,7 @@ abstract class StopCommand implements Runnable {
 
     @Option(
             names = {"-f", "--force"},
-            description = "Even if programs use it: their file operations will fail.")
+            description = "Even if programs use it or servers do not answer; the latest changes may be lost.")
     private boolean force;
 
     /** @param kind of {@link Run} */

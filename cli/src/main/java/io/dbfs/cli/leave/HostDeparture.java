@@ -74,11 +74,16 @@ final class HostDeparture {
         List<Run> mounts = mounts();
         for (Run mount : force ? List.<Run>of() : mounts) {
             Stopper.requireUnused(mount.mountPoint());
+            Stopper.requireSynced(mount.mountPoint());
         }
         boolean isOut = leaveSupernode(services);
         leaveClusters(services);
         for (Run mount : mounts) {
-            Stopper.stop(mount.mountPoint(), Run.MOUNT, force, new PrintWriter(Writer.nullWriter()));
+            if (!force) {
+                Stopper.requireUnused(mount.mountPoint());
+            }
+            // Not synced again: the last servers may have left.
+            Stopper.stop(mount.mountPoint(), Run.MOUNT, true, new PrintWriter(Writer.nullWriter()));
             steps.add("stopped", "the mount " + mount.mountPoint());
         }
         for (ServiceFile service : services) {

@@ -1,5 +1,6 @@
 package io.dbfs.cli.system;
 
+import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
@@ -8,13 +9,22 @@ import io.dbfs.daemon.process.User;
 import io.dbfs.fuse.mount.MountPoints;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Stops a daemon by unmounting, after which it writes back and exits, and waits for its end. */
 public final class Stopper {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(60);
+
+    /** Longer than an election and a cluster's replacement by its mirror. */
+    private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(20);
 
     private Stopper() {}
 
@@ -22,7 +32,7 @@ public final class Stopper {
      * Stops the daemon of a mount point, or removes the mount of a killed one.
      *
      * @param kind the expected kind; a daemon of another kind is reported and not stopped
-     * @throws CommandFailure if there is none, or the mount is in use
+     * @throws CommandFailure if there is none, the mount is in use, or its changes are not durable
      */
     public static void stop(Path directory, String kind, boolean force, PrintWriter out) throws IOException {
         Path located = MountPoints.locate(directory);
@@ -38,6 +48,9 @@ public final class Stopper {
         }
         if (!force) {
             requireUnused(located);
+            if (kind.equals(Run.MOUNT)) {
+                requireSynced(located);
+            }
         }
         end(run);
         out.println(located + ": " + (kind.equals(Run.UP) ? "stopped" : "unmounted"));
@@ -76,6 +89,39 @@ public final class Stopper {
         if (!users.isEmpty()) {
             throw CommandFailure.failed(located + ": in use by " + users + "; stop them, or add --force");
         }
+    }
+
+    /**
+     * A daemon that ends can only log what it loses, while one that goes on keeps its journal until the servers are back.
+     *
+     * @throws CommandFailure unless the mount's changes are durable within 20 s
+     */
+    public static void requireSynced(Path located) {
+        FutureTask<Void> sync = new FutureTask<>(() -> {
+            try (FileChannel root = FileChannel.open(located)) {
+                root.force(true);
+            }
+            return null;
+        });
+        DaemonThreads.start("sync", sync);
+        try {
+            sync.get(SYNC_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            // Who may not read the root may still unmount it.
+            if (!(e.getCause() instanceof AccessDeniedException)) {
+                throw unsynced(located, "a sync has failed (the mount's log says why)");
+            }
+        } catch (TimeoutException e) {
+            throw unsynced(located, "the servers have not answered for " + SYNC_TIMEOUT.toSeconds() + " s");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw CommandFailure.failed("interrupted");
+        }
+    }
+
+    private static CommandFailure unsynced(Path located, String why) {
+        return CommandFailure.failed(located + ": still mounted, because " + why
+                + "; try again, or add --force, which may lose the latest changes");
     }
 
     private static void end(Run run) {

@@ -1,10 +1,13 @@
 package io.dbfs.test.mount;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.MountProcess;
+import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,6 +78,26 @@ final class LeasesTest {
                 "mkdir closed; for i in {1..20}; do echo $i >closed/$i; done; touch closed/empty; kill -9 "
                         + synchronous.process().pid());
         Shell.run(other, "cat closed/{1..20} closed/empty | cmp - <(seq 20)");
+    }
+
+    @Test
+    @Tag("long")
+    void aMountIsNotUnmountedBeforeItsChangesAreDurable() throws Exception {
+        try (Deployment system = Deployment.start(scratch, 1, 2);
+                MountProcess holder = system.anotherMount("holder")) {
+            ServerProcess node = system.followingNode();
+            Shell.run(
+                    holder.path(),
+                    "mkdir new && cd new && echo 1 >first && sync . && kill -STOP " + node.pid() + " && echo 2 >last");
+
+            DbfsCommand.Result refused = DbfsCommand.run("umount", holder.path().toString());
+            node.resume();
+
+            assertEquals(1, refused.status(), refused::toString);
+            assertTrue(refused.err().contains("still mounted"), refused::toString);
+            assertEquals(0, DbfsCommand.run("umount", holder.path().toString()).status());
+            Shell.run(system.mount(), "grep -qx 2 new/last");
+        }
     }
 
     @Test
