@@ -46,8 +46,9 @@ postgres_stop() { pg pg_ctl stop -w -m fast >/dev/null; }
 postgres_kill() {
   local server
   server=$(cat "$SCRATCH/postmaster")
+  # Processes whose mount has died may have ended by themselves.
   # shellcheck disable=SC2046 # words are process numbers
-  kill -9 "$server" $(pgrep -P "$server")
+  kill -9 "$server" $(pgrep -P "$server" || true) 2>/dev/null || true
   await 30 not kill -0 "$server" 2>/dev/null
 }
 
