@@ -37,6 +37,7 @@ public final class Name implements Comparable<Name> {
                 throw new FsException(Errno.EINVAL, "name holds '/' or NUL");
             }
         }
+        // Not clone(), which is a call into the JVM without the optimizing compiler.
         return new Name(Arrays.copyOf(bytes, bytes.length));
     }
 

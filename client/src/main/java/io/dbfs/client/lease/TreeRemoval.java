@@ -18,7 +18,7 @@ final class TreeRemoval {
     /** After this many ship delays without a removal it is over. */
     private static final int PAUSE_DELAYS = 5;
 
-    /** Removals before that of a directory counts as part of a tree's. */
+    /** An rmdir that follows this many removals is taken for part of a tree's. */
     private static final int RUN_MIN = 3;
 
     private final LongSupplier nanoTime;

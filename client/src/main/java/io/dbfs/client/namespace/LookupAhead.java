@@ -81,7 +81,6 @@ final class LookupAhead {
 
     /** The lookups in one directory. */
     private static final class Walk {
-
         private int misses;
         private int missesWanted = FIRST_MISSES;
         private int hits = USED_MIN;
