@@ -172,7 +172,7 @@ class HostsTest {
                     .toList();
             fleet.kill(left.get(0));
             until("its death is seen", () -> fleet.node(left.get(0)).getHealth() == Health.DEAD);
-            FsException refused = assertThrows(FsException.class, () -> fleet.remove(left.get(1)));
+            FsException refused = assertThrows(FsException.class, () -> fleet.tryRemove(left.get(1)));
             assertEquals(Errno.EBUSY, refused.errno());
             until(
                     "copies on those that live",
@@ -269,7 +269,7 @@ class HostsTest {
                     "their death is seen",
                     () -> fleet.node(lost.get(0)).getHealth() == Health.DEAD
                             && fleet.node(lost.get(1)).getHealth() == Health.DEAD);
-            FsException refused = assertThrows(FsException.class, () -> fleet.remove(lost.get(0)));
+            FsException refused = assertThrows(FsException.class, () -> fleet.tryRemove(lost.get(0)));
             assertEquals(Errno.EBUSY, refused.errno(), "it has a last copy");
             until("others vote instead", () -> !fleet.node(lost.get(0)).getVotes());
             fleet.remove(lost.get(0), true);

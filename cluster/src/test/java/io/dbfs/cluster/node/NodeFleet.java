@@ -86,23 +86,28 @@ final class NodeFleet implements AutoCloseable {
         take(name).stop();
     }
 
-    /** Removes a node through the leader. Fails with an FsException if that is refused. */
+    /** Removes a node through the leader. */
     void remove(String name) throws InterruptedException {
         remove(name, false);
     }
 
-    /** The same, by force with the chunks that only it has. */
+    /** The same, by force with the chunks that only it has. Waits while other nodes seem silent, as they may on a busy host. */
     void remove(String name, boolean force) throws InterruptedException {
-        int id = node(name).getRecord().getNodeId();
+        LeaveRequest request = leaving(name).setForce(force).build();
+        accepted(Errno.EBUSY, leader -> members(leader).leave(request).getRefusal());
+    }
+
+    /** Asks once for the removal of a node, and throws a refusal. */
+    void tryRemove(String name) throws InterruptedException {
+        LeaveRequest request = leaving(name).build();
         atLeader(leader -> {
-            Refusals.check(members(leader)
-                    .leave(LeaveRequest.newBuilder()
-                            .setNodeId(id)
-                            .setForce(force)
-                            .build())
-                    .getRefusal());
+            Refusals.check(members(leader).leave(request).getRefusal());
             return name;
         });
+    }
+
+    private LeaveRequest.Builder leaving(String name) throws InterruptedException {
+        return LeaveRequest.newBuilder().setNodeId(node(name).getRecord().getNodeId());
     }
 
     /** Begins to drain a node, or ends that. Waits while the other voters seem dead, as they may on a busy host. */
