@@ -70,7 +70,8 @@ rm -f /var/cache/dbfs/*.jsa*
 /usr/bin/dbfs
 /usr/sbin/mount.dbfs
 /usr/sbin/mount.fuse.dbfs
-/usr/lib/systemd/system/dbfs-*.service
+/usr/sbin/umount.fuse.dbfs
+/usr/lib/systemd/system/dbfs-*
 /usr/share/dbfs
 /usr/share/bash-completion/completions/dbfs
 /usr/share/fish/vendor_completions.d/dbfs.fish

@@ -17,7 +17,7 @@ lay_out_program() {
   mkdir -p "$1/scripts/lib"
   [[ ${2:-} == -l ]] && cp -rl "$build/lib" "$1/" 2>/dev/null || cp -r "$build/lib" "$1/"
   cp "$build/dbfs.jar" "$1/"
-  cp "$root"/scripts/{dbfs,mount.dbfs} "$1/scripts/"
+  cp "$root"/scripts/{dbfs,{,u}mount.dbfs} "$1/scripts/"
   cp "$root"/scripts/lib/{packages,jvm}.sh "$root"/scripts/lib/archive-{classes,daemons} "$1/scripts/lib/"
 }
 

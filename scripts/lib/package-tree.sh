@@ -12,7 +12,8 @@ lay_out_package() {
   ln -s ../share/dbfs/scripts/dbfs "$1/usr/bin/dbfs"
   ln -s ../share/dbfs/scripts/mount.dbfs "$1/usr/sbin/mount.dbfs"
   ln -s mount.dbfs "$1/usr/sbin/mount.fuse.dbfs"
-  for unit in "${units:-$root/systemd}"/*.service; do
+  ln -s ../share/dbfs/scripts/umount.dbfs "$1/usr/sbin/umount.fuse.dbfs"
+  for unit in "${units:-$root/systemd}"/*; do
     sed 's|/usr/local/bin/dbfs|/usr/bin/dbfs|' "$unit" >"$1/usr/lib/systemd/system/$(basename "$unit")"
   done
   for example in "$root"/deploy/examples/*.yaml; do
@@ -29,6 +30,7 @@ add_help() {
   gzip -9n "$1"/man/man1/*.1
   ln -s ../man1/dbfs-mount.1.gz "$1/man/man8/mount.dbfs.8.gz"
   ln -s ../man1/dbfs-mount.1.gz "$1/man/man8/mount.fuse.dbfs.8.gz"
+  ln -s ../man1/dbfs-umount.1.gz "$1/man/man8/umount.fuse.dbfs.8.gz"
   mkdir -p "$1"/{bash-completion/completions,zsh/vendor-completions,fish/vendor_completions.d}
   # It is sourced, not run.
   "$dbfs" completion bash | sed '1{/^#!/d}' >"$1/bash-completion/completions/dbfs"

@@ -86,11 +86,14 @@ final class LeasesTest {
         try (Deployment system = Deployment.start(scratch, 1, 2);
                 MountProcess holder = system.anotherMount("holder")) {
             ServerProcess node = system.followingNode();
+            String helper =
+                    "'%s' '%s'".formatted(Path.of("../scripts/umount.dbfs").toAbsolutePath(), holder.path());
             Shell.run(
                     holder.path(),
                     "mkdir new && cd new && echo 1 >first && sync . && kill -STOP " + node.pid() + " && echo 2 >last");
 
             DbfsCommand.Result refused = DbfsCommand.run("umount", holder.path().toString());
+            Shell.run(scratch, "! " + helper + " 2>refusal && grep -q 'still mounted' refusal");
             node.resume();
 
             assertEquals(1, refused.status(), refused::toString);
