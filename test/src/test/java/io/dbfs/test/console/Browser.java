@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Chromium without a window, with one page, driven by its DevTools protocol. Used by one thread. */
 final class Browser implements AutoCloseable {
@@ -35,6 +36,7 @@ final class Browser implements AutoCloseable {
     private final Map<Integer, CompletableFuture<JsonObject>> replies = new ConcurrentHashMap<>();
     private final List<String> problems = new CopyOnWriteArrayList<>();
     private final List<String> addresses = new CopyOnWriteArrayList<>();
+    private final AtomicInteger loads = new AtomicInteger();
     private int calls;
 
     /** @param directory an existing one, for the profile and downloads */
@@ -120,6 +122,7 @@ final class Browser implements AutoCloseable {
         switch (message.get("method").getAsString()) {
             case "Network.requestWillBeSent" ->
                 addresses.add(event.getAsJsonObject("request").get("url").getAsString());
+            case "Page.loadEventFired" -> loads.incrementAndGet();
             case "Runtime.exceptionThrown" -> problems.add(event.toString());
             case "Log.entryAdded" -> problem(event.getAsJsonObject("entry"), "level");
             case "Runtime.consoleAPICalled" -> problem(event, "type");
@@ -161,6 +164,13 @@ final class Browser implements AutoCloseable {
     /** Opens an address. */
     void open(String address) {
         call("Page.navigate", "url", address);
+    }
+
+    /** Returns when the new page is there; a script that the old one still ran would fail. */
+    void reload() {
+        int before = loads.get();
+        call("Page.reload");
+        Await.until("the page is loaded again", PATIENCE, () -> loads.get() > before);
     }
 
     /** The value of an expression, which may be a promise; empty for undefined. */

@@ -113,7 +113,7 @@ final class ConsoleBrowserTest {
         try {
             for (boolean dark : new boolean[] {false, true}) {
                 browser.resize(1280, 800, dark);
-                browser.evaluate("location.reload()");
+                browser.reload();
                 PAGES.forEach((page, text) -> {
                     show(page);
                     browser.awaitText(text);
