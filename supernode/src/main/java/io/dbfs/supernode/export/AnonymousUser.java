@@ -7,6 +7,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.access.FileUser;
 import io.dbfs.common.access.PosixAcl;
 import io.dbfs.names.access.AccessLists;
+import io.dbfs.names.access.Capability;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.EntryRecord;
@@ -25,8 +26,6 @@ import java.util.Set;
 final class AnonymousUser {
     private static final int STICKY = 01000;
     private static final ByteString USER_ATTRIBUTES = ByteString.copyFromUtf8("user.");
-    /** Every write removes it, so that permission to write is enough. */
-    private static final ByteString CAPABILITY = ByteString.copyFromUtf8("security.capability");
 
     private final NamesReader names;
     private final int uid;
@@ -116,7 +115,8 @@ final class AnonymousUser {
         Inode inode = inode(id);
         if (AccessLists.isName(name)) {
             requireOwner(inode);
-        } else if (name.startsWith(USER_ATTRIBUTES) || name.equals(CAPABILITY)) {
+        } else if (name.startsWith(USER_ATTRIBUTES) || name.equals(Capability.NAME)) {
+            // Every write removes a capability, so permission to write is enough.
             require(inode, FileUser.WRITE);
         } else {
             throw new FsException(Errno.EPERM, "only root changes this attribute");

@@ -22,11 +22,16 @@ public final class ExportScope {
     private final ExportRecord export;
     private final ExportTree tree;
 
+    /** The same tree, read without recalling directory leases. */
+    private final ExportTree shippedTree;
+
     private ExportScope(NamesReader names, PeerIdentity caller, ExportRecord export) {
         this.names = names;
         this.caller = caller;
         this.export = export;
-        this.tree = new ExportTree(names, new InodeId(export.getRoot()));
+        InodeId root = new InodeId(export.getRoot());
+        this.tree = new ExportTree(names, root);
+        this.shippedTree = new ExportTree(names.observed(inode -> {}), root);
     }
 
     /** Who makes the current call, if it is limited to an export; otherwise empty, and nothing has to be checked. */
@@ -85,7 +90,8 @@ public final class ExportScope {
 
     /** Whether an inode exists and is within the export. */
     public boolean contains(InodeId inode) {
-        return tree.contains(inode);
+        // In this order, so that the caller cannot have leases recalled outside of its export.
+        return shippedTree.contains(inode) && tree.contains(inode);
     }
 
     /** What the mount may do with a file's contents: as much as any user that it may have, because the mount alone tells them apart. */

@@ -39,7 +39,8 @@ public final class CapabilityService extends CapabilitiesGrpc.CapabilitiesImplBa
     public void getCapabilities(GetCapabilitiesRequest request, StreamObserver<GetCapabilitiesReply> client) {
         Optional<Holder> caller = ExportScope.holder();
         NamesReplies.send(
-                namespace.read(names -> sign(names, caller.orElseThrow(CapabilityService::unneeded), request)),
+                namespace.readCurrent(
+                        0, names -> sign(names, caller.orElseThrow(CapabilityService::unneeded), request)),
                 client,
                 failure -> GetCapabilitiesReply.newBuilder()
                         .setRefusal(namespace.refusal("get capabilities", failure))

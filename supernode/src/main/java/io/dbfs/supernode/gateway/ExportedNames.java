@@ -69,7 +69,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
             return;
         }
         CompletableFuture<Void> unused = namespace
-                .read(names -> check.apply(holder.get().in(names), names, request))
+                .readCurrent(0, names -> check.apply(holder.get().in(names), names, request))
                 .handle((admitted, failure) -> {
                     if (failure == null) {
                         method.accept(admitted, client);

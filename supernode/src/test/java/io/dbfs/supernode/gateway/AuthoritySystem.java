@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ final class AuthoritySystem implements AutoCloseable {
     private final AuthorityFiles files;
     private final AuthorityUpkeep upkeep;
     private final AuditLog audit;
+    final Namespace namespace;
     final SecurityService service;
     final CapabilityService capabilities;
     final ExportsService exports;
@@ -58,7 +60,7 @@ final class AuthoritySystem implements AutoCloseable {
     AuthoritySystem(Path directory) {
         InstantSource clock = InstantSource.system();
         files = new AuthorityFiles(directory);
-        Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+        namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
         AuthorityKeys keys = new AuthorityKeys(Optional.of(files));
         SystemAuthority authority = new SystemAuthority(namespace, keys, clock);
         SharedSecrets secrets = new SharedSecrets(keys, clock);
@@ -96,10 +98,16 @@ final class AuthoritySystem implements AutoCloseable {
 
     /** Calls a method as somebody; null: without a certificate. */
     <Q, A> A call(@Nullable PeerIdentity caller, Q request, BiConsumer<Q, StreamObserver<A>> method) {
-        List<A> replies = new ArrayList<>();
-        Context.current().withValue(Callers.IDENTITY, caller).run(() -> method.accept(request, new Answer<>(replies)));
+        List<A> replies = begin(caller, request, method);
         assertEquals(1, replies.size());
         return replies.get(0);
+    }
+
+    /** The same for a call that may wait; the list gets its reply. */
+    <Q, A> List<A> begin(@Nullable PeerIdentity caller, Q request, BiConsumer<Q, StreamObserver<A>> method) {
+        List<A> replies = new CopyOnWriteArrayList<>();
+        Context.current().withValue(Callers.IDENTITY, caller).run(() -> method.accept(request, new Answer<>(replies)));
+        return replies;
     }
 
     private record Answer<A>(List<A> replies) implements StreamObserver<A> {

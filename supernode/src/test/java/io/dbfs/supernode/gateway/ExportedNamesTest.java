@@ -1,28 +1,39 @@
 package io.dbfs.supernode.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
+import io.dbfs.names.lease.LeaseHolder;
+import io.dbfs.names.lease.LeasedRecords;
+import io.dbfs.proto.AcquireLeaseRequest;
 import io.dbfs.proto.Caller;
 import io.dbfs.proto.CreateExportRequest;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.ExportInfo;
 import io.dbfs.proto.ExportRules;
+import io.dbfs.proto.GetCapabilitiesReply;
+import io.dbfs.proto.GetCapabilitiesRequest;
 import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeReply;
 import io.dbfs.proto.InodeType;
+import io.dbfs.proto.JournalBatch;
+import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.KeepAliveRequest;
+import io.dbfs.proto.LeaseCommand;
+import io.dbfs.proto.LeasedNames;
 import io.dbfs.proto.LinkOperation;
 import io.dbfs.proto.ListExportsRequest;
 import io.dbfs.proto.LookupRequest;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import io.dbfs.proto.OpId;
+import io.dbfs.proto.OpenJournalRequest;
 import io.dbfs.proto.OpenSessionReply;
 import io.dbfs.proto.OpenSessionRequest;
 import io.dbfs.proto.ReadDirectoryRequest;
@@ -254,6 +265,77 @@ class ExportedNamesTest {
         assertEquals(Errno.EPERM.code(), errno(LIMITED, 0, unlink(inside, "a")));
         assertEquals(Errno.EPERM.code(), errno(LIMITED, 0, rename(inside, "a", inside, "b")));
         assertEquals(0, errno(LIMITED, 0, rename(inside, "a", inside, "c")));
+    }
+
+    @Test
+    void rulesApplyToWhatAnotherMountHasDoneUnderALease() {
+        export(ExportRules.newBuilder().setNoDelete(true));
+        make(LIMITED, 0, work, "a", InodeType.FIFO);
+        make(EVERYWHERE, 0, work, "draft", InodeType.FIFO);
+        LeaseHolder holder = lease(work);
+        assertFalse(holder.decide(rename(work, "draft", work, "report").build()).hasRefusal());
+
+        List<NameOutcome> replies =
+                system.begin(LIMITED, rename(work, "a", work, "report").build(), system.names::execute);
+        end(holder);
+
+        assertEquals(Errno.EPERM.code(), replies.get(0).getRefusal().getErrno());
+    }
+
+    @Test
+    void aFileThatHasLeftUnderALeaseGetsNoCapability() {
+        export(ExportRules.newBuilder());
+        long file = make(EVERYWHERE, 0, work, "file", InodeType.FIFO).getInode().getId();
+        GetCapabilitiesRequest request =
+                GetCapabilitiesRequest.newBuilder().addInodes(file).build();
+        assertFalse(system.call(LIMITED, request, system.capabilities::getCapabilities)
+                .getCapabilities(0)
+                .isEmpty());
+        LeaseHolder holder = lease(work, outside);
+        assertFalse(holder.decide(rename(work, "file", outside, "file").build()).hasRefusal());
+
+        List<GetCapabilitiesReply> replies = system.begin(LIMITED, request, system.capabilities::getCapabilities);
+        end(holder);
+
+        assertEquals(ByteString.EMPTY, replies.get(0).getCapabilities(0));
+    }
+
+    @Test
+    void leasesOutsideOfTheExportAreNotRecalled() {
+        export(ExportRules.newBuilder());
+        LeaseHolder unused = lease(outside);
+        assertEquals(Errno.ESTALE.code(), lookup(outside, "x").getRefusal().getErrno());
+        assertFalse(system.namespace.recalls().isRecalling());
+    }
+
+    /** A new mount that holds these directories. */
+    private LeaseHolder lease(long... directories) {
+        long session = system.call(EVERYWHERE, OpenSessionRequest.getDefaultInstance(), system.sessions::openSession)
+                .getSession();
+        JournalReply opened = apply(LeaseCommand.newBuilder()
+                .setOpen(OpenJournalRequest.newBuilder().setSession(session)));
+        LeaseHolder holder = new LeaseHolder(opened, () -> 0, () -> 0);
+        for (long lease : directories) {
+            assertTrue(holder.request(lease));
+            JournalReply granted = apply(LeaseCommand.newBuilder()
+                    .setGrant(AcquireLeaseRequest.newBuilder()
+                            .setJournal(holder.journal().id())
+                            .setInode(lease)));
+            LeasedNames covered = system.namespace.readHere(names -> LeasedRecords.read(names, lease));
+            holder.granted(lease, granted.toBuilder().setNames(covered).build(), 0);
+        }
+        return holder;
+    }
+
+    /** Ships its journal, and returns its leases. */
+    private void end(LeaseHolder holder) {
+        JournalBatch all = holder.journal().batch(holder.journal().length()).message();
+        JournalReply unused =
+                apply(LeaseCommand.newBuilder().setBatch(all.toBuilder().setLast(true)));
+    }
+
+    private JournalReply apply(LeaseCommand.Builder command) {
+        return system.namespace.lease(command).join();
     }
 
     @Test
