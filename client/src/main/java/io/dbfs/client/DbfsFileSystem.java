@@ -84,7 +84,7 @@ public final class DbfsFileSystem implements FileSystem {
     private final Flusher flusher;
     private final FileLocks locks;
     private final MountBuffers buffers;
-    private final AutoCloseable connection;
+    private final MountConnection connection;
     private final Connection system;
     private final CacheValidity validity;
     private final KernelNotices notices;
@@ -101,7 +101,7 @@ public final class DbfsFileSystem implements FileSystem {
     private final NameCaches nameCaches;
 
     /** Closes {@code connection} last, in {@link #close}. */
-    DbfsFileSystem(MountServices services, MountConfig config, AutoCloseable connection) {
+    DbfsFileSystem(MountServices services, MountConfig config, MountConnection connection) {
         this.connection = connection;
         this.system = services.connection();
         this.threads = services.threads();
@@ -509,7 +509,7 @@ public final class DbfsFileSystem implements FileSystem {
 
     @Override
     public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
-        names.sync(directory);
+        directories.fsync(handle);
     }
 
     @Override
@@ -559,14 +559,12 @@ public final class DbfsFileSystem implements FileSystem {
 
     @Override
     public void close() {
+        // First: during an outage, each of the other steps can take all the time that the process has left.
+        connection.drainJournal();
         flusher.flushAll(operationTimeout);
         homes.releaseAbandoned();
         stats.atimes().flush();
         locks.close();
-        try {
-            connection.close();
-        } catch (Exception e) {
-            throw new IllegalStateException("closing the connection failed", e);
-        }
+        connection.close();
     }
 }

@@ -131,6 +131,13 @@ final class MountConnection implements AutoCloseable {
         }
     }
 
+    /** See {@link DirectoryLeases#drain}. */
+    void drainJournal() {
+        if (leases != null) {
+            leases.drain();
+        }
+    }
+
     @Override
     public void close() {
         if (leases != null) {

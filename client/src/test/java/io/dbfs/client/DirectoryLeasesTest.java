@@ -2,6 +2,7 @@ package io.dbfs.client;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,10 @@ import io.dbfs.common.AttributeChange;
 import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.fs.FileSystem.XattrMode;
+import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.proto.ListOwnedRequest;
 import io.dbfs.proto.NamesGrpc;
@@ -18,11 +23,14 @@ import io.dbfs.proto.StrayReply;
 import io.dbfs.proto.StrayRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -200,13 +208,28 @@ final class DirectoryLeasesTest {
     }
 
     @Test
+    void anEndingMountShipsBeforeAWriteBackCanUseUpItsTime() {
+        TestMount.Fd open = holder.create("open");
+        sync();
+        holder.write(open, 0, DATA);
+        holder.in("new");
+        batches.hold();
+        CompletableFuture<Void> ending = CompletableFuture.runAsync(holder.fileSystem::close);
+        Await.until("the journal is on its way", batches::areWaiting);
+        assertFalse(system.hasContents(open.inode().value()));
+        batches.release();
+        ending.join();
+        assertArrayEquals(DATA, other.get("open"));
+    }
+
+    @Test
     void aHolderThatIsCutOffLosesWhatItHadNotSyncedAndSaysSo() {
         holder.put("synced", DATA);
         sync();
         TestMount.Fd synced = holder.open("synced", 0);
-        network.cut();
         holder.change(synced, AttributeChange.NONE.withMode(0600));
         TestMount.Fd lost = holder.create("lost");
+        network.cut();
         assertEquals(Map.of("synced", 3L), other.list());
         network.mend();
 
@@ -218,6 +241,105 @@ final class DirectoryLeasesTest {
         assertEquals(0644, holder.stat("synced").mode());
         holder.put("later", DATA);
         assertArrayEquals(DATA, other.get("later"));
+    }
+
+    @Test
+    void eachHandleThatWasOpenReportsALostChangeOnce() {
+        TestMount mail = holder.in("mail");
+        InodeId directory = holder.inode("mail");
+        mail.put("temporary", DATA);
+        sync();
+        List<Runnable> fsyncs = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            HandleId handle = holder.fileSystem.openDirectory(Caller.ROOT, directory);
+            fsyncs.add(() -> holder.fileSystem.fsyncDirectory(directory, handle, false));
+            TestMount.Fd file = mail.open("temporary", 0);
+            fsyncs.add(() -> mail.fsync(file));
+        }
+        mail.rename("temporary", "delivered");
+        network.cut();
+        assertEquals(Map.of("temporary", 3L), other.in("mail").list());
+        network.mend();
+
+        fsyncs.forEach(fsync -> TestMount.assertErrno(Errno.EIO, fsync::run));
+        fsyncs.forEach(Runnable::run);
+        mail.fsync(mail.open("temporary", 0));
+    }
+
+    @Test
+    void aSetUserIdBitIsClearedDurablyBeforeTheWriteThatFollows() {
+        TestMount.Fd program = holder.create("program");
+        assertEquals(Map.of(), holder.calls(() -> holder.change(program, AttributeChange.NONE.withMode(04775))));
+        assertDurable(() -> holder.change(program, AttributeChange.NONE.withMode(0775)));
+    }
+
+    @Test
+    void aCapabilityIsRemovedDurablyByAWrite() {
+        TestMount.Fd program = holder.create("program");
+        byte[] name = "security.capability".getBytes(StandardCharsets.US_ASCII);
+        holder.fileSystem.setXattr(Caller.ROOT, program.inode(), name, DATA, XattrMode.CREATE);
+        assertDurable(() -> holder.write(program, 0, DATA));
+    }
+
+    private void assertDurable(Runnable change) {
+        assertEquals(1, holder.calls(change).getOrDefault("Names/Execute", 0L));
+    }
+
+    @Test
+    void aSynchronousMirrorSetsThePaceOfNewFiles() throws IOException {
+        TestMount own = holder.in("own");
+        MemoryCluster mirror = system.startMirror(true);
+        try (mirror) {
+            Await.until(
+                    "the mirror is in sync",
+                    Duration.ofMinutes(3),
+                    () -> system.mirrorStatus().getInSync());
+            AtomicInteger count = new AtomicInteger();
+            BooleanSupplier closeWaits = () -> {
+                sync();
+                String name = "f" + count.incrementAndGet();
+                own.put(name, DATA);
+                return system.hasContents(own.inode(name).value()) && system.isCopied(own.inode(name));
+            };
+            // Several in a row, because a file also goes straight to a cluster that has just been silent.
+            Await.until(
+                    "files are in the mirror when they are closed",
+                    () -> IntStream.range(0, 5).allMatch(file -> closeWaits.getAsBoolean()));
+        }
+    }
+
+    @Test
+    void aRefusedFileMovesToAClusterThatTheMountHasNeverUsed() throws IOException {
+        holder.in("own").put("file", DATA);
+        network.denyAt(system.cluster().leaderAddress());
+        TestMount.assertErrno(Errno.EIO, this::sync);
+        MemoryCluster second = system.startCluster("second");
+        try (second) {
+            Await.until("the file has moved", this::trySync);
+            assertArrayEquals(DATA, other.in("own").get("file"));
+            // Its access time needs the cluster.
+            other.fileSystem.close();
+        }
+    }
+
+    private boolean trySync() {
+        try {
+            sync();
+            return true;
+        } catch (FsException e) {
+            assertEquals(Errno.EIO, e.errno());
+            return false;
+        }
+    }
+
+    @Test
+    void fsyncDoesNotWaitForTheReturnOfALease() {
+        batches.hold();
+        CompletableFuture<Void> recall = CompletableFuture.runAsync(() -> other.put("file", DATA));
+        Await.until("the return is on its way", batches::areWaiting);
+        sync();
+        batches.release();
+        recall.join();
     }
 
     @Test

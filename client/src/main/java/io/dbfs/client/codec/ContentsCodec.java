@@ -37,9 +37,11 @@ final class ContentsCodec {
         if (command instanceof ContentsCommand.Commit commit) {
             operation.setCommit(commit(commit));
         } else if (command instanceof ContentsCommand.Initialize initialize) {
-            initialize
-                    .commits()
-                    .forEach(commit -> operation.getInitializeBuilder().addFiles(commit(commit)));
+            operation
+                    .getInitializeBuilder()
+                    .addAllFiles(initialize.commits().stream()
+                            .map(file -> commit(file).build())
+                            .toList());
         } else if (command instanceof ContentsCommand.Append append) {
             operation.setAppend(append(append));
         } else if (command instanceof ContentsCommand.SetAttributes set) {

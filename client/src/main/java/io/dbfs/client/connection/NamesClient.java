@@ -24,10 +24,12 @@ public interface NamesClient {
     NameOutcome execute(Caller caller, NameCommand command);
 
     /**
-     * Returns when all commands so far are durable, which they are at once without directory leases. Fails with EIO if one that changed this inode
-     * was lost.
+     * The fsync(2) of a handle that is opened now. It returns when all commands so far are durable, which they are at once without directory
+     * leases. It fails once with EIO for a lost change of this inode, unless another handle had reported that before this one was opened.
      */
-    default void sync(InodeId inode) {}
+    default Runnable syncOf(InodeId inode) {
+        return () -> {};
+    }
 
     Identity lookup(Caller caller, InodeId parent, Name name);
 

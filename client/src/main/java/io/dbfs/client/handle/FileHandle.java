@@ -7,6 +7,7 @@ import io.dbfs.client.read.ReadAhead;
  * One open(2) of a regular file.
  *
  * @param usesPages whether reads and writes go through the kernel's page cache
+ * @param namesSync makes the mount's changes of names durable
  */
 public record FileHandle(
         OpenFile file,
@@ -14,4 +15,5 @@ public record FileHandle(
         boolean usesPages,
         ReadAhead readAhead,
         WriteErrors.Cursor errors,
+        Runnable namesSync,
         DropBehind dropBehind) {}

@@ -10,12 +10,14 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.names.lease.LeaseHolder;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +58,7 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
         threads = List.of(repeating("dbfs-journal", shipper::shipNext), repeating("dbfs-leases", requests::renewNext));
     }
 
-    private static Thread repeating(String name, Step step) {
+    private Thread repeating(String name, Step step) {
         return DaemonThreads.create(name, () -> {
             while (!Thread.currentThread().isInterrupted()) {
                 try {
@@ -67,6 +69,11 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
                     if (e.errno() != Errno.EINTR) {
                         LOG.warn("changes under directory leases wait for the servers: {}", e.getMessage());
                     }
+                    LockSupport.parkNanos(RETRY_NANOS);
+                } catch (RuntimeException bug) {
+                    // If only this thread ended, the other one could keep leases that are never returned.
+                    LOG.error("{} failed", name, bug);
+                    Optional.ofNullable(held.current()).ifPresent(holder -> held.lose(holder, "an internal error"));
                     LockSupport.parkNanos(RETRY_NANOS);
                 }
             }
@@ -90,28 +97,36 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
         return clusters.computeIfAbsent(cluster, id -> new LeasedContentsClient(id, direct, files, lost));
     }
 
-    /** Ships the journal and returns all leases. Logs what could not be shipped in time. */
+    /** Ships the journal of a mount that ends. Gives up after 20 s, and logs what is lost. */
+    public void drain() {
+        withDeadline(holder -> shipper.flushChanges());
+    }
+
+    /** As {@link #drain}, and returns all leases. */
     @Override
     public void close() {
-        LeaseHolder holder = held.current();
         try {
-            if (holder != null) {
-                end(holder);
-            }
+            withDeadline(holder -> {
+                if (shipper.flush()) {
+                    threads.forEach(Thread::interrupt);
+                    shipper.end(holder);
+                }
+            });
         } finally {
             threads.forEach(Thread::interrupt);
         }
     }
 
-    private void end(LeaseHolder holder) {
+    private void withDeadline(Consumer<LeaseHolder> shipping) {
+        LeaseHolder holder = held.current();
+        if (holder == null) {
+            return;
+        }
         Future<?> deadline = CompletableFuture.runAsync(
                 () -> held.lose(holder, "the mount ends, and the servers do not answer"),
                 CompletableFuture.delayedExecutor(CLOSE_SECONDS, TimeUnit.SECONDS));
         try {
-            if (shipper.flush()) {
-                threads.forEach(Thread::interrupt);
-                shipper.end(holder);
-            }
+            shipping.accept(holder);
         } catch (FsException e) {
             held.lose(holder, "the mount ends: " + e.getMessage());
         } finally {

@@ -6,16 +6,19 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.names.lease.LeaseHolder;
+import io.dbfs.names.lease.LeaseJournal;
 import io.dbfs.names.lease.NotLeasedException;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,11 +156,13 @@ final class HeldLeases {
         }
     }
 
-    /** All that is in the journal now; null if that is nothing. */
-    synchronized @Nullable Mark unshipped() {
-        return holder == null || holder.journal().applied() == holder.journal().length()
-                ? null
-                : new Mark(holder, holder.journal().length());
+    /** The journal up to an entry; null if that is shipped. */
+    synchronized @Nullable Mark unshipped(ToLongFunction<LeaseJournal> upTo) {
+        if (holder == null) {
+            return null;
+        }
+        long entry = upTo.applyAsLong(holder.journal());
+        return entry > holder.journal().applied() ? new Mark(holder, entry) : null;
     }
 
     /** Waits until there are leases to renew. */
@@ -185,10 +190,13 @@ final class HeldLeases {
         return of.isExhausted() ? of.journal().length() : of.journal().due(nanoTime.getAsLong(), delayNanos);
     }
 
-    /** Gives the closed files whose contents wait for this cluster another home, where there is one. */
-    synchronized void leaveHome(LeaseHolder of, ClusterId silent) {
+    /** Gives the closed files whose contents wait for this cluster one of these homes, where one suits. */
+    synchronized void leaveHome(LeaseHolder of, ClusterId silent, Set<Integer> homes) {
         MountCaches mount = caches();
-        of.leaveHome(silent.value(), (file, home) -> files.move(new InodeId(file), silent, new ClusterId(home), mount));
+        of.leaveHome(
+                silent.value(),
+                (file, home) ->
+                        homes.contains(home) && files.move(new InodeId(file), silent, new ClusterId(home), mount));
     }
 
     /** A request for this holder has failed. Unless a retry may succeed, its leases are gone, with all that it has not shipped. */

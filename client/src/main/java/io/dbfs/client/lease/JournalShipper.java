@@ -14,8 +14,12 @@ import io.dbfs.proto.LeasesGrpc;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Ships the journal, one batch at a time, on the thread that needs it. Thread-safe; blocks. */
 final class JournalShipper {
@@ -43,7 +47,16 @@ final class JournalShipper {
     /** Ships all entries so far; false if they were lost. If it fails like a request, they stay in the journal. */
     @CanIgnoreReturnValue
     boolean flush() {
-        HeldLeases.Mark all = held.unshipped();
+        return flush(held.unshipped(LeaseJournal::length));
+    }
+
+    /** The same up to the last change, so that an fsync(2) does not need the supernode just because a lease was returned. */
+    @CanIgnoreReturnValue
+    boolean flushChanges() {
+        return flush(held.unshipped(LeaseJournal::lastChange));
+    }
+
+    private boolean flush(HeldLeases.@Nullable Mark all) {
         try {
             return all == null || ship(all);
         } catch (InterruptedException e) {
@@ -101,14 +114,20 @@ final class JournalShipper {
             // Nothing would collect contents that are stored after a revocation.
             held.awaitRenewal(holder);
             Duration patience = Collections.min(List.of(CLUSTER_PATIENCE.plus(waited), timeout.minus(waited)));
-            List<ClusterId> silent = files.storeUpTo(newestFile, patience);
-            if (silent.isEmpty()) {
+            Map<ClusterId, FsException> failures = files.storeUpTo(newestFile, patience);
+            if (failures.isEmpty()) {
                 return;
             }
-            silent.forEach(cluster -> held.leaveHome(holder, cluster));
+            Set<Integer> homes = held.get(holder::offeredHomes).stream()
+                    .map(ClusterId::new)
+                    .filter(home -> !failures.containsKey(home) && files.answers(home))
+                    .map(ClusterId::value)
+                    .collect(Collectors.toSet());
+            failures.keySet().forEach(cluster -> held.leaveHome(holder, cluster, homes));
             waited = waited.plus(patience);
             if (waited.compareTo(timeout) >= 0) {
-                throw new FsException(Errno.ETIMEDOUT, "new files wait for cluster " + silent.get(0));
+                FsException first = failures.values().iterator().next();
+                throw new FsException(first.errno(), "new files wait for their cluster: " + first.getMessage(), first);
             }
         }
     }

@@ -40,10 +40,15 @@ record LeasedNamesClient(
     }
 
     @Override
-    public void sync(InodeId inode) {
+    public Runnable syncOf(InodeId inode) {
+        LostChanges.Cursor cursor = lost.cursor();
+        return () -> sync(inode, cursor);
+    }
+
+    private void sync(InodeId inode, LostChanges.Cursor cursor) {
         try {
-            boolean shipped = shipper.flush();
-            lost.report(inode);
+            boolean shipped = shipper.flushChanges();
+            lost.report(inode, cursor);
             if (!shipped) {
                 throw LostChanges.failure(inode);
             }

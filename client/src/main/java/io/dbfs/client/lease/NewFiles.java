@@ -19,12 +19,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Regular files whose creation is not shipped yet, with their deferred contents. No other mount can know these files, so clusters need not
  * know about leases. Bounded; thread-safe.
  */
 final class NewFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(NewFiles.class);
+
+    /** Those that another cluster need not have for the same request. */
+    private static final Set<Errno> CLUSTER_FAILURES = Set.of(Errno.ETIMEDOUT, Errno.EIO, Errno.EOPNOTSUPP);
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
     private static final long BYTES_MAX = 8 << 20;
     private static final long REQUEST_BYTES = 1 << 20;
     private static final int REQUEST_FILES_MAX = 1_000;
@@ -108,38 +116,53 @@ final class NewFiles {
         return outcome;
     }
 
+    /** Whether a cluster would store the files of another one. Asks it, unless that is known. */
+    boolean answers(ClusterId cluster) {
+        try {
+            if (!accepting.contains(cluster)) {
+                observed(
+                        cluster,
+                        clusters.of(cluster).initialize(new ContentsCommand.Initialize(List.of()), PROBE_TIMEOUT));
+            }
+            return true;
+        } catch (FsException e) {
+            LOG.debug("cluster {} cannot take the new files of another one: {}", cluster, e.getMessage());
+            return false;
+        }
+    }
+
     /** Returns when their clusters have the deferred contents of these files; nothing more is deferred for them. Fails like a request. */
     void store(List<InodeId> inodes) {
         seal(inodes).forEach((home, contents) -> send(home, contents, timeout));
     }
 
-    /** The same for all files up to an id. Returns the clusters that did not answer in this time, whose files still wait. */
-    List<ClusterId> storeUpTo(long newest, Duration patience) {
+    /** The same for all files up to an id. Returns the clusters that failed or did not answer in this time, whose files still wait. */
+    Map<ClusterId, FsException> storeUpTo(long newest, Duration patience) {
         List<InodeId> inodes;
         synchronized (this) {
             inodes = files.headMap(newest, true).keySet().stream()
                     .map(InodeId::new)
                     .toList();
         }
-        List<ClusterId> silent = new ArrayList<>();
+        Map<ClusterId, FsException> failures = new HashMap<>();
         seal(inodes).forEach((home, contents) -> {
             try {
                 send(home, contents, patience);
             } catch (FsException e) {
-                if (e.errno() != Errno.ETIMEDOUT) {
+                if (!CLUSTER_FAILURES.contains(e.errno())) {
                     throw e;
                 }
                 accepting.remove(home);
-                silent.add(home);
+                failures.put(home, e);
             }
         });
-        return silent;
+        return failures;
     }
 
-    /** Changes the home of a closed file whose contents all wait here; false if it is no such file, or the new home would not take them. */
+    /** Changes the home of a closed file whose contents all wait here; false if it is no such file. */
     synchronized boolean move(InodeId inode, ClusterId from, ClusterId to, MountCaches mount) {
         NewFile file = files.get(inode.value());
-        if (file == null || file.contents == null || !file.home.equals(from) || !accepting.contains(to)) {
+        if (file == null || file.contents == null || !file.home.equals(from)) {
             return false;
         }
         // In this order: an open that comes later finds no cached extents, and so gets to requireHome.

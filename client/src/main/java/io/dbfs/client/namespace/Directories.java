@@ -43,7 +43,12 @@ public final class Directories {
 
     /** An open directory with its current page. Thread-safe: pages are immutable. */
     private static final class DirectoryHandle {
+        private final Runnable sync;
         private volatile Page page = Page.NONE;
+
+        DirectoryHandle(Runnable sync) {
+            this.sync = sync;
+        }
     }
 
     /** The entries after cookie {@code after}, in the order of cookies, with attributes for each or for none. */
@@ -76,7 +81,12 @@ public final class Directories {
     /** Sends no request: if this is no directory any more, listing it fails. */
     public HandleId open(InodeId directory) {
         open.opened(directory);
-        return handles.add(new DirectoryHandle());
+        return handles.add(new DirectoryHandle(names.syncOf(directory)));
+    }
+
+    /** See {@link NamesClient#syncOf}. */
+    public void fsync(HandleId handle) {
+        handles.get(handle).sync.run();
     }
 
     public void release(InodeId directory, HandleId handle) {

@@ -71,9 +71,9 @@ public final class NameOperations {
         }
     }
 
-    /** As {@link NamesClient#sync}. */
-    public void sync(InodeId inode) {
-        names.sync(inode);
+    /** As {@link NamesClient#syncOf}. */
+    public Runnable syncOf(InodeId inode) {
+        return names.syncOf(inode);
     }
 
     /** As {@link AttributeService#certainMap}, for a file that is being opened. May fetch it along with those of its neighbours. */

@@ -195,6 +195,7 @@ public final class FileOperations {
                 !direct && !flags.isDirect(),
                 files.readAhead(file),
                 file.errors().cursor(),
+                names.syncOf(file.inode()),
                 new DropBehind()));
         return new FileSystem.Opened(handle, keepCache, direct);
     }
@@ -274,18 +275,18 @@ public final class FileOperations {
         handle.file().errors().check(handle.errors());
         writer.write(offset, source, append);
         if (handle.flags().syncs()) {
-            sync(handle.file(), handle.errors());
+            sync(handle.file(), handle.errors(), handle.namesSync());
         }
     }
 
     /** Makes everything durable. Fails only with errors allowed for fsync(2), which excludes ETIMEDOUT. */
-    private void sync(OpenFile file, WriteErrors.Cursor errors) {
+    private void sync(OpenFile file, WriteErrors.Cursor errors, Runnable namesSync) {
         try {
             // An open file cannot get another home, so its contents would block the journal if its cluster did not
             // answer.
             files.home(file).contents().storeDeferred(file.inode());
             file.writer().flush(true);
-            names.sync(file.inode());
+            namesSync.run();
             file.errors().check(errors);
         } catch (FsException e) {
             throw e.errno() == Errno.ETIMEDOUT ? new FsException(Errno.EIO, String.valueOf(e.getMessage()), e) : e;
@@ -331,7 +332,7 @@ public final class FileOperations {
     public void fsync(HandleId id) {
         FileHandle handle = handles.get(id);
         locks.requireKept(handle.file());
-        sync(handle.file(), handle.errors());
+        sync(handle.file(), handle.errors(), handle.namesSync());
     }
 
     /**
@@ -344,12 +345,12 @@ public final class FileOperations {
         files.forEach(file -> {
             WriteErrors.Cursor before = file.errors().cursor();
             try {
-                sync(file, before);
+                sync(file, before, names.syncOf(file.inode()));
             } catch (FsException e) {
                 failures.add(e);
             }
         });
-        names.sync(InodeId.ROOT);
+        names.syncOf(InodeId.ROOT).run();
         if (!failures.isEmpty()) {
             throw failures.get(0);
         }

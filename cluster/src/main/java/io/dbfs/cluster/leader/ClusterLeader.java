@@ -273,6 +273,11 @@ public final class ClusterLeader implements AutoCloseable {
         return copied.await();
     }
 
+    /** Whether clients are to wait for the mirror. */
+    boolean awaitsCopies() {
+        return copied.isAwaited();
+    }
+
     /** Whether clients have waited for the mirror for too long. */
     public boolean areCopiesLate() {
         return copied.areLate();

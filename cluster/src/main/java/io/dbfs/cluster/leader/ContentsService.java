@@ -69,13 +69,16 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
         // The client caches the file's attributes after changing it, so it needs later invalidations.
         subscribers.watch(request.getOp().getClient(), changed(request));
         boolean hasRoom = leader.hasRoom();
+        // A mirror copies file by file. With hundreds in one commit it would be late, and no client would wait for it
+        // any more.
+        boolean takesBatches = hasRoom && !leader.awaitsCopies();
         replies.send(
                 "execute " + request.getOperationCase(),
                 propose(request, hasRoom)
                         .thenCompose(outcome -> invalidate(request, outcome))
                         .thenCompose(outcome -> copy(request, outcome))
                         .thenApply(outcome -> outcome.toBuilder()
-                                .setAcceptsInitialize(hasRoom && knowsInitialize())
+                                .setAcceptsInitialize(takesBatches && knowsInitialize())
                                 .build()),
                 refusal -> ContentsOutcome.newBuilder().setRefusal(refusal).build(),
                 observer);

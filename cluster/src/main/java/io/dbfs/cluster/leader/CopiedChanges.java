@@ -50,7 +50,7 @@ final class CopiedChanges {
         return reach(group.readNow((ContentsView view) -> view.lastChange(known)));
     }
 
-    private boolean isAwaited() {
+    boolean isAwaited() {
         ClusterDuty duty = group.serving().duty();
         return duty.getServes() && duty.getAwaitsCopies();
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param clonedBytes for a clone: number of bytes cloned; 0 if the source ends before its offset
  * @param cloneComplete for a clone: the range is complete, or the source ended
  * @param touched for a touch: the files that exist in the cluster
- * @param acceptsInitialize whether the cluster has room for {@link ContentsCommand.Initialize}, and knows it
+ * @param acceptsInitialize whether the cluster knows {@link ContentsCommand.Initialize}, and wants more of them
  */
 public record ContentsOutcome(
         @Nullable ContentsAttributes target,

@@ -3,6 +3,8 @@ package io.dbfs.names.lease;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.Transaction;
 import io.dbfs.names.JournalRules;
+import io.dbfs.names.access.Capability;
+import io.dbfs.names.operation.SetIdentity;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.NamesTables;
 import io.dbfs.proto.DecidedOperation;
@@ -24,6 +26,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A mount's leases under one journal: decides operations on its copy of what they cover. Its user exchanges the messages, and drops it
@@ -41,6 +45,7 @@ public final class LeaseHolder {
     private final LongSupplier nanoTime;
     private final SupernodeClock clock;
     private final LeaseJournal journal;
+    private final LeaseValidity validity;
     private final LeasedState state = new LeasedState();
 
     /** With the time of their last change, least recently changed first. */
@@ -52,7 +57,7 @@ public final class LeaseHolder {
     private List<HomeOffer> homes = List.of();
     private long nextInode;
     private long endInode;
-    private long validUntilNanos;
+
     private long changedNanos;
 
     /**
@@ -63,8 +68,8 @@ public final class LeaseHolder {
         this.nanoTime = nanoTime;
         clock = new SupernodeClock(nanoTime, wallNanos);
         journal = new LeaseJournal(opened.getJournal().getId());
-        validUntilNanos = nanoTime.getAsLong();
-        changedNanos = validUntilNanos;
+        validity = new LeaseValidity(nanoTime, wallNanos);
+        changedNanos = nanoTime.getAsLong();
         received(opened);
     }
 
@@ -74,7 +79,7 @@ public final class LeaseHolder {
 
     /** For how much longer the leases may be used without a renewal; not positive: others may have them by now. */
     public long validNanos() {
-        return validUntilNanos - nanoTime.getAsLong();
+        return validity.leftNanos();
     }
 
     /** Whether the supernode may have a lease of this journal, which then needs renewals. */
@@ -94,7 +99,24 @@ public final class LeaseHolder {
 
     /** Whether a mount can decide this operation, given the leases. */
     public boolean canDecide(NameOperation operation) {
-        return JournalRules.isLocal(operation) && !homes.isEmpty();
+        return JournalRules.isLocal(operation) && !homes.isEmpty() && !mayDropPrivileges(operation);
+    }
+
+    /** A write drops privileges first. Its contents do not wait for the journal, so after a crash they could have the old privileges. */
+    private boolean mayDropPrivileges(NameOperation operation) {
+        return operation.hasSetIdentity()
+                ? state.inode(operation.getSetIdentity().getInode())
+                        .filter(SetIdentity::isPrivileged)
+                        .isPresent()
+                : operation.getRemoveXattr().getName().equals(Capability.NAME);
+    }
+
+    /** The clusters that new files may get. */
+    public Set<Integer> offeredHomes() {
+        return homes.stream()
+                .flatMap(offer -> Stream.of(offer.getUsual(), offer.getMirrored()))
+                .filter(home -> home != 0)
+                .collect(Collectors.toSet());
     }
 
     /** Reads what the leases cover; its methods throw {@link NotLeasedException} for anything else. */
@@ -252,10 +274,7 @@ public final class LeaseHolder {
 
     /** Applies the reply to a renewal that was first sent at {@code sentNanos}. */
     public void renewed(JournalReply reply, long sentNanos) {
-        long until = sentNanos + LeaseTimes.HOLD.toNanos();
-        if (until - validUntilNanos > 0) {
-            validUntilNanos = until;
-        }
+        validity.renewed(sentNanos);
         received(reply);
         clock.asked(sentNanos, reply.getTimeNanos());
         if (reply.getRecalledCount() > 0) {

@@ -32,13 +32,20 @@ public final class LeaseJournal {
     /** The entry that created the newest regular file. */
     private long newestFile;
 
+    private long lastChange;
+
     /**
      * An entry that is not confirmed.
      *
      * @param changed the inodes that it changes
      * @param newFile the regular file that it creates, or 0
      */
-    public record Pending(JournalEntry entry, long[] changed, long newFile, long addedNanos) {}
+    public record Pending(JournalEntry entry, long[] changed, long newFile, long addedNanos) {
+        /** Whether a program would miss it, unlike an access time or the return of a lease. */
+        public boolean isChange() {
+            return entry.hasDecided() && !entry.getDecided().getOperation().hasTouch();
+        }
+    }
 
     /**
      * Entries to ship.
@@ -65,6 +72,11 @@ public final class LeaseJournal {
         return applied;
     }
 
+    /** The number of the last entry that {@link Pending#isChange}; 0 if there was none. */
+    public long lastChange() {
+        return lastChange;
+    }
+
     /** Whether further operations have to wait for a batch. */
     public boolean isFull() {
         return entries.size() >= ENTRIES_MAX || bytes >= BYTES_MAX;
@@ -78,6 +90,9 @@ public final class LeaseJournal {
     void add(Pending pending) {
         entries.add(pending);
         bytes += pending.entry().getSerializedSize();
+        if (pending.isChange()) {
+            lastChange = length();
+        }
         if (pending.newFile() != 0) {
             newestFile = length();
         }

@@ -71,4 +71,10 @@ public record SetIdentity(SetIdentityOperation request) implements Operation {
             inode.setMtimeNanos(request.getMtimeNanos());
         }
     }
+
+    /** Whether the inode is a regular file with set-user-id, set-group-id or capabilities. */
+    public static boolean isPrivileged(Inode inode) {
+        return inode.getType() == InodeType.REGULAR
+                && ((inode.getMode() & (SET_UID | SET_GID)) != 0 || inode.getHasCapability());
+    }
 }
