@@ -3,7 +3,6 @@ package io.dbfs.client;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.node.MemoryCluster;
@@ -28,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -223,47 +221,70 @@ final class DirectoryLeasesTest {
     }
 
     @Test
-    void aHolderThatIsCutOffLosesWhatItHadNotSyncedAndSaysSo() {
+    void aHolderThatWasCutOffAppliesItsChangesOrSavesItsFiles() {
+        byte[] large = new byte[100_000];
         holder.put("synced", DATA);
+        holder.put("replaced", DATA);
         sync();
         TestMount.Fd synced = holder.open("synced", 0);
         holder.change(synced, AttributeChange.NONE.withMode(0600));
-        TestMount.Fd lost = holder.create("lost");
+        holder.put("small", DATA);
+        holder.put("large", large);
+        holder.put("taken", DATA);
+        holder.put("temporary", large);
+        holder.rename("temporary", "replaced");
+        TestMount.Fd open = holder.create("open");
         network.cut();
-        assertEquals(Map.of("synced", 3L), other.list());
-        network.mend();
 
-        TestMount.assertErrno(Errno.EIO, () -> holder.fsync(lost));
-        TestMount.assertErrno(Errno.EIO, () -> holder.fsync(lost));
-        TestMount.assertErrno(Errno.EIO, () -> holder.fsync(synced));
+        assertEquals(Map.of("synced", 3L, "replaced", 3L), other.list());
+        other.put("taken", new byte[5]);
+        other.put("replaced", new byte[7]);
+        network.mend();
+        holder.write(open, 0, DATA);
+        holder.fsync(open);
         holder.fsync(synced);
-        assertEquals(Map.of("synced", 3L), holder.list());
-        assertEquals(0644, holder.stat("synced").mode());
+
+        assertEquals(
+                Map.of("synced", 3L, "small", 3L, "large", 100_000L, "open", 3L, "taken", 5L, "replaced", 7L),
+                other.list());
+        assertEquals(other.list(), holder.list());
+        assertEquals(0600, other.stat("synced").mode());
+        assertArrayEquals(large, other.get("large"));
+        TestMount saved = system.patientMount().in("lost+found").in("0");
+        for (int depth = 0; depth < 2; depth++) {
+            saved = saved.in(saved.list().keySet().iterator().next());
+        }
+        assertEquals(Map.of("taken", 3L, "replaced", 100_000L), saved.list());
+        assertArrayEquals(DATA, saved.get("taken"));
+        assertArrayEquals(large, saved.get("replaced"));
         holder.put("later", DATA);
         assertArrayEquals(DATA, other.get("later"));
     }
 
     @Test
-    void eachHandleThatWasOpenReportsALostChangeOnce() {
+    void eachOpenHandleAndTheFirstLaterOneReportALostChangeOnce() {
         TestMount mail = holder.in("mail");
         InodeId directory = holder.inode("mail");
         mail.put("temporary", DATA);
+        holder.put("unrelated", DATA);
         sync();
         List<Runnable> fsyncs = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             HandleId handle = holder.fileSystem.openDirectory(Caller.ROOT, directory);
             fsyncs.add(() -> holder.fileSystem.fsyncDirectory(directory, handle, false));
-            TestMount.Fd file = mail.open("temporary", 0);
-            fsyncs.add(() -> mail.fsync(file));
+            TestMount.Fd file = holder.open("unrelated", 0);
+            fsyncs.add(() -> holder.fsync(file));
         }
         mail.rename("temporary", "delivered");
         network.cut();
-        assertEquals(Map.of("temporary", 3L), other.in("mail").list());
+        other.in("mail").rename("temporary", "moved");
         network.mend();
 
         fsyncs.forEach(fsync -> TestMount.assertErrno(Errno.EIO, fsync::run));
         fsyncs.forEach(Runnable::run);
-        mail.fsync(mail.open("temporary", 0));
+        TestMount.assertErrno(Errno.EIO, () -> holder.fsync(holder.open("unrelated", 0)));
+        holder.fsync(holder.open("unrelated", 0));
+        assertEquals(Map.of("moved", 3L), mail.list());
     }
 
     @Test
@@ -343,7 +364,7 @@ final class DirectoryLeasesTest {
     }
 
     @Test
-    void contentsThatPrecedeTheirNameAreNoStraysUntilTheJournalIsRevoked() {
+    void contentsThatPrecedeTheirNameAreNoStraysAndOutliveARevocation() {
         batches.hold();
         holder.put("file", DATA);
         long file = holder.inode("file").value();
@@ -360,9 +381,9 @@ final class DirectoryLeasesTest {
         network.cut();
         batches.release();
         assertEquals(Map.of(), other.list());
-        Await.until("the contents are deleted", () -> !system.hasContents(file));
         network.mend();
-        assertThrows(CompletionException.class, syncing::join);
+        syncing.join();
+        assertArrayEquals(DATA, other.get("file"));
     }
 
     @Test

@@ -47,6 +47,24 @@ public final class JournalRules {
         return (NameOutcome) NamesMachine.decideFor(journal, state, command);
     }
 
+    /** The cluster that has the contents of the regular file that an operation has created; 0 for other operations. */
+    static int home(DecidedOperationOrBuilder decided) {
+        // A mount only names a mirrored cluster if it has used it.
+        return decided.getHome().getMirrored() != 0
+                ? decided.getHome().getMirrored()
+                : decided.getHome().getUsual();
+    }
+
+    /** The inode whose attributes an operation changes; 0 for other operations. */
+    public static long attributesOf(NameOperation operation) {
+        return switch (operation.getOperationCase()) {
+            case SET_IDENTITY -> operation.getSetIdentity().getInode();
+            case SET_XATTR -> operation.getSetXattr().getInode();
+            case REMOVE_XATTR -> operation.getRemoveXattr().getInode();
+            default -> 0;
+        };
+    }
+
     /** Whether the outcome's inode has a lease of its own from now on: a new directory, or a file with one more link. */
     public static boolean beginsLease(NameOperation operation, NameOutcome outcome) {
         return operation.hasLink()

@@ -7,6 +7,7 @@ import io.dbfs.common.SessionId;
 import io.dbfs.common.rpc.Refusals;
 import io.dbfs.machine.ApplyContext;
 import io.dbfs.machine.CachedReader;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.LogPositions;
 import io.dbfs.machine.Transaction;
 import io.dbfs.names.state.LeaseTable;
@@ -22,6 +23,7 @@ import io.dbfs.proto.HomeOffer;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalEntry;
+import io.dbfs.proto.JournalReplay;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.JournalState;
 import io.dbfs.proto.LeaseCommand;
@@ -41,8 +43,8 @@ public final class LeaseCommands {
     /** Leases that are granted along with the one that is needed. */
     public static final int FURTHER_GRANTS_MAX = 64;
 
-    /** Inode ids that a journal gets at a time. When it is revoked, the unused ones are queued for release in one commit. */
-    private static final int INODE_RANGE = 8_192;
+    /** Inode ids that a journal gets at a time. When it is discarded, the unused ones are queued for release in one commit. */
+    static final int INODE_RANGE = 8_192;
 
     /** How far a mount's time may be ahead of the log's. */
     private static final long AHEAD_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
@@ -69,9 +71,13 @@ public final class LeaseCommands {
         try {
             return switch (command.getCommandCase()) {
                 case OPEN -> open(command.getOpen().getSession());
-                case GRANT -> load(command.getGrant().getJournal()).grant(command.getGrant());
-                case BATCH -> load(command.getBatch().getJournal()).ship(command.getBatch());
+                case GRANT -> loadActive(command.getGrant().getJournal()).grant(command.getGrant());
+                case BATCH ->
+                    command.getBatch().hasReplay() && keepsRevoked()
+                            ? load(command.getBatch().getJournal()).replay(command.getBatch())
+                            : loadActive(command.getBatch().getJournal()).ship(command.getBatch());
                 case REVOKE -> load(command.getRevoke()).revoke();
+                case DISCARD -> load(command.getDiscard()).discard();
                 case COMMAND_NOT_SET -> throw new IllegalStateException("command of a newer version");
             };
         } catch (FsException refused) {
@@ -80,7 +86,7 @@ public final class LeaseCommands {
         }
     }
 
-    /** For a restored state. A revocation would delete the contents of the files that were created after the backup. */
+    /** For a restored state. Discarding the journals would delete the contents of the files that were created after the backup. */
     static void endAll(Transaction state) {
         for (JournalState open : new NamesReader(state).leases().journals()) {
             JournalReply unused = new LeaseCommands(state).load(open.getId()).end();
@@ -92,12 +98,24 @@ public final class LeaseCommands {
         return this;
     }
 
+    private LeaseCommands loadActive(long id) {
+        journal.mergeFrom(names.leases().activeJournal(id));
+        return this;
+    }
+
+    private boolean keepsRevoked() {
+        return state.at().level() >= FeatureLevel.RELEASE_0_3;
+    }
+
     private JournalReply open(long session) {
         if (names.session(new SessionId(session)).isEmpty()) {
             throw new FsException(Errno.ESTALE, "session " + session + " has ended");
         }
         for (JournalState open : names.leases().journals()) {
-            if (open.getSession() == session && open.getApplied() == 0 && open.getLeases() == 0) {
+            if (open.getSession() == session
+                    && open.getApplied() == 0
+                    && open.getLeases() == 0
+                    && !LeaseTable.isRevoked(open)) {
                 // Made by an earlier attempt.
                 return load(open.getId()).save(0);
             }
@@ -137,7 +155,7 @@ public final class LeaseCommands {
 
     private JournalReply ship(JournalBatch batch) {
         if (Long.compareUnsigned(batch.getAfter(), journal.getApplied()) > 0) {
-            return abort("is missing");
+            return refuse(discard(), "is missing");
         }
         boolean wantsPosition = false;
         for (long at = journal.getApplied() - batch.getAfter(); at < batch.getEntriesCount(); at++) {
@@ -145,7 +163,7 @@ public final class LeaseCommands {
             if (entry.hasReturned()) {
                 release(entry.getReturned());
             } else if (!repeat(entry.getDecided())) {
-                return abort("has another outcome at the supernode");
+                return refuse(revoke(), "has another outcome at the supernode");
             }
             journal.setApplied(journal.getApplied() + 1);
             wantsPosition |= entry.getDecided().getOperation().getWithLogPosition();
@@ -159,7 +177,7 @@ public final class LeaseCommands {
     /** Applies an operation if it has the same outcome as in the mount. */
     private boolean repeat(DecidedOperation decided) {
         NameOperation operation = decided.getOperation();
-        if (!JournalRules.isLocal(operation) || (operation.hasCreate() && !(hasIds() && knowsHomes(decided)))) {
+        if (!isValid(decided)) {
             return false;
         }
         ApplyContext at = state.at();
@@ -184,6 +202,11 @@ public final class LeaseCommands {
             }
         }
         return true;
+    }
+
+    private boolean isValid(DecidedOperation decided) {
+        NameOperation operation = decided.getOperation();
+        return JournalRules.isLocal(operation) && (!operation.hasCreate() || (hasIds() && knowsHomes(decided)));
     }
 
     /** Clusters are numbered from 1; 0 is none. */
@@ -228,21 +251,97 @@ public final class LeaseCommands {
         }
     }
 
+    /** Applies the entries of a journal that has lost its leases, up to the first one that needs a lease of another mount. */
+    private JournalReply replay(JournalBatch batch) {
+        if (Long.compareUnsigned(batch.getAfter(), journal.getApplied()) > 0) {
+            return refuse(discard(), "is missing");
+        }
+        // The mount may have learned of the revocation before it was committed.
+        takeLeases();
+        List<Long> unacknowledged = journal.getLostEntriesList().stream()
+                .filter(entry -> entry > batch.getAfter())
+                .toList();
+        journal.clearLostEntries().addAllLostEntries(unacknowledged);
+        JournalReply.Builder reply = JournalReply.newBuilder();
+        for (long at = journal.getApplied() - batch.getAfter(); at < batch.getEntriesCount(); at++) {
+            JournalEntry entry = batch.getEntries((int) at);
+            if (!entry.hasReturned()) {
+                if (!isValid(entry.getDecided())) {
+                    return refuse(discard(), "is not valid");
+                }
+                if (!replay(entry.getDecided(), batch.getReplay(), reply)) {
+                    return reply.mergeFrom(save(0)).build();
+                }
+            }
+            journal.setApplied(journal.getApplied() + 1);
+        }
+        return reply.mergeFrom(batch.getLast() ? end() : save(0)).build();
+    }
+
+    /** Returns false, and changes nothing but the reply, if other mounts have to return leases first. */
+    private boolean replay(DecidedOperation decided, JournalReplay replay, JournalReply.Builder reply) {
+        ReplayTransaction changes = new ReplayTransaction(state);
+        LostAndFound recovery = new LostAndFound(changes, journal, replay.getHost());
+        boolean applied;
+        try {
+            applied = new EntryReplay(changes, recovery, decided, journal, replay.getRewrittenList()).apply();
+            recovery.finish();
+        } catch (ReplayTransaction.LeaseConflict conflict) {
+            reply.addAllAwaitedLeases(conflict.leases());
+            return false;
+        }
+        reply.addAllAppliedOperations(changes.commit());
+        journal.clearRecoveryDirectories().addAllRecoveryDirectories(recovery.directories());
+        if (!applied) {
+            journal.addLostEntries(journal.getApplied() + 1);
+        }
+        if (decided.getOperation().hasCreate()) {
+            dropContents(decided.getAbandonedHomesList(), journal.getNextInode());
+            if (!applied && JournalRules.home(decided) != 0) {
+                dropContents(List.of(JournalRules.home(decided)), journal.getNextInode());
+            }
+            journal.setNextInode(journal.getNextInode() + 1);
+        }
+        return true;
+    }
+
     /** The entries before this one stay applied. */
-    private JournalReply abort(String why) {
+    private JournalReply refuse(JournalReply reply, String why) {
         String message = "entry " + (journal.getApplied() + 1) + " of journal " + journal.getId() + " " + why;
-        return revoke().toBuilder()
-                .setRefusal(Refusals.of(Errno.ESTALE, message))
-                .build();
+        return reply.toBuilder().setRefusal(Refusals.of(Errno.ESTALE, message)).build();
+    }
+
+    /** The mount may only be paused, so it keeps what it needs for a replay: the count of entries, the ids and their contents. */
+    private JournalReply revoke() {
+        if (!keepsRevoked() || !mayHaveChanges()) {
+            return discard();
+        }
+        takeLeases();
+        return save(0);
+    }
+
+    /** Changes need a lease, whose return follows them in the journal. */
+    private boolean mayHaveChanges() {
+        return journal.getLeases() > 0 || LeaseTable.isRevoked(journal);
+    }
+
+    private void takeLeases() {
+        if (!LeaseTable.isRevoked(journal)) {
+            names.leases().heldBy(journal.getId()).forEach(this::release);
+            NamesTransaction transaction = new NamesTransaction(state, 0);
+            journal.setRevokedNanos(Math.max(1, transaction.now()));
+            transaction.namespace().setJournals(transaction.namespace().getJournals() - 1);
+            transaction.flush();
+        }
     }
 
     /** Contents are shipped before their names, so any cluster may have some for ids that will never get one. */
-    private JournalReply revoke() {
+    private JournalReply discard() {
         NamesTransaction transaction = new NamesTransaction(state, 0);
         List<String> mirrors =
                 names.clusterPairs().stream().map(ClusterPair::getMirror).toList();
         for (RegisteredCluster cluster : names.clusters()) {
-            if (journal.getLeases() > 0 && !mirrors.contains(cluster.getName())) {
+            if (mayHaveChanges() && !mirrors.contains(cluster.getName())) {
                 LongStream.range(journal.getNextInode(), journal.getEndInode())
                         .forEach(inode -> Orphans.releaseContents(transaction, cluster.getId(), inode));
             }
@@ -254,12 +353,12 @@ public final class LeaseCommands {
     private JournalReply end() {
         names.leases().heldBy(journal.getId()).forEach(this::release);
         NamesTables.JOURNALS.delete(state, journal.getId());
-        return finish(new NamesTransaction(state, 0), -1);
+        return finish(new NamesTransaction(state, 0), LeaseTable.isRevoked(journal) ? 0 : -1);
     }
 
     private JournalReply save(int newJournals) {
         NamesTransaction transaction = new NamesTransaction(state, 0);
-        if (!hasIds()) {
+        if (!hasIds() && !LeaseTable.isRevoked(journal)) {
             long first = transaction.reserveInodes(INODE_RANGE);
             journal.setNextInode(first).setEndInode(first + INODE_RANGE);
         }

@@ -80,6 +80,11 @@ public final class Connection implements AutoCloseable {
         return session;
     }
 
+    /** The name of the mount's host. */
+    public String host() {
+        return host;
+    }
+
     /** The invalidation streams. */
     public Watches watches() {
         return watches;

@@ -73,7 +73,7 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
                 } catch (RuntimeException bug) {
                     // If only this thread ended, the other one could keep leases that are never returned.
                     LOG.error("{} failed", name, bug);
-                    Optional.ofNullable(held.current()).ifPresent(holder -> held.lose(holder, "an internal error"));
+                    Optional.ofNullable(held.current()).ifPresent(holder -> held.drop(holder, "an internal error"));
                     LockSupport.parkNanos(RETRY_NANOS);
                 }
             }
@@ -107,7 +107,7 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
     public void close() {
         try {
             withDeadline(holder -> {
-                if (shipper.flush()) {
+                if (shipper.flush() && holder.equals(held.current())) {
                     threads.forEach(Thread::interrupt);
                     shipper.end(holder);
                 }
@@ -123,12 +123,12 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
             return;
         }
         Future<?> deadline = CompletableFuture.runAsync(
-                () -> held.lose(holder, "the mount is stopping and the servers are not responding"),
+                () -> held.drop(holder, "the mount is stopping and the servers are not responding"),
                 CompletableFuture.delayedExecutor(CLOSE_SECONDS, TimeUnit.SECONDS));
         try {
             shipping.accept(holder);
         } catch (FsException e) {
-            held.lose(holder, "the mount is stopping: " + e.getMessage());
+            held.drop(holder, "the mount is stopping: " + e.getMessage());
         } finally {
             deadline.cancel(false);
         }

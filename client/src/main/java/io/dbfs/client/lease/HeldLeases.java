@@ -9,6 +9,7 @@ import io.dbfs.names.lease.LeaseHolder;
 import io.dbfs.names.lease.LeaseJournal;
 import io.dbfs.names.lease.NotLeasedException;
 import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.JournalState;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import java.util.Objects;
@@ -20,12 +21,16 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The mount's current {@link LeaseHolder}, shared by programs' threads and those that ship and renew. Every use of a holder is under this
  * object's lock, and no request is. Thread-safe.
  */
 final class HeldLeases {
+    private static final Logger LOG = LoggerFactory.getLogger(HeldLeases.class);
+
     private final NewFiles files;
     private final LostChanges lost;
     private final LongSupplier nanoTime;
@@ -125,10 +130,10 @@ final class HeldLeases {
         return null;
     }
 
-    /** Waits until a holder is known not to be revoked, or is not the current one. */
+    /** Waits until a holder is known either to have its leases or to be revoked, or is not the current one. */
     synchronized void awaitRenewal(LeaseHolder of) {
         long start = nanoTime.getAsLong();
-        while (of.equals(holder) && of.isActive() && of.validNanos() <= 0) {
+        while (of.equals(holder) && !of.isRevoked() && of.isActive() && of.validNanos() <= 0) {
             await("a renewal of directory leases", start);
         }
     }
@@ -136,7 +141,7 @@ final class HeldLeases {
     /** As {@link LeaseHolder#request}. Renewals begin now, because they bring the recalls. */
     synchronized boolean request(LeaseHolder of, long lease) {
         notifyAll();
-        return of.request(lease);
+        return !of.isRevoked() && of.request(lease);
     }
 
     private void await(String what, long startNanos) {
@@ -156,17 +161,24 @@ final class HeldLeases {
         }
     }
 
-    /** The journal up to an entry; null if that is shipped. */
+    /** The journal up to an entry; null if that is shipped. A revoked journal is replayed as a whole. */
     synchronized @Nullable Mark unshipped(ToLongFunction<LeaseJournal> upTo) {
         if (holder == null) {
             return null;
         }
         long entry = upTo.applyAsLong(holder.journal());
-        return entry > holder.journal().applied() ? new Mark(holder, entry) : null;
+        return holder.isRevoked() || entry > holder.journal().applied() ? new Mark(holder, entry) : null;
     }
 
     /** Waits until there are leases to renew. */
-    synchronized LeaseHolder awaitActive() throws InterruptedException {
+    synchronized LeaseHolder awaitRenewable() throws InterruptedException {
+        while (holder == null || !holder.isActive() || holder.isRevoked()) {
+            wait();
+        }
+        return holder;
+    }
+
+    private LeaseHolder awaitActive() throws InterruptedException {
         while (holder == null || !holder.isActive()) {
             wait();
         }
@@ -179,7 +191,7 @@ final class HeldLeases {
             LeaseHolder active = awaitActive();
             active.giveBackIdle(LeaseOptions.IDLE_DELAYS * delayNanos);
             long due = due(active);
-            if (due > active.journal().applied()) {
+            if (active.isRevoked() || due > active.journal().applied()) {
                 return new Mark(active, due);
             }
             TimeUnit.NANOSECONDS.timedWait(this, delayNanos / 4);
@@ -199,18 +211,37 @@ final class HeldLeases {
                         homes.contains(home) && files.move(new InodeId(file), silent, new ClusterId(home), mount));
     }
 
-    /** A request for this holder has failed. Unless a retry may succeed, its leases are gone, with all that it has not shipped. */
-    void failed(LeaseHolder of, FsException failure) {
-        switch (failure.errno()) {
-            case ESTALE, EINVAL, E2BIG, EFBIG -> lose(of, String.valueOf(failure.getMessage()));
-            default -> throw failure;
+    /** A request for this holder has failed. Unless a retry may succeed, its leases are gone, and its journal has to be replayed. */
+    synchronized void failed(LeaseHolder of, FsException failure) {
+        if (!isFinal(failure)) {
+            throw failure;
+        }
+        if (of.equals(holder) && !of.isRevoked()) {
+            LOG.warn(
+                    "the directory leases of this mount were revoked; its unflushed changes are now applied as ordinary operations");
+            of.revoked();
+            notifyAll();
         }
     }
 
-    synchronized void lose(LeaseHolder of, String why) {
+    /** Whether repeating a request for a journal is pointless. */
+    static boolean isFinal(FsException failure) {
+        return switch (failure.errno()) {
+            case ESTALE, EINVAL, E2BIG, EFBIG -> true;
+            default -> false;
+        };
+    }
+
+    /** Applies the reply to a replayed batch. */
+    synchronized void replayed(LeaseHolder of, JournalState known) {
+        lost.add(of.replayed(known), "they conflict with changes by other mounts");
+    }
+
+    /** Drops a holder. The changes that remain in its journal are lost for this reason. */
+    synchronized void drop(LeaseHolder of, String why) {
         if (of.equals(holder)) {
             holder = null;
-            lost.add(of.journal(), why);
+            lost.add(of.journal().pending(), why);
             files.clear();
             caches().invalidateNames();
             notifyAll();

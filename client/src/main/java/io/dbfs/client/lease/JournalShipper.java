@@ -8,8 +8,10 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.names.lease.LeaseHolder;
 import io.dbfs.names.lease.LeaseJournal;
+import io.dbfs.names.state.LeaseTable;
 import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalReply;
+import io.dbfs.proto.JournalState;
 import io.dbfs.proto.LeasesGrpc;
 import java.time.Duration;
 import java.util.Collections;
@@ -20,9 +22,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Ships the journal, one batch at a time, on the thread that needs it. Thread-safe; blocks. */
 final class JournalShipper {
+    private static final Logger LOG = LoggerFactory.getLogger(JournalShipper.class);
+
     /** The supernode ends the journal by itself if this fails. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -77,30 +83,27 @@ final class JournalShipper {
         }
         try {
             LeaseHolder holder = mark.holder();
-            while (held.get(holder.journal()::applied) < mark.entry()) {
-                if (!holder.equals(held.current())) {
-                    return false;
+            while (holder.equals(held.current())) {
+                if (held.get(holder::isRevoked)) {
+                    replay(holder);
+                } else if (held.get(holder.journal()::applied) < mark.entry()) {
+                    send(holder, mark.entry());
+                } else {
+                    break;
                 }
-                send(holder, mark.entry());
             }
-            return true;
+            return held.get(holder.journal()::applied) >= mark.entry();
         } finally {
             order.unlock();
         }
     }
 
     private void send(LeaseHolder holder, long upTo) {
-        LeaseJournal.Batch batch = held.get(() -> holder.journal().batch(upTo));
         try {
-            // Contents first, so that a crash never leaves an empty file where a whole one was renamed.
-            storeContents(holder, batch.newestFile());
+            JournalBatch batch = prepare(holder, upTo);
             // If the journal was lost meanwhile, so were contents that these names need.
             if (holder.equals(held.current())) {
-                // Its files may have other homes by now.
-                long last = batch.message().getAfter() + batch.message().getEntriesCount();
-                JournalBatch entries =
-                        held.get(() -> holder.journal().batch(last)).message();
-                JournalReply reply = connection.supernode().call(request(entries.toBuilder()));
+                JournalReply reply = connection.supernode().call(request(batch.toBuilder()));
                 held.update(() -> holder.received(reply));
             }
         } catch (FsException e) {
@@ -108,10 +111,67 @@ final class JournalShipper {
         }
     }
 
+    /** Returns the next batch, once the contents of its new files are stored. */
+    private JournalBatch prepare(LeaseHolder holder, long upTo) {
+        LeaseJournal.Batch batch = held.get(() -> holder.journal().batch(upTo));
+        // Contents first, so that a crash never leaves an empty file where a whole one was renamed.
+        storeContents(holder, batch.newestFile());
+        // Its files may have other homes by now.
+        long last = batch.message().getAfter() + batch.message().getEntriesCount();
+        return held.get(() -> holder.journal().batch(last)).message();
+    }
+
+    /** Applies the rest of a revoked journal as ordinary operations, and drops its holder. Can be resumed after a failure. */
+    private void replay(LeaseHolder holder) {
+        LeaseJournal journal = holder.journal();
+        try {
+            // An empty batch tells whether the journal still exists, and how much of it was applied.
+            JournalState state = replay(holder, JournalBatch.newBuilder().setJournal(journal.id()), List.of());
+            while (held.get(() -> journal.applied() < journal.length())) {
+                JournalBatch batch = prepare(holder, Long.MAX_VALUE);
+                if (!holder.equals(held.current())) {
+                    return;
+                }
+                List<Long> rewritten = RewrittenFiles.of(
+                        held.get(() -> List.copyOf(journal.pending())),
+                        batch.getEntriesCount(),
+                        state.getRevokedNanos(),
+                        connection::cluster);
+                state = replay(holder, batch.toBuilder(), rewritten);
+            }
+            state.getRecoveryDirectoriesList()
+                    .forEach(directory -> LOG.warn(
+                            "files that conflict with changes by other mounts were saved in {}", directory.getPath()));
+        } catch (FsException e) {
+            if (!HeldLeases.isFinal(e)) {
+                throw e;
+            }
+            held.drop(holder, String.valueOf(e.getMessage()));
+            return;
+        }
+        held.drop(holder, "the replay is complete");
+        try {
+            end(holder);
+        } catch (FsException e) {
+            LOG.info("the supernode will discard the replayed journal later: {}", e.getMessage());
+        }
+    }
+
+    private JournalState replay(LeaseHolder holder, JournalBatch.Builder batch, List<Long> rewritten) {
+        batch.getReplayBuilder().setHost(connection.host()).addAllRewritten(rewritten);
+        JournalState state = connection.supernode().call(request(batch)).getJournal();
+        if (!LeaseTable.isRevoked(state)) {
+            throw new FsException(
+                    Errno.ESTALE, "the supernode does not keep revoked journals until the upgrade is finalized");
+        }
+        held.replayed(holder, state);
+        return state;
+    }
+
     private void storeContents(LeaseHolder holder, long newestFile) {
         Duration waited = Duration.ZERO;
         while (true) {
-            // Nothing would collect contents that are stored after a revocation.
+            // Nothing would collect contents that are stored after the journal was discarded.
             held.awaitRenewal(holder);
             Duration patience = Collections.min(List.of(CLUSTER_PATIENCE.plus(waited), timeout.minus(waited)));
             Map<ClusterId, FsException> failures = files.storeUpTo(newestFile, patience);
@@ -144,6 +204,9 @@ final class JournalShipper {
     void end(LeaseHolder holder) {
         JournalBatch.Builder last =
                 JournalBatch.newBuilder().setJournal(holder.journal().id()).setLast(true);
+        if (held.get(holder::isRevoked)) {
+            last.getReplayBuilder().setHost(connection.host());
+        }
         JournalReply unused = connection.supernode().call(request(last), CLOSE_TIMEOUT);
     }
 }

@@ -108,7 +108,7 @@ final class LeaseRequests {
 
     /** Waits until there are leases, renews them, and returns those that are recalled. */
     void renewNext() throws InterruptedException {
-        LeaseHolder holder = held.awaitActive();
+        LeaseHolder holder = held.awaitRenewable();
         boolean hasTime = held.get(holder::validNanos) > 2 * LeaseTimes.POLL.toNanos();
         KeepLeasesRequest request = KeepLeasesRequest.newBuilder()
                 .setJournal(holder.journal().id())

@@ -8,15 +8,17 @@ import io.dbfs.common.InodeId;
 import io.dbfs.names.lease.LeaseJournal;
 import io.dbfs.proto.NameOperation;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The inodes whose changes were not confirmed when their journal ended, for the programs that still use them. The last batch may have been
- * applied all the same. Bounded; thread-safe.
+ * Reports lost changes of names to programs. Because fsync(2) promises all earlier changes of names, a loss fails the next fsync
+ * of each handle that was open, the first fsync of any later handle, and the first fsync of each affected inode. Bounded;
+ * thread-safe.
  */
 final class LostChanges {
     private static final Logger LOG = LoggerFactory.getLogger(LostChanges.class);
@@ -24,34 +26,39 @@ final class LostChanges {
     /** Those of several full journals. */
     private static final int INODES_MAX = 65_536;
 
-    private static final long UNREPORTED = Long.MAX_VALUE;
-
     private final NamesClient supernode;
 
-    /** With the number of the report that first told a program of their last loss. */
-    private final Map<Long, Long> inodes = new LinkedHashMap<>();
+    /** The inodes whose lost changes were not reported yet, oldest first. */
+    private final Set<Long> unreported = new LinkedHashSet<>();
 
-    private long reports;
+    private long losses;
 
-    /** The reports that a handle has made itself, or that were made before it was opened. */
+    /** The last loss that was reported to a handle that was opened after it. */
+    private long reportedToLaterHandle;
+
+    /** The position of one handle in the sequence of losses. */
     static final class Cursor {
-        private long reports;
+        private final long lossesAtOpen;
+        private long reported;
+
+        private Cursor(long losses) {
+            lossesAtOpen = losses;
+            reported = losses;
+        }
     }
 
     LostChanges(NamesClient supernode) {
         this.supernode = supernode;
     }
 
-    /** Notes and logs what a journal that has ended still has. */
-    synchronized void add(LeaseJournal journal, String why) {
-        List<LeaseJournal.Pending> lost = journal.pending().stream()
-                .filter(LeaseJournal.Pending::isChange)
-                .toList();
+    /** Records and logs entries that were not confirmed. If the reply to their batch was lost, they may have been applied. */
+    synchronized void add(Collection<LeaseJournal.Pending> entries, String why) {
+        List<LeaseJournal.Pending> lost =
+                entries.stream().filter(LeaseJournal.Pending::isChange).toList();
         if (lost.isEmpty()) {
-            LOG.info("directory leases have ended, nothing is lost: {}", why);
             return;
         }
-        LOG.error("directory leases have ended, and {} changes that were not synced may be lost: {}", lost.size(), why);
+        LOG.error("{} changes that were made under directory leases and not synced may be lost: {}", lost.size(), why);
         for (LeaseJournal.Pending pending : lost) {
             NameOperation.Builder operation =
                     pending.entry().getDecided().getOperation().toBuilder().clearCaller();
@@ -63,22 +70,21 @@ final class LostChanges {
         }
         // For syncfs(2).
         note(InodeId.ROOT.value());
+        losses++;
     }
 
     private void note(long inode) {
         // The oldest losses are forgotten first.
-        inodes.remove(inode);
-        inodes.put(inode, UNREPORTED);
-        if (inodes.size() > INODES_MAX) {
-            inodes.remove(inodes.keySet().iterator().next());
+        unreported.remove(inode);
+        unreported.add(inode);
+        if (unreported.size() > INODES_MAX) {
+            unreported.remove(unreported.iterator().next());
         }
     }
 
     /** For a new handle. */
     synchronized Cursor cursor() {
-        Cursor cursor = new Cursor();
-        cursor.reports = reports;
-        return cursor;
+        return new Cursor(losses);
     }
 
     /** Fails with EIO if the inode's creation was lost. May send a request. */
@@ -88,23 +94,28 @@ final class LostChanges {
         }
     }
 
-    /** For fsync(2): also fails once for each handle if another change of the inode was lost, as Linux reports a failed write-back (errseq_t). */
+    /** For fsync(2): fails with EIO if there is a loss to report to this handle, as Linux reports a failed write-back. */
     void report(InodeId inode, Cursor cursor) {
         requireExisting(inode);
         synchronized (this) {
-            if (cursor.reports < inodes.getOrDefault(inode.value(), 0L)) {
-                cursor.reports = ++reports;
-                inodes.replace(inode.value(), UNREPORTED, reports);
+            boolean fails = unreported.remove(inode.value()) || cursor.reported < losses;
+            cursor.reported = losses;
+            if (reportedToLaterHandle < cursor.lossesAtOpen) {
+                reportedToLaterHandle = cursor.lossesAtOpen;
+                fails = true;
+            }
+            if (fails) {
                 throw failure(inode);
             }
         }
     }
 
     private synchronized boolean isUnreported(InodeId inode) {
-        return inodes.getOrDefault(inode.value(), 0L) == UNREPORTED;
+        return unreported.contains(inode.value());
     }
 
     static FsException failure(InodeId inode) {
-        return new FsException(Errno.EIO, "changes of " + inode + " were lost with their directory lease");
+        return new FsException(
+                Errno.EIO, "changes that preceded this use of " + inode + " were lost with their directory lease");
     }
 }

@@ -17,6 +17,7 @@ import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.JournalState;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
+import io.dbfs.proto.RenameOperation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A mount's leases under one journal: decides operations on its copy of what they cover. Its user exchanges the messages, and drops it
- * when the supernode answers ESTALE. Not thread-safe.
+ * A mount's leases under one journal: decides operations on its copy of what they cover. Its user exchanges the messages. When the
+ * supernode answers ESTALE, the user calls {@link #revoked}, replays the journal, and drops the holder. Not thread-safe.
  */
 public final class LeaseHolder {
     private static final int LEASES_MAX = 4_096;
@@ -59,6 +60,7 @@ public final class LeaseHolder {
     private long endInode;
 
     private long changedNanos;
+    private boolean revoked;
 
     /**
      * @param nanoTime a monotonic clock
@@ -79,12 +81,35 @@ public final class LeaseHolder {
 
     /** For how much longer the leases may be used without a renewal; not positive: others may have them by now. */
     public long validNanos() {
-        return validity.leftNanos();
+        return revoked ? 0 : validity.leftNanos();
     }
 
-    /** Whether the supernode may have a lease of this journal, which then needs renewals. */
+    /** Records that the leases are gone. The journal gets no further entries, and its batches have to be sent as a replay. */
+    public void revoked() {
+        revoked = true;
+    }
+
+    public boolean isRevoked() {
+        return revoked;
+    }
+
+    /** Applies the reply to a replayed batch, and returns the entries that the supernode could neither apply nor save. */
+    public List<LeaseJournal.Pending> replayed(JournalState known) {
+        List<LeaseJournal.Pending> lost = new ArrayList<>();
+        Set<Long> lostEntries = Set.copyOf(known.getLostEntriesList());
+        long number = journal.applied();
+        for (LeaseJournal.Pending pending : journal.pending()) {
+            if (lostEntries.contains(++number)) {
+                lost.add(pending);
+            }
+        }
+        journal.confirm(known.getApplied());
+        return lost;
+    }
+
+    /** Whether the journal needs attention: renewals of the leases that the supernode may have recorded, or a replay. */
     public boolean isActive() {
-        return !leases.isEmpty() || !requested.isEmpty() || journal.applied() < journal.length();
+        return revoked || !leases.isEmpty() || !requested.isEmpty() || journal.applied() < journal.length();
     }
 
     /** Whether a lease covers the inode. */
@@ -137,6 +162,10 @@ public final class LeaseHolder {
         if (makesFile) {
             decided.setHome(nextHome(operation.getCreate().getParent()));
         }
+        long subject = JournalRules.attributesOf(operation);
+        if (subject != 0) {
+            state.inode(subject).ifPresent(before -> decided.setOwner(before.getUid()));
+        }
         Transaction changes = state.begin(decided.getTimeNanos());
         NameOutcome outcome = JournalRules.decide(changes, decided, nextInode, journal.id());
         if (outcome.hasRefusal() || (operation.hasCreate() && !outcome.getCreated())) {
@@ -149,20 +178,42 @@ public final class LeaseHolder {
         }
         List<Inode> changed = JournalRules.changed(outcome);
         long[] ids = new long[changed.size()];
+        Inode deletedFile = null;
         for (int i = 0; i < ids.length; i++) {
-            ids[i] = changed.get(i).getId();
-            track(changes, changed.get(i), now);
+            Inode inode = changed.get(i);
+            ids[i] = inode.getId();
+            track(changes, inode, now);
+            if (inode.getType() == InodeType.REGULAR && inode.getLinkCount() == 0) {
+                deletedFile = inode;
+            }
         }
         state.commit(changes);
+        expectEntries(decided, outcome);
         JournalEntry entry = JournalEntry.newBuilder()
                 .setDecided(decided.setDigest(JournalRules.digest(outcome)))
                 .build();
-        journal.add(new LeaseJournal.Pending(entry, ids, makesFile ? nextInode : 0, now));
+        journal.add(new LeaseJournal.Pending(entry, ids, makesFile ? nextInode : 0, deletedFile, now));
         if (outcome.getCreated()) {
             nextInode++;
         }
         makeRoom();
         return outcome;
+    }
+
+    /** Records which inodes had the names that an operation has removed or replaced. */
+    private static void expectEntries(DecidedOperation.Builder decided, NameOutcome outcome) {
+        NameOperation operation = decided.getOperation();
+        if (operation.hasUnlink() || operation.hasRemoveDirectory() || operation.hasRename()) {
+            decided.setSource(outcome.getInode().getId());
+        }
+        if (operation.hasRename()) {
+            RenameOperation rename = operation.getRename();
+            for (Inode other : outcome.getAlsoChangedList()) {
+                if (other.getId() != rename.getParent() && other.getId() != rename.getNewParent()) {
+                    decided.setTarget(other.getId());
+                }
+            }
+        }
     }
 
     /** With a mirrored cluster only if the directory requires one, so that {@link #leaveHome} knows. */
@@ -186,7 +237,7 @@ public final class LeaseHolder {
     }
 
     private void makeRoom() {
-        while (leases.size() > LEASES_MAX || state.bytes() > STATE_BYTES_MAX) {
+        while (!revoked && (leases.size() > LEASES_MAX || state.bytes() > STATE_BYTES_MAX)) {
             giveBack(leases.keySet().iterator().next());
         }
     }
@@ -214,7 +265,7 @@ public final class LeaseHolder {
                             .setHome(HomeOffer.newBuilder().setUsual(home).setMirrored(mirrored ? home : 0))
                             .addAbandonedHomes(silent);
                     return new LeaseJournal.Pending(
-                            entry.build(), pending.changed(), pending.newFile(), pending.addedNanos());
+                            entry.build(), pending.changed(), pending.newFile(), null, pending.addedNanos());
                 }
             }
             return pending;
@@ -243,7 +294,7 @@ public final class LeaseHolder {
     public void granted(long lease, JournalReply reply, long sentNanos) {
         renewed(reply, sentNanos);
         boolean wanted = Objects.requireNonNull(requested.remove(lease));
-        if (!wanted || covers(lease)) {
+        if (!wanted || revoked || covers(lease)) {
             giveBack(lease);
             return;
         }
@@ -309,13 +360,16 @@ public final class LeaseHolder {
     public void giveBackIdle(long idleNanos) {
         long now = nanoTime.getAsLong();
         long limit = now - changedNanos >= idleNanos ? idleNanos : BUSY_IDLE_FACTOR * idleNanos;
-        while (!leases.isEmpty() && now - leases.values().iterator().next() >= limit) {
+        while (!revoked && !leases.isEmpty() && now - leases.values().iterator().next() >= limit) {
             giveBack(leases.keySet().iterator().next());
         }
     }
 
     /** The return is an entry of the journal, so it cannot overtake the changes that were made under the lease. */
     private void giveBack(long lease) {
+        if (revoked) {
+            return;
+        }
         requested.replace(lease, false);
         if (leases.remove(lease) != null) {
             List<Inode> covered = new ArrayList<>(List.of(state.inode(lease).orElseThrow()));
@@ -329,6 +383,6 @@ public final class LeaseHolder {
             state.commit(changes);
         }
         journal.add(new LeaseJournal.Pending(
-                JournalEntry.newBuilder().setReturned(lease).build(), new long[0], 0, nanoTime.getAsLong()));
+                JournalEntry.newBuilder().setReturned(lease).build(), new long[0], 0, null, nanoTime.getAsLong()));
     }
 }

@@ -1,6 +1,7 @@
 package io.dbfs.names.lease;
 
 import io.dbfs.names.JournalRules;
+import io.dbfs.proto.Inode;
 import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalEntry;
 import java.util.ArrayDeque;
@@ -8,6 +9,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** What a mount has done under its leases and the supernode has not confirmed, in order. Entries count from 1. Not thread-safe. */
 public final class LeaseJournal {
@@ -39,8 +41,14 @@ public final class LeaseJournal {
      *
      * @param changed the inodes that it changes
      * @param newFile the regular file that it creates, or 0
+     * @param deletedFile the regular file whose last name it removes
      */
-    public record Pending(JournalEntry entry, long[] changed, long newFile, long addedNanos) {
+    public record Pending(
+            JournalEntry entry,
+            long[] changed,
+            long newFile,
+            @Nullable Inode deletedFile,
+            long addedNanos) {
         /** Whether a program would miss it, unlike an access time or the return of a lease. */
         public boolean isChange() {
             return entry.hasDecided() && !entry.getDecided().getOperation().hasTouch();

@@ -67,7 +67,7 @@ public final class LeaseRecalls {
 
     /** Promises not to revoke a journal for {@link LeaseTimes#REVOKE}; ESTALE if that is too late. */
     public synchronized JournalState renew(LeaseTable table, long journal) {
-        JournalState state = table.journal(journal);
+        JournalState state = table.activeJournal(journal);
         Holder holder = holder(journal);
         if (holder.revoked) {
             throw LeaseTable.ended(journal);
@@ -206,6 +206,9 @@ public final class LeaseRecalls {
         List<JournalState> expired = new ArrayList<>();
         Set<Long> open = new HashSet<>();
         for (JournalState journal : names.leases().journals()) {
+            if (LeaseTable.isRevoked(journal)) {
+                continue;
+            }
             open.add(journal.getId());
             Holder holder = holder(journal.getId());
             holder.revoked |= now - holder.renewedNanos > LeaseTimes.REVOKE.toNanos()

@@ -8,7 +8,10 @@ import io.dbfs.proto.DirectoryLeaseRecord;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.JournalState;
+import io.dbfs.proto.JournalStateOrBuilder;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -18,6 +21,12 @@ import java.util.List;
 public final class LeaseTable {
     /** No journal has this id. */
     public static final long NOBODY = 0;
+
+    /** How long a revoked journal waits for its mount. The only cost is that its unnamed contents are not deleted. */
+    public static final Duration REVOKED_RETENTION = Duration.ofDays(1);
+
+    /** Limits the journals that a mount leaves behind if it crashes repeatedly. */
+    public static final int REVOKED_MAX = 1_000;
 
     private final StateReader state;
 
@@ -60,12 +69,39 @@ public final class LeaseTable {
         return NamesTables.JOURNALS.get(state, id).orElseThrow(() -> ended(id));
     }
 
+    /** An open journal; ESTALE if it has ended or was revoked. */
+    public JournalState activeJournal(long id) {
+        JournalState journal = journal(id);
+        if (isRevoked(journal)) {
+            throw ended(id);
+        }
+        return journal;
+    }
+
+    /** Whether a journal has lost its leases, and is only kept for a replay. */
+    public static boolean isRevoked(JournalStateOrBuilder journal) {
+        return journal.getRevokedNanos() != 0;
+    }
+
+    /** The revoked journals that are too old or too many to be kept, at this time since the epoch. */
+    public List<JournalState> abandonedJournals(long nowNanos) {
+        List<JournalState> newestFirst = journals().stream()
+                .filter(LeaseTable::isRevoked)
+                .sorted(Comparator.comparingLong(JournalState::getRevokedNanos).reversed())
+                .toList();
+        long kept = newestFirst.stream()
+                .filter(journal -> nowNanos - journal.getRevokedNanos() <= REVOKED_RETENTION.toNanos())
+                .limit(REVOKED_MAX)
+                .count();
+        return newestFirst.subList((int) kept, newestFirst.size());
+    }
+
     /** The failure of a request for a journal that has ended. */
     public static FsException ended(long journal) {
         return new FsException(Errno.ESTALE, "the leases of journal " + journal + " were revoked");
     }
 
-    /** All open journals: about one for each mount that has had a lease. */
+    /** All open journals, including revoked ones: about one for each mount that has had a lease. */
     public List<JournalState> journals() {
         List<JournalState> journals = new ArrayList<>();
         NamesTables.JOURNALS.scan(state, (id, journal) -> journals.add(journal));

@@ -23,6 +23,7 @@ import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.NamespaceRecord;
 import io.dbfs.proto.OrphanRecord;
+import io.dbfs.proto.RecoveryDirectory;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.SupernodeRecord;
@@ -259,6 +260,17 @@ public final class NamesReader {
                 .get(state)
                 .map(FindingMutesRecord::getMutesList)
                 .orElse(List.of());
+    }
+
+    /** The most recent directories below /lost+found that still contain files, oldest first. */
+    public List<RecoveryDirectory> recoveryDirectories() {
+        return NamesTables.RECOVERY_DIRECTORIES.get(state).stream()
+                .flatMap(record -> record.getDirectoriesList().stream())
+                .filter(directory -> NamesTables.INODES
+                        .get(state, new InodeId(directory.getInode()))
+                        .filter(inode -> inode.getSize() > 0)
+                        .isPresent())
+                .toList();
     }
 
     /** The processes that are to be the supernode, sorted by Raft address; none before its leader has added the initial ones. */

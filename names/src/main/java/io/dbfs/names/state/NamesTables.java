@@ -17,6 +17,7 @@ import io.dbfs.proto.JournalState;
 import io.dbfs.proto.NameIndexRecord;
 import io.dbfs.proto.NamespaceRecord;
 import io.dbfs.proto.OrphanRecord;
+import io.dbfs.proto.RecoveryDirectoriesRecord;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.SupernodeRecord;
@@ -80,6 +81,10 @@ public final class NamesTables {
     /** By inode, see {@link LeaseTable}. */
     public static final Table<Long, DirectoryLeaseRecord> LEASES =
             new Table<>(19, ID, Codec.of(DirectoryLeaseRecord.parser()));
+
+    /** Directories below /lost+found, for the health checks. */
+    public static final Singleton<RecoveryDirectoriesRecord> RECOVERY_DIRECTORIES =
+            new Singleton<>(40, Codec.of(RecoveryDirectoriesRecord.parser()));
 
     private NamesTables() {}
 

@@ -15,7 +15,7 @@ import io.dbfs.proto.TokenUseRecord;
 import io.dbfs.proto.UserInfo;
 import io.dbfs.proto.UserListRecord;
 
-/** The tables of the authority, its tokens, certificates and users. Their tags are from 20 on; {@link NamesTables} has those before. */
+/** The tables of the authority, its tokens, certificates and users. Their tags are 20 to 39; {@link NamesTables} has the others. */
 public final class SecurityTables {
     private static final KeyCodec<Long> NUMBER = KeyCodec.ofLong(number -> number, number -> number);
 

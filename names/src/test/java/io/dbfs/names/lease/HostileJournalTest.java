@@ -68,7 +68,7 @@ final class HostileJournalTest {
     }
 
     @Test
-    void aWrongEntryEndsItsJournalAndChangesNothing() {
+    void aWrongEntryRevokesItsJournalAndChangesNothing() {
         List<Object> before = names.dump();
         List<Consumer<JournalBatch.Builder>> wrong = List.of(
                 batch -> batch.setAfter(1),
@@ -89,7 +89,8 @@ final class HostileJournalTest {
         for (Consumer<JournalBatch.Builder> change : wrong) {
             assertEquals(Errno.ESTALE.code(), ship(change));
             assertEquals(before, names.dump());
-            assertEquals(List.of(), names.reader().leases().journals());
+            assertTrue(names.reader().leases().journals().stream().allMatch(LeaseTable::isRevoked));
+            assertEquals(0, names.reader().namespace().getJournals());
         }
     }
 

@@ -18,6 +18,10 @@ enum Mistake {
     READ_IGNORES_LEASES,
     NAMES_BEFORE_CONTENTS,
     SYNC_WITHOUT_ANSWER,
+    /** A mount that was only paused loses what it had not shipped. */
+    REVOCATION_DISCARDS_JOURNAL,
+    /** A replayed entry removes whichever inode has the name by now. */
+    REPLAY_WITHOUT_PRECONDITIONS,
     /** A change that a lease was in the way of gets that outcome again for each retry. */
     CONFLICT_IS_REMEMBERED
 }

@@ -1,11 +1,14 @@
 package io.dbfs.names.lease;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
 import io.dbfs.names.JournalRules;
 import io.dbfs.proto.EntryRecord;
+import io.dbfs.proto.JournalBatch;
+import io.dbfs.proto.JournalReplay;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
@@ -120,15 +123,47 @@ final class ModelMount {
     }
 
     private boolean succeeded(LeaseHolder of, JournalReply reply) {
-        if (reply.getRefusal().getErrno() == Errno.ESTALE.code() && of.equals(holder)) {
-            holder = null;
-            open();
+        if (reply.getRefusal().getErrno() == Errno.ESTALE.code() && of.equals(holder) && !of.isRevoked()) {
+            of.revoked();
+            replay(of);
         }
         wake();
-        return !reply.hasRefusal();
+        return !reply.hasRefusal() && !of.isRevoked();
+    }
+
+    /** Sends the rest of a revoked journal, and opens a new one. */
+    private void replay(LeaseHolder of) {
+        LeaseJournal journal = of.journal();
+        JournalBatch batch = journal.batch(journal.applied() + simulation.random.nextInt(4)).message().toBuilder()
+                .setReplay(JournalReplay.newBuilder().setHost("host" + host))
+                .build();
+        List<Long> files =
+                journal.pending().stream().map(LeaseJournal.Pending::newFile).toList();
+        Runnable names = () -> this.<JournalReply>call(reply -> supernode.replay(batch, reply), reply -> {
+            if (reply.hasRefusal()) {
+                assertTrue(
+                        journal.pending().stream().noneMatch(LeaseJournal.Pending::isChange),
+                        "a pause has lost changes");
+            } else {
+                for (LeaseJournal.Pending lost : of.replayed(reply.getJournal())) {
+                    assertFalse(lost.entry().getDecided().getOperation().hasCreate(), "a new file was not saved");
+                }
+            }
+            if (!reply.hasRefusal() && journal.applied() < journal.length()) {
+                replay(of);
+            } else {
+                holder = null;
+                open();
+                wake();
+            }
+        });
+        this.<Boolean>call(reply -> reply.accept(supernode.contents.addAll(files)), stored -> names.run());
     }
 
     private void renew(LeaseHolder of) {
+        if (of.isRevoked()) {
+            return;
+        }
         if (!of.isActive()) {
             waiting.add(() -> renew(of));
             return;
@@ -165,7 +200,7 @@ final class ModelMount {
     }
 
     private void ship(LeaseHolder of, long upTo) {
-        if (shipping || upTo <= of.journal().applied()) {
+        if (shipping || of.isRevoked() || upTo <= of.journal().applied()) {
             return;
         }
         shipping = true;
@@ -196,7 +231,7 @@ final class ModelMount {
     }
 
     private void flush(LeaseHolder of, long upTo, Runnable then) {
-        if (!of.equals(holder) || of.journal().applied() >= upTo) {
+        if (!of.equals(holder) || (!of.isRevoked() && of.journal().applied() >= upTo)) {
             then.run();
         } else {
             ship(of, upTo);

@@ -36,7 +36,9 @@ import io.dbfs.proto.ReserveInodesCommand;
 import io.dbfs.proto.ReservedInodes;
 import io.dbfs.proto.StampedNameOperation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /** A whole namespace, decided by the supernode's state machine. */
@@ -49,8 +51,9 @@ final class ModelNames {
     /** The creations of the tree that each schedule begins with. */
     static final List<NameOutcome> TREE = FIRST.plant();
 
-    private final Transaction state = new Transaction(NOTHING, at(1));
+    private final Transaction state = new Transaction(NOTHING, new ApplyContext(1, 0, 1, FeatureLevel.NEWEST));
     private long index = 1;
+    private int level = FeatureLevel.NEWEST;
 
     private ModelNames() {}
 
@@ -109,8 +112,9 @@ final class ModelNames {
         return all.get(random.nextInt(all.size()));
     }
 
-    private static ApplyContext at(long index) {
-        return new ApplyContext(index, 0, 1, FeatureLevel.LOCAL_DECISIONS);
+    /** Decides further commands as a system does whose upgrade is not finalized. */
+    void useLevel(int earlier) {
+        level = earlier;
     }
 
     ModelNames withoutLeases() {
@@ -162,10 +166,20 @@ final class ModelNames {
     }
 
     private <O extends MessageLite> O apply(NamesCommand.Builder command, O prototype) {
-        Transaction changes = new Transaction(state, at(++index));
+        Transaction changes = new Transaction(state, new ApplyContext(++index, 0, 1, level));
         O outcome = MACHINE.decide(changes, new MessageCommand<>(command.build(), prototype));
         changes.mergeInto(state);
         return outcome;
+    }
+
+    /** The inode of each name. */
+    Map<NamesTables.Name, Long> entries() {
+        Map<NamesTables.Name, Long> entries = new HashMap<>();
+        NamesTables.ENTRIES.scan(state, (name, entry) -> {
+            entries.put(name, entry.getInode());
+            return true;
+        });
+        return entries;
     }
 
     /** All inodes and entries. */

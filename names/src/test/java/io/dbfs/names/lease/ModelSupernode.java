@@ -10,17 +10,20 @@ import io.dbfs.common.rpc.Refusals;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.state.LeaseConflicts;
 import io.dbfs.names.state.LeaseTable;
+import io.dbfs.names.state.NamesTables;
 import io.dbfs.proto.AcquireLeaseRequest;
 import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.HomeOffer;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.JournalBatch;
+import io.dbfs.proto.JournalEntry;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.JournalState;
 import io.dbfs.proto.LeaseCommand;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import io.dbfs.proto.OpenJournalRequest;
+import io.dbfs.proto.RenameOperation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -82,6 +85,9 @@ final class ModelSupernode {
 
     private void revoke(JournalState journal) {
         JournalReply unused = apply(LeaseCommand.newBuilder().setRevoke(journal.getId()));
+        if (mistake == Mistake.REVOCATION_DISCARDS_JOURNAL) {
+            unused = apply(LeaseCommand.newBuilder().setDiscard(journal.getId()));
+        }
         reference.revoked(journal.getId());
     }
 
@@ -191,7 +197,7 @@ final class ModelSupernode {
 
     JournalReply ship(JournalBatch batch) {
         return refusing(() -> {
-            JournalState before = table().journal(batch.getJournal());
+            JournalState before = table().activeJournal(batch.getJournal());
             JournalReply reply = apply(LeaseCommand.newBuilder()
                     .setBatch(
                             mistake == Mistake.BATCH_WITHOUT_PREDECESSOR
@@ -209,6 +215,36 @@ final class ModelSupernode {
             }
             return reply;
         });
+    }
+
+    /** Applies a batch of a revoked journal. */
+    void replay(JournalBatch batch, Consumer<JournalReply> answer) {
+        JournalReply reply = refusing(() -> {
+            ReplayCheck check = new ReplayCheck(names, batch, table().journal(batch.getJournal()));
+            JournalReply replayed = apply(LeaseCommand.newBuilder()
+                    .setBatch(mistake == Mistake.REPLAY_WITHOUT_PRECONDITIONS ? forced(batch) : batch));
+            check.verify(replayed.getJournal(), contents);
+            reference.revoked(batch.getJournal());
+            return replayed;
+        });
+        reply.getAppliedOperationsList()
+                .forEach(applied -> JournalRules.changed(applied.getOutcome())
+                        .forEach(inode -> mounts.forEach(mount -> mount.drop(inode.getId()))));
+        if (isFree(reply.getAwaitedLeasesList(), () -> replay(batch, answer))) {
+            answer.accept(reply);
+        }
+    }
+
+    private JournalBatch forced(JournalBatch batch) {
+        JournalBatch.Builder forced = batch.toBuilder();
+        for (JournalEntry.Builder entry : forced.getEntriesBuilderList()) {
+            RenameOperation rename = entry.getDecided().getOperation().getRename();
+            Long target = names.entries().get(new NamesTables.Name(rename.getNewParent(), rename.getNewName()));
+            if (target != null) {
+                entry.getDecidedBuilder().setTarget(target);
+            }
+        }
+        return forced.build();
     }
 
     private static JournalReply refusing(Supplier<JournalReply> request) {

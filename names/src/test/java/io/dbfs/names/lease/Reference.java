@@ -81,7 +81,7 @@ final class Reference {
         return names.reader().entriesAfter(new InodeId(directory), 0, Integer.MAX_VALUE);
     }
 
-    /** What a revoked journal had not shipped is taken back. The journals of all others must apply as before, in any order. */
+    /** What a revoked journal had not shipped is taken back until its replay, which {@link ReplayCheck} verifies. The journals of all others must apply as before, in any order. */
     void revoked(long journal) {
         holders.remove(journal);
         revoked.add(journal);

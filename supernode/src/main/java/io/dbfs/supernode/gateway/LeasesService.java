@@ -13,6 +13,7 @@ import io.dbfs.names.lease.LeaseTimes;
 import io.dbfs.names.lease.LeasedRecords;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.AcquireLeaseRequest;
+import io.dbfs.proto.AppliedOperation;
 import io.dbfs.proto.AwaitJournalsRequest;
 import io.dbfs.proto.HomeOffer;
 import io.dbfs.proto.JournalBatch;
@@ -23,6 +24,7 @@ import io.dbfs.proto.KeepLeasesRequest;
 import io.dbfs.proto.LeaseCommand;
 import io.dbfs.proto.LeasedNames;
 import io.dbfs.proto.LeasesGrpc;
+import io.dbfs.proto.OpId;
 import io.dbfs.proto.OpenJournalRequest;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.replica.Namespace;
@@ -169,6 +171,9 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
                     "batch too large (expected: <= " + JournalRules.BATCH_ENTRIES_MAX + " entries, " + BATCH_BYTES_MAX
                             + " bytes)"));
         }
+        if (batch.hasReplay()) {
+            return namespace.replay(batch, replayed -> invalidate(replayed, batch.getSession()));
+        }
         List<Long> returned = batch.getEntriesList().stream()
                 .filter(JournalEntry::hasReturned)
                 .map(JournalEntry::getReturned)
@@ -180,6 +185,18 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
             namespace.recalls().shipped(reply.getJournal(), returned);
             return reply;
         });
+    }
+
+    /** The replaying mount is left out, because it invalidates all of its names afterwards. */
+    private CompletableFuture<Void> invalidate(List<AppliedOperation> replayed, long session) {
+        return CompletableFuture.allOf(replayed.stream()
+                .map(applied -> NameChanges.invalidate(
+                        subscribers,
+                        applied.getOperation().toBuilder()
+                                .setOp(OpId.newBuilder().setClient(session))
+                                .build(),
+                        applied.getOutcome()))
+                .toArray(CompletableFuture[]::new));
     }
 
     @Override
@@ -220,7 +237,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
                 client);
     }
 
-    /** Revokes the leases of silent mounts; called about once a second, whether this process leads or not. */
+    /** Revokes the leases of unresponsive mounts and discards abandoned journals; called about once a second, whether this process leads or not. */
     public void tick() {
         if (!namespace.leads()) {
             return;
@@ -231,17 +248,26 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
                     journal.getLeases(),
                     journal.getSession());
             subscribers.invalidateAll(journal.getSession());
-            CompletableFuture<JournalReply> unused = namespace
-                    .lease(LeaseCommand.newBuilder().setRevoke(journal.getId()))
-                    .whenComplete((revoked, failure) -> {
-                        if (failure != null) {
-                            LOG.warn(
-                                    "revoking journal {} failed and will be retried: {}",
-                                    journal.getId(),
-                                    failure.toString());
-                        }
-                    });
+            inBackground(LeaseCommand.newBuilder().setRevoke(journal.getId()), "revoking journal " + journal.getId());
         }
+        namespace.readHere(names -> names.leases().abandonedJournals(TimeSource.epochNanos(clock))).stream()
+                .findFirst()
+                .ifPresent(journal -> {
+                    LOG.info(
+                            "discarding the revoked journal of session {}, whose mount has not returned",
+                            journal.getSession());
+                    inBackground(
+                            LeaseCommand.newBuilder().setDiscard(journal.getId()),
+                            "discarding journal " + journal.getId());
+                });
+    }
+
+    private void inBackground(LeaseCommand.Builder command, String description) {
+        CompletableFuture<JournalReply> unused = namespace.lease(command).whenComplete((reply, failure) -> {
+            if (failure != null) {
+                LOG.warn("{} failed and will be retried: {}", description, failure.toString());
+            }
+        });
     }
 
     /** Adds what the leader chooses for operations that it decides itself: home clusters and the time. */

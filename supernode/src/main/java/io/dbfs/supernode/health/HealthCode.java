@@ -166,6 +166,11 @@ public enum HealthCode {
             Duration.ZERO,
             "operations on a mount have been blocked for more than 30 seconds, excluding lock waits",
             "see what they are waiting for: dbfs slow"),
+    FILES_RECOVERED(
+            Severity.SEVERITY_WARNING,
+            Duration.ZERO,
+            "files of a mount that was unresponsive conflicted with changes by other mounts and were saved below /lost+found",
+            "move the files that you need out of this directory, then remove it"),
     SUPERNODE_WITHOUT_LEADER(
             Severity.SEVERITY_ERROR,
             Duration.ZERO,

@@ -3,6 +3,7 @@ package io.dbfs.supernode.health;
 import io.dbfs.common.rpc.HostPort;
 import io.dbfs.proto.FindingMute;
 import io.dbfs.proto.GetStatusReply;
+import io.dbfs.proto.RecoveryDirectory;
 import io.dbfs.proto.SlowMount;
 import java.time.Instant;
 import java.util.List;
@@ -13,11 +14,18 @@ import java.util.List;
  * @param now by the leader's clock
  * @param slow operations that have waited for longer than a second
  * @param mutes what administrators have hidden; some may be over
+ * @param recovered directories below /lost+found that contain files
  */
-public record HealthSnapshot(GetStatusReply status, Instant now, List<SlowMount> slow, List<FindingMute> mutes) {
+public record HealthSnapshot(
+        GetStatusReply status,
+        Instant now,
+        List<SlowMount> slow,
+        List<FindingMute> mutes,
+        List<RecoveryDirectory> recovered) {
     public HealthSnapshot {
         slow = List.copyOf(slow);
         mutes = List.copyOf(mutes);
+        recovered = List.copyOf(recovered);
     }
 
     /** Whether it is a system for one host, as {@code dbfs up} makes: it can have neither copies nor guests elsewhere. */

@@ -39,6 +39,11 @@ final class MountRules {
             }
         }
         slowNodes(system, found);
+        system.recovered()
+                .forEach(directory -> found.accept(new Finding(
+                        HealthCode.FILES_RECOVERED,
+                        "directory " + directory.getPath(),
+                        "contains files of user " + Integer.toUnsignedString(directory.getOwner()))));
     }
 
     /** A program may have a lock for as long as it likes. */

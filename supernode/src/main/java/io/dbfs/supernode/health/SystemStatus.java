@@ -59,7 +59,11 @@ public final class SystemStatus {
             return status.getPartial()
                     ? Optional.empty()
                     : Optional.of(new HealthSnapshot(
-                            withPeers(status), clock.instant(), slowOperations(names), names.findingMutes()));
+                            withPeers(status),
+                            clock.instant(),
+                            slowOperations(names),
+                            names.findingMutes(),
+                            names.recoveryDirectories()));
         });
     }
 

@@ -22,6 +22,7 @@ import io.dbfs.machine.UnknownOutcomeException;
 import io.dbfs.names.lease.LeaseRecalls;
 import io.dbfs.names.operation.HomeChoice;
 import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.AppliedOperation;
 import io.dbfs.proto.ChangeSupernodesCommand;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.ConfirmReleasedCommand;
@@ -30,6 +31,7 @@ import io.dbfs.proto.EndSessionCommand;
 import io.dbfs.proto.EndSessionOutcome;
 import io.dbfs.proto.IndexNamesCommand;
 import io.dbfs.proto.IndexNamesOutcome;
+import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.LeaseCommand;
 import io.dbfs.proto.LogPosition;
@@ -147,6 +149,22 @@ public final class Namespace {
                     Refusals.check(reply.getRefusal());
                     return reply;
                 });
+    }
+
+    /**
+     * Applies a batch of a revoked journal, recalling the leases of other mounts as necessary. Fails as {@link #lease}.
+     *
+     * @param invalidation is given what each commit has changed, and completes when no mount caches the earlier names
+     */
+    public CompletableFuture<JournalReply> replay(
+            JournalBatch batch, Function<List<AppliedOperation>, CompletableFuture<Void>> invalidation) {
+        return leases.retrying(() -> lease(LeaseCommand.newBuilder().setBatch(batch))
+                .thenCompose(reply -> invalidation
+                        .apply(reply.getAppliedOperationsList())
+                        .thenApply(done -> {
+                            LeaseWaits.requireNone(reply.getAwaitedLeasesList());
+                            return reply.toBuilder().clearAppliedOperations().build();
+                        })));
     }
 
     /** What this process knows about leases as the leader of the current term. */

@@ -14,6 +14,7 @@ import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.PairStatus;
 import io.dbfs.proto.Protection;
+import io.dbfs.proto.RecoveryDirectory;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ReplicaStatus;
 import io.dbfs.proto.SlowMount;
@@ -39,6 +40,7 @@ class HealthRulesTest {
 
     private final GetStatusReply.Builder status = healthy();
     private final List<SlowOperation> slow = new ArrayList<>();
+    private final List<RecoveryDirectory> recovered = new ArrayList<>();
 
     /** Three hosts with a supernode process and a node each, and a mount. */
     private static GetStatusReply.Builder healthy() {
@@ -97,7 +99,8 @@ class HealthRulesTest {
                         .setMountPoint("/mnt")
                         .addAllOperations(slow)
                         .build()),
-                List.of());
+                List.of(),
+                recovered);
         Set<HealthCode> codes = EnumSet.noneOf(HealthCode.class);
         HealthRules.ALL.forEach(rule -> rule.check(system, finding -> {
             assertFalse(finding.subject().isEmpty() || finding.detail().isEmpty(), finding::toString);
@@ -215,6 +218,11 @@ class HealthRulesTest {
                 system -> system.slow.add(SlowOperation.newBuilder()
                         .setWaitingMillis(30_001)
                         .setWaitsFor("supernode")
+                        .build()));
+        faults.put(
+                HealthCode.FILES_RECOVERED,
+                system -> system.recovered.add(RecoveryDirectory.newBuilder()
+                        .setPath("/lost+found/0/d-1")
                         .build()));
         faults.put(HealthCode.SUPERNODE_ALONE, system -> system.status.removeSupernodes(2));
         faults.put(

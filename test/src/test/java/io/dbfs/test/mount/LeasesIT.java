@@ -2,6 +2,7 @@ package io.dbfs.test.mount;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
@@ -43,6 +44,41 @@ final class LeasesIT {
             new LeaseRound(system, other.path(), scratch, LeaseRound.Program.RENAMES)
                     .run(LeaseRound.Failure.MOUNT_KILLED, 300);
             aSynchronousMountLosesNothing(other, system.mount());
+        }
+    }
+
+    @Test
+    void aPausedMountLosesNoClosedFile() throws Exception {
+        try (Deployment system = Deployment.start(scratch, 1, 2);
+                MountProcess paused = system.anotherMount("paused")) {
+            long daemon = paused.process().pid();
+            // Shell builtins, so that the last files are still in the journal when the daemon stops.
+            Shell.run(
+                    paused.path(),
+                    "mkdir out; sync .; for i in {1..300}; do echo $i >out/$i; done; echo mine >out/taken; cd /; kill -STOP "
+                            + daemon);
+            try {
+                assumeTrue(
+                        Shell.run(system.mount(), "echo theirs >>out/taken; cat out/taken")
+                                .equals("theirs\n"),
+                        "the journal was flushed before the pause");
+            } finally {
+                paused.process().resume();
+            }
+
+            Shell.run(paused.path(), "sync out && cat out/{1..300} | cmp - <(seq 300) && grep -qx theirs out/taken");
+            Shell.run(
+                    system.mount(),
+                    "cat out/{1..300} | cmp - <(seq 300) && grep -qx mine lost+found/0/*/$(stat -c %i out)/taken");
+            Await.until(
+                    "the saved file is reported",
+                    Duration.ofMinutes(1),
+                    () -> system.dbfs("health").out().contains("directory /lost+found/0/"));
+            Shell.run(system.mount(), "rm -r lost+found; sync .");
+            Await.until(
+                    "the finding is gone",
+                    Duration.ofMinutes(1),
+                    () -> !system.dbfs("health").out().contains("FILES_RECOVERED"));
         }
     }
 
@@ -121,10 +157,12 @@ final class LeasesIT {
                 new LeaseRound(system, other.path(), scratch, programs[round % programs.length])
                         .run(failures[round % failures.length], random.nextInt(100, 600));
             }
+            // The contents that killed mounts had stored ahead of their names are kept for a day.
             Await.until(
-                    "all contents are collected",
+                    "all other contents are collected",
                     Duration.ofMinutes(10),
-                    () -> system.status().getClusters(0).getFigures().getFiles() == 0);
+                    () -> system.status().getReleasesPending() == 0
+                            && system.dbfs("fsck").status() == 0);
         }
     }
 }
