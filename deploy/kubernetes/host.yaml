@@ -19,6 +19,8 @@ spec:
         app.kubernetes.io/part-of: dbfs
     spec:
       automountServiceAccountToken: false
+      # The daemon must see the processes of other pods to notice that one of them was killed while it waits for DBFS.
+      hostPID: true
       priorityClassName: system-node-critical
       terminationGracePeriodSeconds: 60
       tolerations:

@@ -42,6 +42,7 @@ import io.dbfs.client.write.WriteServices;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
+import io.dbfs.common.FsException;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
@@ -60,13 +61,18 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The filesystem of one mount. Delegates each call of the port to the component that implements it. */
 public final class DbfsFileSystem implements FileSystem {
+    private static final Logger LOG = LoggerFactory.getLogger(DbfsFileSystem.class);
+
     /** Abandoned chunks are collected for this long and then reported in one request. */
     private static final Duration ABANDONED_DELAY = Duration.ofSeconds(1);
 
@@ -414,9 +420,10 @@ public final class DbfsFileSystem implements FileSystem {
     }
 
     @Override
-    public void write(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+    public void write(
+            Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
         int count = source.remaining();
-        files.write(caller, handle, offset, source);
+        files.write(caller, handle, offset, source, flags);
         writtenBytes.add(count);
     }
 
@@ -488,8 +495,8 @@ public final class DbfsFileSystem implements FileSystem {
     }
 
     @Override
-    public void closeOwner(LockOwner owner) {
-        locks.closeOwner(owner);
+    public Runnable closingOwner(LockOwner owner) {
+        return locks.closingOwner(owner);
     }
 
     @Override
@@ -510,6 +517,10 @@ public final class DbfsFileSystem implements FileSystem {
     @Override
     public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
         directories.fsync(handle);
+        if (directory.equals(root())) {
+            // Most kernels do not forward syncfs(2), so this is how a mount is prepared for its unmount.
+            files.syncClosed();
+        }
     }
 
     @Override
@@ -565,6 +576,11 @@ public final class DbfsFileSystem implements FileSystem {
         homes.releaseAbandoned();
         stats.atimes().flush();
         locks.close();
+        try {
+            files.syncClosed();
+        } catch (FsException e) {
+            LOG.warn("some closed files are on fewer disks than min_replicas requires: {}", e.getMessage());
+        }
         connection.close();
     }
 }

@@ -3,7 +3,11 @@ package io.dbfs.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.client.TestMount.Fd;
+import io.dbfs.common.Caller;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.fs.HandleId;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +49,19 @@ final class DurabilityTest {
         Fd again = mount.open("file", TestMount.READ_WRITE);
         assertEquals(Map.of(), fsync(mount, again), "cached since before the close");
         mount.close(again);
+    }
+
+    @Test
+    void syncfsAndAnFsyncOfTheRootSyncClosedFiles() {
+        HandleId root = mount.fileSystem.openDirectory(Caller.ROOT, InodeId.ROOT);
+        List<Runnable> syncs = List.of(
+                () -> mount.fileSystem.sync(Caller.ROOT),
+                () -> mount.fileSystem.fsyncDirectory(InodeId.ROOT, root, false));
+        for (Runnable sync : syncs) {
+            silent.halfSynced(() -> mount.put("file" + syncs.indexOf(sync), CHUNK));
+            assertEquals(2L, mount.calls(sync).get(SYNC), "one for each replica");
+            assertEquals(Map.of(), mount.calls(sync));
+        }
     }
 
     @Test

@@ -134,7 +134,7 @@ final class LocksTest {
         take(two, second, lock(true, 1, 1));
         CompletableFuture<Void> pending = wait(one, first, lock(true, 1, 1));
         TestMount.assertErrno(Errno.EDEADLK, () -> wait(two, second, lock(true, 0, 0)));
-        two.fileSystem.closeOwner(owner(second, 1));
+        two.fileSystem.closingOwner(owner(second, 1)).run();
         pending.join();
     }
 
@@ -142,7 +142,7 @@ final class LocksTest {
     void closingADescriptorLetsGoOfTheOwnersLocks() {
         take(one, first, lock(true, 0, 9));
         Fd again = one.open("file", 0);
-        one.fileSystem.closeOwner(owner(again, 1));
+        one.fileSystem.closingOwner(owner(again, 1)).run();
         one.close(again);
         take(two, second, lock(true, 0, 9));
     }
@@ -172,7 +172,8 @@ final class LocksTest {
                         .get("Locks/Execute"));
         assertEquals(
                 null,
-                one.calls(() -> one.fileSystem.closeOwner(owner(first, 1))).get("Locks/Execute"),
+                one.calls(() -> one.fileSystem.closingOwner(owner(first, 1)).run())
+                        .get("Locks/Execute"),
                 "an owner that has nothing is closed without a request");
     }
 }

@@ -75,7 +75,9 @@ final class LostLeaseTest {
         network.mend();
         Await.until("the loss is noticed", () -> fails(Errno.EIO, () -> cutOff.write(first, 0, "neither to be seen")));
         TestMount.assertErrno(Errno.EIO, () -> cutOff.fileSystem.flush(first.inode(), first.handle()));
-        assertThrows(FsException.class, () -> cutOff.fileSystem.closeOwner(owner(first)));
+        assertThrows(
+                FsException.class,
+                () -> cutOff.fileSystem.closingOwner(owner(first)).run());
         cutOff.fileSystem.release(first.inode(), first.handle());
         assertEquals("keptt was", cutOff.text(cutOff.open("file", 0)));
         assertEquals("keptt was", other.text(second));
@@ -88,7 +90,10 @@ final class LostLeaseTest {
         Fd reading = cutOff.open("file", 0);
         Await.until("the loss is noticed", () -> fails(Errno.EIO, () -> cutOff.read(reading, 0, 1)));
         TestMount.assertErrno(
-                Errno.EIO, () -> cutOff.fileSystem.closeOwner(new LockOwner(first.inode(), reading.handle(), 1)));
+                Errno.EIO,
+                () -> cutOff.fileSystem
+                        .closingOwner(new LockOwner(first.inode(), reading.handle(), 1))
+                        .run());
         TestMount.assertErrno(Errno.EIO, () -> cutOff.fileSystem.flush(first.inode(), first.handle()));
         assertEquals("as it was", other.text(other.open("file", 0)));
         cutOff.fileSystem.release(first.inode(), first.handle());

@@ -15,9 +15,6 @@ public final class RecordingKernel implements KernelCache {
     public final List<String> notices = new CopyOnWriteArrayList<>();
     private volatile CountDownLatch pages = new CountDownLatch(0);
 
-    /** Like Linux before 6.16, and below overlayfs. */
-    public volatile boolean dropsNamesOneByOne;
-
     /** Blocks page invalidations. */
     public void holdPages() {
         pages = new CountDownLatch(1);
@@ -57,19 +54,5 @@ public final class RecordingKernel implements KernelCache {
     @Override
     public void invalidateEntry(InodeId parent, Name name) {
         notices.add(parent + "/" + name);
-    }
-
-    @Override
-    public boolean canInvalidateAllEntries() {
-        return !dropsNamesOneByOne;
-    }
-
-    @Override
-    public boolean invalidateAllEntries() {
-        if (dropsNamesOneByOne) {
-            return false;
-        }
-        notices.add("*");
-        return true;
     }
 }

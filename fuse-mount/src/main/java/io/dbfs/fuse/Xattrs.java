@@ -22,10 +22,6 @@ public final class Xattrs {
             .map(prefix -> prefix.getBytes(StandardCharsets.US_ASCII))
             .toList();
 
-    private static final List<byte[]> OVERLAY = Stream.of("trusted.overlay.", "user.overlay.")
-            .map(prefix -> prefix.getBytes(StandardCharsets.US_ASCII))
-            .toList();
-
     private static final List<byte[]> ACCESS_LISTS = Stream.of("system.posix_acl_access", "system.posix_acl_default")
             .map(name -> name.getBytes(StandardCharsets.US_ASCII))
             .toList();
@@ -56,16 +52,6 @@ public final class Xattrs {
     public static boolean isAccessList(byte[] name) {
         for (byte[] list : ACCESS_LISTS) {
             if (Arrays.equals(list, name)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Whether overlayfs uses this attribute to mark its layers. It sets one whenever it mounts an upper layer. */
-    public static boolean isOfOverlay(byte[] name) {
-        for (byte[] prefix : OVERLAY) {
-            if (startsWith(name, prefix)) {
                 return true;
             }
         }

@@ -75,13 +75,11 @@ final class KernelMountTest extends MountContract {
     }
 
     @Test
-    void belowOverlayfsNoNameIsDroppedThatDidNotChange() throws IOException {
+    void unnamedFilesAreRefusedInTheWorkDirectoryOfOverlayfs() throws IOException {
         Path work = Files.createDirectory(root.resolve("work"));
         Files.setPosixFilePermissions(work, Set.of());
         assumeTrue(Files.getAttribute(temporary, "unix:uid").equals(0), "overlayfs is mounted by root");
         assertEquals(-95, Posix.open(work, Posix.O_TMPFILE | Posix.O_WRONLY, 0));
-        assertEquals(0, Posix.setxattr(work, "trusted.overlay.opaque", new byte[] {'0'}));
-        assertFalse(fileSystem.kernelCache().invalidateAllEntries());
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** An in-memory fake of DBFS, for tests of the adapters and as the baseline of their benchmarks. */
@@ -286,9 +287,10 @@ public final class MemoryFileSystem implements FileSystem {
     }
 
     @Override
-    public synchronized void write(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+    public synchronized void write(
+            Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
         OpenFile file = opened(handle);
-        boolean append = (file.flags & O_APPEND) != 0;
+        boolean append = (flags.orElse(file.flags) & O_APPEND) != 0;
         writePages(inode, handle, append ? file.node.contents.sizeBytes() : offset, source);
     }
 

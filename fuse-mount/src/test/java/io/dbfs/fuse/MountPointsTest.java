@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.dbfs.fuse.libfuse.KilledDaemons;
+import io.dbfs.fuse.libfuse.Unmounter;
 import io.dbfs.fuse.mount.MountPoints;
 import io.dbfs.fuse.mount.Mounts;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +67,31 @@ final class MountPointsTest {
         assertTrue(process.waitFor(10, TimeUnit.SECONDS));
         assertEquals(directory, MountPoints.prepare(directory, MountOptions.DEFAULTS));
         assertFalse(MountPoints.clearDeadMount(directory));
+    }
+
+    @Test
+    void programsThatWaitForADaemonThatCannotExitAreReleased() throws Exception {
+        Path directory = Files.createDirectory(temporary.resolve("directory"));
+        Process daemon = MountProgram.start(directory, MountProgram.STUCK);
+        Process program = new ProcessBuilder("mkdir", directory + "/new").start();
+        try {
+            assertEquals(
+                    MountProgram.STUCK,
+                    daemon.inputReader(StandardCharsets.UTF_8).readLine());
+            daemon.toHandle().destroyForcibly();
+            while (KilledDaemons.devices().isEmpty()) {
+                assertFalse(daemon.waitFor(10, TimeUnit.MILLISECONDS), "the daemon was not stuck");
+            }
+
+            assertEquals(directory, MountPoints.prepare(directory, MountOptions.DEFAULTS));
+
+            assertTrue(program.waitFor(1, TimeUnit.MINUTES));
+            assertTrue(daemon.waitFor(1, TimeUnit.MINUTES));
+            assertEquals(1, program.exitValue());
+        } finally {
+            daemon.destroyForcibly();
+            Unmounter.of(directory).force();
+        }
     }
 
     private static String refusal(Path mountPoint) {

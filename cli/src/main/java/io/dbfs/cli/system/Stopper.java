@@ -38,7 +38,7 @@ public final class Stopper {
         Path located = MountPoints.locate(directory);
         Optional<Run> found = RunDirectory.ofThisUser().find(located);
         if (found.isEmpty()) {
-            withoutDaemon(located, out);
+            withoutDaemon(located, force, out);
             return;
         }
         Run run = found.get();
@@ -56,7 +56,13 @@ public final class Stopper {
         out.println(located + ": " + (kind.equals(Run.UP) ? "stopped" : "unmounted"));
     }
 
-    private static void withoutDaemon(Path located, PrintWriter out) throws IOException {
+    private static void withoutDaemon(Path located, boolean force, PrintWriter out) throws IOException {
+        if (force
+                && MountPoints.abortKilledDaemons()
+                && MountPoints.typeAt(located).isEmpty()) {
+            out.println(located + ": released the programs that were waiting for a killed daemon");
+            return;
+        }
         Optional<String> type = MountPoints.typeAt(located);
         if (type.isEmpty()) {
             throw CommandFailure.unavailable(located + ": not mounted, and no dbfs process is running for it");

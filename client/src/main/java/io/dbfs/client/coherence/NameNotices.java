@@ -12,23 +12,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Invalidates names in the kernel's cache, and limits how long the kernel may cache them.
  *
  * <p>The kernel invalidates a name under its directory's lock. A local operation that changes names there holds that lock, and
- * may itself wait for another mount that waits for this invalidation. To avoid this deadlock, all names are invalidated in that
- * case, which needs no lock. Kernels that cannot do so may not cache names of shared directories at all. Thread-safe; never
- * blocks.
+ * may itself wait for another mount that waits for this invalidation. To avoid this deadlock, the change then waits until
+ * the kernel's names of the directory have expired, and names of shared directories are not cached at all. Invalidating all names
+ * at once (FUSE_NOTIFY_INC_EPOCH) would need no lock, but detaches the mounts on directories that have not changed. Thread-safe;
+ * never blocks.
  */
 public final class NameNotices {
-    private static final Logger LOG = LoggerFactory.getLogger(NameNotices.class);
 
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
@@ -41,7 +38,6 @@ public final class NameNotices {
     /** See {@link #unusedDirectories}. */
     private final Set<InodeId> unused = ConcurrentHashMap.newKeySet();
 
-    private final LongAdder allDropped = new LongAdder();
     private final KernelNames kernelNames;
     private final Executor thread;
     private final Executor urgent;
@@ -81,19 +77,15 @@ public final class NameNotices {
     }
 
     /**
-     * The kernel counts from when the program that asked runs again, which on a busy host is long after the reply. Where names expire
-     * because they cannot be invalidated, half of the time is left for that.
+     * The kernel counts from when the program that asked runs again, which on a busy host is long after the reply. Half of the
+     * time is left for that, because some names expire instead of being invalidated.
      */
     private long forKernel(long nanos) {
-        KernelCache cache = kernel;
-        return cache == null || cache.canInvalidateAllEntries() ? nanos : nanos / 2;
+        return kernel == null ? nanos : nanos / 2;
     }
 
     private boolean mayNotCache(InodeId directory) {
-        KernelCache cache = kernel;
-        return cache != null
-                && !cache.canInvalidateAllEntries()
-                && (kernelNames.isShared(directory) || changing.containsKey(directory));
+        return kernel != null && (kernelNames.isShared(directory) || changing.containsKey(directory));
     }
 
     /** Expires a name whose inode has changed, for kernels that would otherwise use old attributes. */
@@ -106,14 +98,10 @@ public final class NameNotices {
         if (kernelNames.changedElsewhere(parent)) {
             unused.add(parent);
         }
-        KernelCache cache = kernel;
-        if (cache == null) {
+        if (kernel == null) {
             return DONE;
         }
         boolean locked = changing.containsKey(parent);
-        if (locked && all(cache)) {
-            return DONE;
-        }
         CompletableFuture<Void> dropped = new CompletableFuture<>();
         drop(thread, parent, name, dropped);
         if (locked && kernelNames.leftNanos(parent) == 0) {
@@ -121,7 +109,7 @@ public final class NameNotices {
         }
         CompletableFuture<Void> unused = after(PATIENCE.toNanos()).thenRun(() -> {
             if (!dropped.isDone()) {
-                escalate(cache, parent, name, dropped);
+                escalate(parent, name, dropped);
             }
         });
         return dropped;
@@ -132,31 +120,22 @@ public final class NameNotices {
         if (unused.isEmpty()) {
             return List.of();
         }
-        List<InodeId> directories = unused.stream().filter(this::canDropAll).toList();
+        List<InodeId> directories = unused.stream().filter(this::hasExpired).toList();
         directories.forEach(unused::remove);
         return directories;
     }
 
     /** Whether {@link #directory} completes at once. */
-    private boolean canDropAll(InodeId directory) {
-        KernelCache cache = kernel;
-        return cache == null || cache.canInvalidateAllEntries() || kernelNames.leftNanos(directory) == 0;
+    private boolean hasExpired(InodeId directory) {
+        return kernel == null || kernelNames.leftNanos(directory) == 0;
     }
 
-    /** Invalidates all names of a directory. Completes when the kernel does not use them any more. */
+    /** Completes when the kernel does not use the names of a directory that it has cached so far. */
     public CompletableFuture<Void> directory(InodeId directory) {
-        KernelCache cache = kernel;
-        long left = cache == null ? 0 : kernelNames.leftNanos(directory);
-        return cache == null || left == 0 || all(cache) ? DONE : after(left);
+        return hasExpired(directory) ? DONE : after(kernelNames.leftNanos(directory));
     }
 
-    private void escalate(KernelCache cache, InodeId parent, Name name, CompletableFuture<Void> dropped) {
-        boolean all = all(cache);
-        LOG.debug("invalidating a name took too long; all names invalidated: {}", all);
-        if (all) {
-            dropped.complete(null);
-            return;
-        }
+    private void escalate(InodeId parent, Name name, CompletableFuture<Void> dropped) {
         // The ordered thread may be blocked by another directory's lock.
         drop(urgent, parent, name, dropped);
         completeWhenExpired(parent, dropped);
@@ -173,8 +152,7 @@ public final class NameNotices {
 
     /** A recent rename by this mount may have moved the stale cache entry to another name, which must expire as well. */
     private void dropped(InodeId parent, Name name, CompletableFuture<Void> dropped) {
-        KernelCache cache = kernel;
-        if (cache == null || dropped.isDone() || !kernelNames.hasMoved(parent, name) || all(cache)) {
+        if (dropped.isDone() || !kernelNames.hasMoved(parent, name)) {
             dropped.complete(null);
         } else {
             completeWhenExpired(parent, dropped);
@@ -198,27 +176,6 @@ public final class NameNotices {
                     notice.accept(cache);
                     return DONE;
                 });
-    }
-
-    /** Invalidates all names. A kernel that cannot do so uses them for up to a second. */
-    public void all() {
-        KernelCache cache = kernel;
-        if (cache != null) {
-            boolean unused = all(cache);
-        }
-    }
-
-    private boolean all(KernelCache cache) {
-        boolean all = cache.invalidateAllEntries();
-        if (all) {
-            allDropped.increment();
-        }
-        return all;
-    }
-
-    /** How often all names were invalidated. */
-    long allDropped() {
-        return allDropped.sum();
     }
 
     /** A local operation starts to change names of the directory: the kernel holds its lock until {@link #changed}. */

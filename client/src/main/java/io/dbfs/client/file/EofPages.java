@@ -23,6 +23,10 @@ public final class EofPages {
     @GuardedBy("lock")
     private final ShortReads shortReads = new ShortReads();
 
+    /** The largest size that was reported to the kernel since a short read has made it smaller. */
+    @GuardedBy("lock")
+    private long largestShown;
+
     private final InodeId inode;
     private final LongSupplier nanoTime;
 
@@ -66,7 +70,8 @@ public final class EofPages {
             long nowNanos = nanoTime.getAsLong();
             boolean admitted = shortReads.admits(read, end, now, kernel.isHeld(inode), nowNanos);
             if (admitted) {
-                kernel.answering(inode);
+                kernel.answering(inode, largestShown > end || ShortReads.isBeyond(read, end));
+                largestShown = Math.min(largestShown, end);
             } else {
                 shortReads.refuse(read, now, nowNanos);
                 kernel.hold(inode);
@@ -87,6 +92,15 @@ public final class EofPages {
     public long reportableSize(long size) {
         synchronized (lock) {
             return zeros.reportableSize(size, nanoTime.getAsLong());
+        }
+    }
+
+    /** Records a size that is being reported to the kernel. Returns whether it is larger than those before. */
+    public boolean show(long size) {
+        synchronized (lock) {
+            boolean grows = size > largestShown;
+            largestShown = Math.max(largestShown, size);
+            return grows;
         }
     }
 

@@ -11,6 +11,7 @@ import io.dbfs.common.model.Extent;
 import io.dbfs.common.model.Identity;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * those of the file's {@link FileState}.
  */
 public final class LocalWrites {
+    /** How long background commits wait for the rest of an append. It may have none, if it ended at a page boundary. */
+    private static final long REST_OF_APPEND_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final Object lock;
 
     @GuardedBy("lock")
@@ -26,6 +30,12 @@ public final class LocalWrites {
     private final WriteErrors errors;
     private final UploadContext sender;
     private final FileServices services;
+
+    @GuardedBy("lock")
+    private WriteMode lastMode = WriteMode.POSITIONED;
+
+    @GuardedBy("lock")
+    private long firstPartNanos;
 
     LocalWrites(Object lock, FileContents contents, WriteErrors errors, UploadContext sender, FileServices services) {
         this.lock = lock;
@@ -43,16 +53,19 @@ public final class LocalWrites {
      * @param knownErrors number of {@link WriteErrors} when the program's request began
      * @throws FsException the last error, if there are newer ones; EFBIG; EPERM
      */
-    public WriteResult write(
-            WriteBatch.Kind kind, long offset, ByteBuffer source, int chunkSizeBytes, long knownErrors) {
+    public WriteResult write(WriteMode mode, long offset, ByteBuffer source, int chunkSizeBytes, long knownErrors) {
         synchronized (lock) {
             // Data may have been lost while the program waited for room, and this write may build on it.
             errors.requireNoneSince(knownErrors);
+            WriteBatch.Kind kind = mode == WriteMode.POSITIONED ? WriteBatch.Kind.POSITIONED : WriteBatch.Kind.APPENDED;
             long position = kind == WriteBatch.Kind.APPENDED ? contents.size() : offset;
             requireSize(position, source.remaining());
             contents.attributes().flags().requireWrite(position, contents.size());
             WriteBatch last = contents.batches().peekLast();
-            boolean commitDue = last != null && !last.isClosed() && !last.takes(kind, services.limits());
+            boolean commitDue = last != null
+                    && !last.isClosed()
+                    && !last.takes(kind, services.limits())
+                    && !(kind == last.kind() && lastMode == WriteMode.APPEND_FIRST_PART);
             if (last == null || last.isClosed() || commitDue) {
                 if (commitDue) {
                     last.close();
@@ -81,6 +94,10 @@ public final class LocalWrites {
             }
             last.wrote(end, services.time().epochNanos());
             contents.grow(end);
+            lastMode = mode;
+            if (mode == WriteMode.APPEND_FIRST_PART) {
+                firstPartNanos = services.time().monotonicNanos();
+            }
             return new WriteResult.Accepted(last, last.freezeSendable(), commitDue);
         }
     }
@@ -175,6 +192,23 @@ public final class LocalWrites {
     public @Nullable WriteBatch newest() {
         synchronized (lock) {
             return contents.batches().peekLast();
+        }
+    }
+
+    /**
+     * As {@link #newest}, but does not end between the parts of one append, where the data of another mount could then be put.
+     */
+    public @Nullable WriteBatch newestComplete() {
+        synchronized (lock) {
+            if (lastMode == WriteMode.APPEND_FIRST_PART
+                    && services.time().monotonicNanos() - firstPartNanos < REST_OF_APPEND_NANOS) {
+                return newestClosed();
+            }
+            WriteBatch last = contents.batches().peekLast();
+            if (last != null && lastMode == WriteMode.APPEND_LAST_PART) {
+                last.close();
+            }
+            return last;
         }
     }
 

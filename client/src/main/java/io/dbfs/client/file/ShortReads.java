@@ -1,5 +1,6 @@
 package io.dbfs.client.file;
 
+import io.dbfs.natives.MemoryPages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * if the file changes again, because the program would then get the error. Guarded by the lock of the file's {@link FileState}.
  */
 public final class ShortReads {
-    private static final long PAGE_BYTES = 4096;
+    private static final long PAGE_BYTES = MemoryPages.BYTES;
     /**
      * Limit of refused reads, enough for the read-ahead of several programs. The oldest is forgotten first, and may then be
      * refused again.
@@ -63,7 +64,12 @@ public final class ShortReads {
      * @param contested the file was changed remotely a moment ago, or since the read arrived
      */
     public static boolean isOrdinary(Read read, long end, boolean contested) {
-        return !contested && read.to <= (end + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
+        return !contested && !isBeyond(read, end);
+    }
+
+    /** Whether a read includes whole pages after the end of the file, so that the kernel must have assumed a larger size. */
+    static boolean isBeyond(Read read, long end) {
+        return read.to > (end + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.dbfs.client.file;
 
 import io.dbfs.client.coherence.Span;
+import io.dbfs.natives.MemoryPages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * kernel until the page is dropped. Guarded by the lock of the file's {@link FileState}.
  */
 public final class ZeroFilledTail {
-    private static final long PAGE_BYTES = 4096;
+    private static final long PAGE_BYTES = MemoryPages.BYTES;
     private static final long NONE = Long.MAX_VALUE;
     /** Limit for withholding a size. Dropping a page takes long while it is being read from slow nodes. */
     public static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -20,25 +20,32 @@ import org.slf4j.LoggerFactory;
 /**
  * Prevents the kernel from returning zeros as data where an open file has grown; see {@link ZeroFilledTail}. Thread-safe.
  *
- * <p>The kernel ignores attributes that it requested before a page invalidation. So a size that it would ignore is not reported
- * at all: a program that sees it in fstat(2) could not read up to it. For the same reason, files opened while another mount
- * writes them bypass the kernel's pages.
+ * <p>The kernel ignores attributes that it requested before an invalidation, but still passes them to fstat(2). So that a program
+ * can read up to the size that it has seen, notices pause after a larger size was reported. That pause does not delay
+ * the writer, because the kernel may not cache the attributes of a file that another mount is writing. Files that are opened in
+ * this state bypass the kernel's pages.
  */
 public final class EofPageGuard {
     private static final Logger LOG = LoggerFactory.getLogger(EofPageGuard.class);
     /** How long a file counts as contested after a remote change, because more changes are likely. */
     private static final long CONTESTED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A change this close to the end of a contested period begins a new one, because a concurrent reply may have seen that end. */
+    private static final long GAP_NANOS = CONTESTED_NANOS / 2;
+
     /** As many files as a mount gets invalidations for. */
     private static final long CONTESTED_MAX = 65_536;
 
     private final KernelNotices kernel;
     private final LongSupplier nanoTime;
-    /** Time of the last remote change per file, also of closed ones: a program may reopen the file for each read. */
-    private final Cache<InodeId, Long> changedNanos = Caffeine.newBuilder()
+    /** The last remote change per file, also of closed ones: a program may reopen the file for each read. */
+    private final Cache<InodeId, RemoteChange> changes = Caffeine.newBuilder()
             .maximumSize(CONTESTED_MAX)
             .executor(Runnable::run)
             .build();
+
+    /** @param invalidated completes when the kernel has no attributes from before the file became contested */
+    private record RemoteChange(long nanos, boolean isFirst, CompletableFuture<Void> invalidated) {}
 
     public EofPageGuard(KernelNotices kernel, LongSupplier nanoTime) {
         this.kernel = kernel;
@@ -53,29 +60,33 @@ public final class EofPageGuard {
         return isContested(file.inode()) && kernel.mapsDirectFiles();
     }
 
-    private boolean isContested(InodeId inode) {
-        Long changed = changedNanos.getIfPresent(inode);
-        return changed != null && nanoTime.getAsLong() - changed < CONTESTED_NANOS;
+    /** Whether another mount has just changed the file. The kernel must not cache its attributes then. */
+    public boolean isContested(InodeId inode) {
+        return isRecent(changes.getIfPresent(inode), nanoTime.getAsLong());
+    }
+
+    private static boolean isRecent(@Nullable RemoteChange change, long nowNanos) {
+        return change != null && nowNanos - change.nanos() < CONTESTED_NANOS;
     }
 
     /**
      * Called after the kernel requested data up to {@code wanted} and the read ended at {@code end}.
      *
-     * @param changes number of remote changes when the read began
+     * @param remoteChanges number of remote changes when the read began
      * @return whether the file still ends there; if not, the read must continue
      */
-    public boolean endsAt(OpenFile file, long end, long wanted, int changes) {
-        return file.eofPages().endsAt(end, wanted, changes);
+    public boolean endsAt(OpenFile file, long end, long wanted, int remoteChanges) {
+        return file.eofPages().endsAt(end, wanted, remoteChanges);
     }
 
     /**
      * Called before a read of [offset, wanted) into the kernel's pages returns only the data before {@code end}, the end of the
      * file; see {@link ShortReads}.
      *
-     * @param changes number of remote changes when the read arrived
+     * @param remoteChanges number of remote changes when the read arrived
      * @throws FsException EIO, which makes the kernel repeat the read and does not reach the program
      */
-    public void answerShort(OpenFile file, long offset, long end, long wanted, int changes) {
+    public void answerShort(OpenFile file, long offset, long end, long wanted, int remoteChanges) {
         if (!kernel.isAttached()) {
             return;
         }
@@ -84,7 +95,7 @@ public final class EofPageGuard {
         boolean contested = isContested(inode);
         // One reply at a time, because the kernel uses the size from the first one.
         kernel.awaitAnswered(inode);
-        boolean admitted = file.eofPages().admitsShortRead(read, end, contested, changes, kernel);
+        boolean admitted = file.eofPages().admitsShortRead(read, end, contested, remoteChanges, kernel);
         if (!admitted) {
             throw new FsException(Errno.EIO, "the kernel may assume that " + inode + " is longer than " + end);
         }
@@ -107,14 +118,30 @@ public final class EofPageGuard {
 
     /** The same for a file that is not open. */
     public CompletableFuture<Void> changedElsewhere(InodeId inode) {
-        changedNanos.put(inode, nanoTime.getAsLong());
-        return kernel.contents(inode);
+        CompletableFuture<Void> first = new CompletableFuture<>();
+        RemoteChange change = changes.asMap().compute(inode, (key, last) -> {
+            long now = nanoTime.getAsLong();
+            return last != null && isRecent(last, now + GAP_NANOS)
+                    ? new RemoteChange(now, false, last.invalidated())
+                    : new RemoteChange(now, true, first);
+        });
+        if (change.isFirst()) {
+            CompletableFuture<Void> unused =
+                    kernel.contents(inode).whenComplete((done, failure) -> first.complete(null));
+        } else {
+            kernel.pages(inode);
+        }
+        return change.invalidated();
     }
 
-    /** The size to report to the kernel for a file of this size. */
+    /** The size to report to the kernel for a file of this size. May wait briefly for notices in progress. */
     public long reportableSize(OpenFile file, long size) {
         dropBefore(file, size);
-        return file.eofPages().reportableSize(size);
+        long reportable = file.eofPages().reportableSize(size);
+        if (file.eofPages().show(reportable) && isContested(file.inode())) {
+            kernel.reportingGrowth(file.inode());
+        }
+        return reportable;
     }
 
     /**

@@ -6,14 +6,20 @@ import io.dbfs.client.read.ReadAhead;
 /**
  * One open(2) of a regular file.
  *
- * @param usesPages whether reads and writes go through the kernel's page cache
+ * @param flags those of the open; each write has its own
+ * @param directIo whether the kernel was told to bypass its page cache
  * @param namesSync makes the mount's changes of names durable
  */
 public record FileHandle(
         OpenFile file,
         OpenFlags flags,
-        boolean usesPages,
+        boolean directIo,
         ReadAhead readAhead,
         WriteErrors.Cursor errors,
         Runnable namesSync,
-        DropBehind dropBehind) {}
+        DropBehind dropBehind) {
+    /** Whether a read or write with these flags goes through the kernel's page cache. */
+    public boolean usesPages(OpenFlags current) {
+        return !directIo && !current.isDirect();
+    }
+}

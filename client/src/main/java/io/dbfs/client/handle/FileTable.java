@@ -5,6 +5,9 @@ import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.model.Identity;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,6 +15,12 @@ import org.slf4j.LoggerFactory;
 /** Opens a mount's files, and commits their data when they are closed. Thread-safe. */
 public final class FileTable {
     private static final Logger LOG = LoggerFactory.getLogger(FileTable.class);
+
+    /** Beyond this limit, a close syncs the file itself. */
+    private static final int UNSYNCED_MAX = 16_384;
+
+    /** Closed files with chunks that a slow or failed node has not confirmed. */
+    private final Map<InodeId, Identity> unsynced = new ConcurrentHashMap<>();
 
     private final OpenFiles open;
     private final FileFactory factory;
@@ -32,8 +41,46 @@ public final class FileTable {
     /** Removes a user. Blocks until written data is committed. */
     public void close(OpenFile file) {
         commitAtClose(file);
+        if (!file.isOrphan() && !file.writer().isDurable()) {
+            rememberUnsynced(file);
+        }
         if (open.release(file) && file.isOrphan()) {
+            unsynced.remove(file.inode());
             orphanClosed.accept(file.inode());
+        }
+    }
+
+    private void rememberUnsynced(OpenFile file) {
+        if (unsynced.size() < UNSYNCED_MAX) {
+            unsynced.put(file.inode(), file.identity());
+            return;
+        }
+        try {
+            file.writer().flush(true);
+        } catch (FsException e) {
+            LOG.warn("{} is on fewer disks than min_replicas requires: {}", file.inode(), e.getMessage());
+        }
+    }
+
+    /** Opens each file that was not durable when it was closed. It is visited again later unless the visitor has synced it. */
+    public void forEachUnsyncedClosed(Consumer<OpenFile> visitor) {
+        for (InodeId inode : List.copyOf(unsynced.keySet())) {
+            Identity identity = unsynced.get(inode);
+            if (identity == null) {
+                continue;
+            }
+            OpenFile file = open(identity);
+            try {
+                // The chunks that were pending are forgotten, so the sync must ask the cluster for them.
+                file.contentsChangedRemotely();
+                long errors = file.errors().count();
+                visitor.accept(file);
+                if (file.errors().count() == errors) {
+                    unsynced.remove(inode, identity);
+                }
+            } finally {
+                close(file);
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import io.dbfs.common.fs.HandleId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Notes the operations that may wait, while they run. As thread-safe as the filesystem behind it. */
 public final class TrackedFileSystem extends ForwardingFileSystem {
@@ -201,11 +202,12 @@ public final class TrackedFileSystem extends ForwardingFileSystem {
     }
 
     @Override
-    public void write(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+    public void write(
+            Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
         ThreadOperation operation = operations.begin("write", inode, caller);
         try {
             int count = source.remaining();
-            super.write(caller, inode, handle, offset, source);
+            super.write(caller, inode, handle, offset, source, flags);
             operation.transferred(count);
         } finally {
             operation.end();

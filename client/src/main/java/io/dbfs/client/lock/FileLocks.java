@@ -110,9 +110,9 @@ public final class FileLocks {
         owners.unlock(owner, lock);
     }
 
-    /** See {@link OwnerLocks#closeOwner}. */
-    public void closeOwner(LockOwner owner) {
-        owners.closeOwner(owner);
+    /** See {@link OwnerLocks#closingOwner}. */
+    public Runnable closingOwner(LockOwner owner) {
+        return owners.closingOwner(owner);
     }
 
     /** See {@link OwnerLocks#closing}. */

@@ -163,13 +163,28 @@ final class OwnerLocks {
     }
 
     /**
-     * Releases all fcntl locks of an owner on a file, because it closed a descriptor.
+     * Starts to release all fcntl locks of an owner on a file, because it is closing a descriptor. Does not block.
      *
-     * @throws FsException EIO if they were lost before
+     * @return releases them; throws EIO if they were lost before
      */
-    void closeOwner(LockOwner owner) {
+    Runnable closingOwner(LockOwner owner) {
+        List<Identity> closed = identities.closing(owner);
+        if (closed.isEmpty()) {
+            return () -> {};
+        }
+        CompletableFuture<Void> ending = endings.begin(owner.inode());
+        return () -> {
+            try {
+                releaseClosed(closed);
+            } finally {
+                ending.complete(null);
+            }
+        };
+    }
+
+    private static void releaseClosed(List<Identity> closed) {
         List<FsException> failures = new ArrayList<>();
-        for (Identity identity : identities.closing(owner)) {
+        for (Identity identity : closed) {
             try {
                 if (identity.file().locks().isLost(identity.owner())) {
                     // Once the owner is notified, data written under the lost locks could be committed: let it fail

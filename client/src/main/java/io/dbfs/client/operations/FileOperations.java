@@ -2,6 +2,7 @@ package io.dbfs.client.operations;
 
 import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.file.WriteErrors;
+import io.dbfs.client.file.WriteMode;
 import io.dbfs.client.handle.DropBehind;
 import io.dbfs.client.handle.FileHandle;
 import io.dbfs.client.handle.FileTable;
@@ -15,7 +16,6 @@ import io.dbfs.client.namespace.NameOperations;
 import io.dbfs.client.read.FileReader;
 import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.client.write.ContentsChange;
-import io.dbfs.client.write.FileWriter;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -33,10 +33,13 @@ import io.dbfs.common.model.FileExtents;
 import io.dbfs.common.model.Identity;
 import io.dbfs.common.model.NameCommand;
 import io.dbfs.common.model.NameOutcome;
+import io.dbfs.natives.MemoryPages;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Operations on regular files by handle: open, read, write, flush, release. Thread-safe; blocks. */
@@ -187,12 +190,13 @@ public final class FileOperations {
         // Close-to-open consistency: the opener must see everything committed before.
         kernel.eofPages().free(file);
         boolean keepCache = kernel.pages().keepAt(file.inode(), file.contents().version());
-        // For appends, the kernel would use its cached file size, which may be outdated by other mounts.
-        boolean direct = flags.appends() || kernel.eofPages().isReadPastPages(file);
+        // The kernel would split appends at page boundaries, and cache them at the file size that it last saw.
+        boolean direct =
+                (flags.appends() && flags.writes()) || kernel.eofPages().isReadPastPages(file);
         HandleId handle = handles.add(new FileHandle(
                 file,
                 flags,
-                !direct && !flags.isDirect(),
+                direct,
                 files.readAhead(file),
                 file.errors().cursor(),
                 names.syncOf(file.inode()),
@@ -210,7 +214,9 @@ public final class FileOperations {
         if (handle.file().lacksMap()) {
             loadMap(handle.file());
         }
-        int count = handle.usesPages() ? readPages(handle, offset, target) : readCurrent(handle, offset, target);
+        int count = handle.usesPages(handle.flags())
+                ? readPages(handle, offset, target)
+                : readCurrent(handle, offset, target);
         if (count > 0 && !handle.flags().keepsAccessTime()) {
             stats.atimes().read(handle.file());
         }
@@ -250,33 +256,52 @@ public final class FileOperations {
         return handle.file().reader().read(offset, target, handle.readAhead());
     }
 
-    public void write(Caller caller, HandleId id, long offset, ByteBuffer source) {
+    /** As {@link FileSystem#write}. */
+    public void write(Caller caller, HandleId id, long offset, ByteBuffer source, OptionalInt currentFlags) {
         FileHandle handle = handles.get(id);
-        dropCapability(caller, handle.file());
+        OpenFile file = handle.file();
+        OpenFlags flags = currentFlags.isPresent() ? new OpenFlags(currentFlags.getAsInt()) : handle.flags();
+        dropCapability(caller, file);
         int count = source.remaining();
-        write(handle, offset, source, handle.flags().appends());
-        if (!handle.usesPages()) {
-            kernel.eofPages().extendedPastPages(handle.file());
+        if (!handle.usesPages(flags)) {
+            write(handle, offset, source, flags.appends() ? WriteMode.APPEND : WriteMode.POSITIONED);
+            kernel.eofPages().extendedPastPages(file);
+        } else if (flags.appends()) {
+            appendThroughPages(handle, offset, source);
         } else {
-            kernel.eofPages().extendedHere(handle.file(), offset + count);
+            write(handle, offset, source, WriteMode.POSITIONED);
+            kernel.eofPages().extendedHere(file, offset + count);
             handle.dropBehind()
                     .wrote(offset, count)
-                    .ifPresent(span -> kernel.notices().unneeded(handle.file().inode(), span));
+                    .ifPresent(span -> kernel.notices().unneeded(file.inode(), span));
+        }
+        if (flags.syncs()) {
+            sync(file, handle.errors(), handle.namesSync());
         }
     }
 
+    /** For a descriptor that got O_APPEND after its open. The kernel has cached the data at the offset, which may be wrong. */
+    private void appendThroughPages(FileHandle handle, long offset, ByteBuffer source) {
+        OpenFile file = handle.file();
+        long end = offset + source.remaining();
+        boolean mayBeSplit = offset % MemoryPages.BYTES != 0 && end % MemoryPages.BYTES == 0;
+        write(handle, offset, source, mayBeSplit ? WriteMode.APPEND_FIRST_PART : WriteMode.APPEND_LAST_PART);
+        kernel.eofPages().extendedHere(file, end);
+        kernel.pages().lost(file.inode());
+        if (file.contents().sizeBytes() != end) {
+            CompletableFuture<Void> unused = kernel.notices().contents(file.inode());
+        }
+    }
+
+    /** The kernel follows this with an fsync if one is needed. */
     public void writePages(HandleId id, long offset, ByteBuffer source) {
-        write(handles.get(id), offset, source, false);
+        write(handles.get(id), offset, source, WriteMode.POSITIONED);
     }
 
-    private void write(FileHandle handle, long offset, ByteBuffer source, boolean append) {
+    private void write(FileHandle handle, long offset, ByteBuffer source, WriteMode mode) {
         locks.requireKept(handle.file());
-        FileWriter writer = handle.file().writer();
         handle.file().errors().check(handle.errors());
-        writer.write(offset, source, append);
-        if (handle.flags().syncs()) {
-            sync(handle.file(), handle.errors(), handle.namesSync());
-        }
+        handle.file().writer().write(offset, source, mode);
     }
 
     /** Makes everything durable. Fails only with errors allowed for fsync(2), which excludes ETIMEDOUT. */
@@ -336,21 +361,34 @@ public final class FileOperations {
     }
 
     /**
-     * syncfs(2). Closed files need nothing: they are committed, and their chunks are on disk.
+     * syncfs(2).
      *
      * @throws FsException the first failure, after all files were tried
      */
     public void syncAll() {
         List<FsException> failures = new ArrayList<>();
-        files.forEach(file -> {
-            WriteErrors.Cursor before = file.errors().cursor();
-            try {
-                sync(file, before, names.syncOf(file.inode()));
-            } catch (FsException e) {
-                failures.add(e);
-            }
-        });
+        files.forEach(file -> trySync(file, failures));
+        files.forEachUnsyncedClosed(file -> trySync(file, failures));
         names.syncOf(InodeId.ROOT).run();
+        throwFirst(failures);
+    }
+
+    /** Makes the closed files durable that some of their nodes had not confirmed at the close. Fails as {@link #syncAll}. */
+    public void syncClosed() {
+        List<FsException> failures = new ArrayList<>();
+        files.forEachUnsyncedClosed(file -> trySync(file, failures));
+        throwFirst(failures);
+    }
+
+    private void trySync(OpenFile file, List<FsException> failures) {
+        try {
+            sync(file, file.errors().cursor(), () -> {});
+        } catch (FsException e) {
+            failures.add(e);
+        }
+    }
+
+    private static void throwFirst(List<FsException> failures) {
         if (!failures.isEmpty()) {
             throw failures.get(0);
         }

@@ -58,10 +58,9 @@ public final class RemoteInvalidations {
                 .toArray(CompletableFuture[]::new));
     }
 
-    /** Any name and identity may have changed. The kernel's attributes of closed files expire within a second. */
+    /** Any name and identity may have changed. The kernel's names, and its attributes of closed files, expire within a second. */
     public void allNames() {
         open.forEach(file -> identityChanged(file.inode()));
-        nameNotices.all();
     }
 
     /** The listener for changes of a cluster's files. */

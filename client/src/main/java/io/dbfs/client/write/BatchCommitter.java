@@ -48,6 +48,9 @@ final class BatchCommitter {
     /** Guarded by {@link #order}. */
     private final FileDurability durability;
 
+    /** See {@link #isDurable}. Written under {@link #order}. */
+    private volatile boolean durable = true;
+
     BatchCommitter(InodeId inode, FileState file, HomeCluster home, WriteServices services) {
         this.inode = inode;
         this.file = file;
@@ -84,6 +87,11 @@ final class BatchCommitter {
                 syncStored();
             }
         });
+    }
+
+    /** Whether no committed chunk is waiting for the confirmation of a node. Does not block. */
+    boolean isDurable() {
+        return durable;
     }
 
     private void commitUpTo(WriteBatch last, boolean sync, long deadline) {
@@ -136,6 +144,7 @@ final class BatchCommitter {
         try {
             return action.get();
         } finally {
+            durable = durability.isComplete();
             order.unlock();
         }
     }

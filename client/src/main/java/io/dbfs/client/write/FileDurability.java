@@ -92,6 +92,11 @@ public final class FileDurability {
         return pending.size() > PENDING_MAX;
     }
 
+    /** Whether an fsync would find nothing to do, as far as this mount knows. */
+    boolean isComplete() {
+        return pending.isEmpty() && file.committed().unsyncedVersion() <= accounted;
+    }
+
     /** Durability of all chunks stored by this writer. */
     ContentsCommand.Durability state() {
         return new ContentsCommand.Durability(pending.isEmpty(), durable);

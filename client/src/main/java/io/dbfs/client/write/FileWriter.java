@@ -1,7 +1,7 @@
 package io.dbfs.client.write;
 
 import io.dbfs.client.file.FileState;
-import io.dbfs.client.file.WriteBatch;
+import io.dbfs.client.file.WriteMode;
 import io.dbfs.client.file.WriteResult;
 import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.client.upload.ChunkBuffer;
@@ -42,26 +42,26 @@ public final class FileWriter {
         this.committer = new BatchCommitter(inode, file, home, services);
     }
 
-    /** Writes all of {@code source}. {@code append}: at the end of the file at the time of the commit. */
-    public void write(long offset, ByteBuffer source, boolean append) {
+    /** Writes all of {@code source}. */
+    public void write(long offset, ByteBuffer source, WriteMode mode) {
         int end = source.limit();
         long position = offset;
         long knownErrors = file.errors().count();
         while (source.position() < end) {
             int count = Math.min(end - source.position(), PART_BYTES_MAX);
             source.limit(source.position() + count);
-            writePart(position, source, append ? WriteBatch.Kind.APPENDED : WriteBatch.Kind.POSITIONED, knownErrors);
+            writePart(position, source, mode, knownErrors);
             position += count;
         }
     }
 
-    private void writePart(long offset, ByteBuffer part, WriteBatch.Kind kind, long knownErrors) {
+    private void writePart(long offset, ByteBuffer part, WriteMode mode, long knownErrors) {
         // The first call sends a request.
         int chunkSizeBytes = home.sender().placements().chunkSizeBytes();
         long deadline =
                 services.time().monotonicNanos() + services.limits().timeout().toNanos();
         while (true) {
-            WriteResult result = file.writes().write(kind, offset, part, chunkSizeBytes, knownErrors);
+            WriteResult result = file.writes().write(mode, offset, part, chunkSizeBytes, knownErrors);
             if (result.isCommitDue()) {
                 services.flusher().commitSoon(this);
             }
@@ -144,9 +144,14 @@ public final class FileWriter {
         committer.commit(file.writes().newest(), sync);
     }
 
+    /** Whether everything that this writer has committed is known to be as durable as after an fsync. Does not block. */
+    public boolean isDurable() {
+        return committer.isDurable();
+    }
+
     /** Like {@link #flush}, called by the timer. */
     void commitInBackground() {
-        committer.commit(file.writes().newest(), false);
+        committer.commit(file.writes().newestComplete(), false);
     }
 
     /** Commits only the batches that are closed to writes. */

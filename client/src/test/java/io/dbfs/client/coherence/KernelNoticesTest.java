@@ -44,7 +44,7 @@ final class KernelNoticesTest {
         boolean told = during.isDone() || kernel.notices.contains(FILE.toString());
         assertFalse(notices.isHeld(FILE) && told, "as long as it is held, which is not for long on a slow machine");
         assertTrue(other.isDone());
-        notices.answering(FILE);
+        notices.answering(FILE, false);
         notices.answered(FILE);
         assertTrue(during.isDone());
         runWaiting();

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.client.RecordingKernel;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.common.model.EntryName;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Invalidation of names in the kernel and their cache time, on a thread controlled by the test. */
@@ -23,7 +23,8 @@ final class NameNoticesTest {
 
     private final RecordingKernel kernel = new RecordingKernel();
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
-    private final NameNotices notices = new NameNotices(waiting::add, Runnable::run, () -> 0L);
+    private final AtomicLong now = new AtomicLong();
+    private final NameNotices notices = new NameNotices(waiting::add, Runnable::run, now::get);
 
     NameNoticesTest() {
         notices.attach(kernel);
@@ -44,30 +45,7 @@ final class NameNoticesTest {
     }
 
     @Test
-    void allNamesAreDroppedWhereAnOperationOfThisMountHoldsTheDirectory() {
-        notices.changing(DIRECTORY);
-        notices.changing(DIRECTORY);
-        notices.changed(DIRECTORY);
-        assertTrue(notices.entry(DIRECTORY, NAME).isDone());
-        assertEquals(List.of("*"), kernel.notices);
-        assertEquals(1, notices.allDropped());
-
-        notices.changed(DIRECTORY);
-        CompletableFuture<Void> unused = notices.entry(DIRECTORY, NAME);
-        runWaiting();
-        assertTrue(kernel.notices.contains(DIRECTORY + "/" + NAME), kernel.notices::toString);
-    }
-
-    @Test
-    void allNamesAreDroppedWhenOneTakesTooLong() throws Exception {
-        notices.entry(DIRECTORY, NAME).get(1, TimeUnit.MINUTES);
-        assertEquals(List.of("*"), kernel.notices);
-        assertEquals(1, notices.allDropped());
-    }
-
-    @Test
-    void aKernelThatCannotDropAllNamesHasDroppedTheOne() throws Exception {
-        kernel.dropsNamesOneByOne = true;
+    void aNameInALockedDirectoryIsDroppedByAnotherThread() throws Exception {
         assertEquals(VALID_NANOS / 2, notices.cacheableNanos(DIRECTORY, () -> VALID_NANOS));
         notices.changing(DIRECTORY);
         notices.entry(DIRECTORY, NAME).get(1, TimeUnit.MINUTES);
@@ -75,20 +53,9 @@ final class NameNoticesTest {
     }
 
     @Test
-    void allNamesAreDroppedWhereTheOneWasMovedByThisMount() {
-        CompletableFuture<Void> dropped = notices.entry(DIRECTORY, NAME);
-        // The kernel holds the directory's lock already, and its request arrives after the invalidation.
-        notices.moves(new EntryName(DIRECTORY, NAME), OTHER);
-        runWaiting();
-        assertTrue(dropped.isDone());
-        assertTrue(kernel.notices.contains("*"), kernel.notices::toString);
-    }
-
-    @Test
     void aNameThatTheKernelCannotDropIsWaitedForUntilItIsNotBelieved() throws Exception {
         NameNotices stuck = new NameNotices(waiting::add, waiting::add, () -> 0L);
         stuck.attach(kernel);
-        kernel.dropsNamesOneByOne = true;
         assertEquals(VALID_NANOS / 2, stuck.cacheableNanos(DIRECTORY, () -> VALID_NANOS));
         stuck.changing(DIRECTORY);
         CompletableFuture<Void> dropped = stuck.entry(DIRECTORY, NAME);
@@ -97,35 +64,31 @@ final class NameNoticesTest {
     }
 
     @Test
-    void whereOthersChangeNamesAKernelThatCannotDropAllAsksEachTime() {
-        kernel.dropsNamesOneByOne = true;
+    void namesOfASharedDirectoryAreNotCached() {
         CompletableFuture<Void> unused = notices.entry(DIRECTORY, NAME);
         assertEquals(0, notices.cacheableNanos(DIRECTORY, () -> VALID_NANOS));
         notices.changing(DIRECTORY);
         assertTrue(notices.entry(DIRECTORY, NAME).isDone(), "names that the kernel has not cached need no wait");
         assertEquals(VALID_NANOS / 2, notices.cacheableNanos(OTHER, () -> VALID_NANOS));
-
-        kernel.dropsNamesOneByOne = false;
-        assertEquals(VALID_NANOS, notices.cacheableNanos(DIRECTORY, () -> VALID_NANOS));
     }
 
     @Test
     void aDirectoryIsUnusedAfterManyChangesWithoutALookup() {
+        notices.cacheableNanos(DIRECTORY, () -> VALID_NANOS);
         changeNames(KernelNames.UNUSED_CHANGES - 1);
         notices.cacheableNanos(DIRECTORY, () -> VALID_NANOS);
         changeNames(KernelNames.UNUSED_CHANGES - 1);
         assertEquals(List.of(), notices.unusedDirectories());
         changeNames(1);
-        kernel.dropsNamesOneByOne = true;
         assertEquals(List.of(), notices.unusedDirectories(), "the kernel may still use its names");
-        kernel.dropsNamesOneByOne = false;
+        now.addAndGet(2 * VALID_NANOS);
         assertEquals(List.of(DIRECTORY), notices.unusedDirectories());
         assertEquals(List.of(), notices.unusedDirectories(), "returned once");
         kernel.notices.clear();
         assertTrue(notices.directory(OTHER).isDone());
         assertEquals(List.of(), kernel.notices, "the kernel has none of its names");
         assertTrue(notices.directory(DIRECTORY).isDone());
-        assertEquals(List.of("*"), kernel.notices);
+        assertEquals(List.of(), kernel.notices, "its names have expired");
     }
 
     private void changeNames(int changes) {

@@ -273,7 +273,7 @@ final class OwnerLocksModelTest {
                 .removeIf(lock -> lock.kind() == Kind.POSIX
                         ? lock.fd().inode().equals(fd.inode())
                         : lock.fd().equals(fd));
-        locks.closeOwner(owner(program, Kind.POSIX, fd));
+        locks.closingOwner(owner(program, Kind.POSIX, fd)).run();
         locks.closing(fd.handle());
         tasks.add(() -> locks.closeHandle(fd.handle()));
         freeNumbers.add(fd.number());

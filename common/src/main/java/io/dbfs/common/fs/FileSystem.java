@@ -11,6 +11,7 @@ import io.dbfs.common.Name;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -122,8 +123,16 @@ public interface FileSystem extends AutoCloseable {
     /**
      * Writes all of {@code source}; under O_APPEND at the end of the file, whatever {@code offset} says. Data may stay buffered
      * until {@link #flush} or {@link #fsync}, which report deferred errors.
+     *
+     * @param flags the flags of this write, as in open(2). They differ from those of the open after fcntl(F_SETFL), with
+     *     pwritev2(2), and on a synchronous mount. Empty: those of the open
      */
-    void write(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source);
+    void write(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags);
+
+    /** Writes with the flags that the handle was opened with. */
+    default void write(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+        write(caller, inode, handle, offset, source, OptionalInt.empty());
+    }
 
     /**
      * Writes back dirty pages of shared mappings (mmap(2)) at {@code offset}, also under O_APPEND: the kernel may use any
@@ -206,10 +215,15 @@ public interface FileSystem extends AutoCloseable {
     }
 
     /**
-     * A descriptor of the owner is closed, which releases all its fcntl locks on the file (POSIX, fcntl). Locks of the open file
-     * description are released by {@link #release}.
+     * A descriptor of the owner is being closed, which releases all its fcntl locks on the file (POSIX, fcntl). Locks of the open
+     * file description are released by {@link #release}. Does not block. From now on, a request that conflicts with these locks
+     * waits for their release instead of being refused.
+     *
+     * @return releases the locks; must be run once, after {@link #flush}
      */
-    default void closeOwner(LockOwner owner) {}
+    default Runnable closingOwner(LockOwner owner) {
+        return () -> {};
+    }
 
     HandleId openDirectory(Caller caller, InodeId directory);
 
@@ -223,7 +237,7 @@ public interface FileSystem extends AutoCloseable {
 
     void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly);
 
-    /** syncfs(2): makes writes to all files that are open or just closed durable. */
+    /** syncfs(2): makes all writes durable, including those to closed files. */
     default void sync(Caller caller) {}
 
     Statistics statFilesystem(Caller caller, InodeId inode);

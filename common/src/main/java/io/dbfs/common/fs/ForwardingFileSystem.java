@@ -9,6 +9,7 @@ import io.dbfs.common.Name;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Passes every call on to another filesystem; subclasses change some. As thread-safe as that one. */
 public abstract class ForwardingFileSystem implements FileSystem {
@@ -139,8 +140,9 @@ public abstract class ForwardingFileSystem implements FileSystem {
     }
 
     @Override
-    public void write(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
-        delegate.write(caller, inode, handle, offset, source);
+    public void write(
+            Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
+        delegate.write(caller, inode, handle, offset, source, flags);
     }
 
     @Override
@@ -214,8 +216,8 @@ public abstract class ForwardingFileSystem implements FileSystem {
     }
 
     @Override
-    public void closeOwner(LockOwner owner) {
-        delegate.closeOwner(owner);
+    public Runnable closingOwner(LockOwner owner) {
+        return delegate.closingOwner(owner);
     }
 
     @Override

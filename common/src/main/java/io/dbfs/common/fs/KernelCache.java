@@ -29,17 +29,7 @@ public interface KernelCache {
      */
     void expireEntry(InodeId parent, Name name);
 
-    /** Drops a name's positive or negative entry. Waits while the directory is being changed. */
+    /** Drops a name's positive or negative entry. Only for a name that has changed, because the kernel also detaches the mounts
+     * below it and treats programs that were started from it as deleted. Waits while the directory is being changed. */
     void invalidateEntry(InodeId parent, Name name);
-
-    /**
-     * Makes the kernel look up every name again before its next use, including those of requests in progress. Does not block and
-     * may be called anywhere.
-     *
-     * @return {@link #canInvalidateAllEntries}; if false, nothing is done
-     */
-    boolean invalidateAllEntries();
-
-    /** Whether the kernel can drop all names: since Linux 6.16, unless overlayfs uses this mount as a layer. */
-    boolean canInvalidateAllEntries();
 }

@@ -13,6 +13,7 @@ import io.dbfs.fuse.Xattrs;
 import io.dbfs.fuse.libfuse.LibFuse;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import jnr.ffi.Pointer;
 import ru.serce.jnrfuse.FuseFillDir;
@@ -226,7 +227,13 @@ final class PathOperations extends FuseStubFS {
             if (NativeStructs.writesPages(info)) {
                 fileSystem.writePages(inode, handle, offset, NativeStructs.buffer(source, size));
             } else {
-                fileSystem.write(caller(), inode, handle, offset, NativeStructs.buffer(source, size));
+                fileSystem.write(
+                        caller(),
+                        inode,
+                        handle,
+                        offset,
+                        NativeStructs.buffer(source, size),
+                        OptionalInt.of(info.flags.get()));
             }
             return (int) size;
         });

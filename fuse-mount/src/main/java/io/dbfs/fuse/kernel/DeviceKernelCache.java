@@ -14,7 +14,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class DeviceKernelCache implements KernelCache {
     private static final int INVALIDATE_INODE = 2;
     private static final int INVALIDATE_ENTRY = 3;
-    private static final int INCREMENT_EPOCH = 8;
     private static final int MAX_NOTICE_BYTES = 512;
     /** An offset that selects attributes only, no pages. */
     private static final long ATTRIBUTES_ALONE = -1;
@@ -47,18 +45,13 @@ final class DeviceKernelCache implements KernelCache {
     private boolean closed;
 
     private final Predicate<Negotiation.Flag> agreed;
-    private final BooleanSupplier epochs;
     private final NodeIds nodes;
 
-    /**
-     * @param agreed the negotiated flags
-     * @param epochs see {@link Negotiation#epochs}
-     */
-    DeviceKernelCache(Outlet outlet, Predicate<Negotiation.Flag> agreed, BooleanSupplier epochs, NodeIds nodes) {
+    /** @param agreed the negotiated flags */
+    DeviceKernelCache(Outlet outlet, Predicate<Negotiation.Flag> agreed, NodeIds nodes) {
         this.nodes = nodes;
         this.outlet = outlet;
         this.agreed = agreed;
-        this.epochs = epochs;
     }
 
     @Override
@@ -90,20 +83,6 @@ final class DeviceKernelCache implements KernelCache {
         if (agreed.test(Negotiation.Flag.HAS_EXPIRE_ONLY)) {
             sendEntry(parent, name, EXPIRE_ONLY);
         }
-    }
-
-    @Override
-    public boolean canInvalidateAllEntries() {
-        return epochs.getAsBoolean();
-    }
-
-    @Override
-    public boolean invalidateAllEntries() {
-        if (!canInvalidateAllEntries()) {
-            return false;
-        }
-        send(notice -> notice.begin(INCREMENT_EPOCH));
-        return true;
     }
 
     /** Sends {@code struct fuse_notify_inval_entry_out} and the name. */

@@ -28,6 +28,7 @@ import io.dbfs.fuse.kernel.protocol.Negotiation;
 import io.dbfs.fuse.kernel.protocol.NodeIds;
 import io.dbfs.fuse.kernel.protocol.Requests;
 import io.dbfs.fuse.libfuse.Arguments;
+import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.fuse.libfuse.LibC;
 import io.dbfs.fuse.libfuse.LibFuse;
 import io.dbfs.fuse.libfuse.PrintedErrors;
@@ -66,7 +67,7 @@ public final class KernelMounter {
         TakenRequests taken = new TakenRequests(new ProcThreadStates(), descriptor, System::nanoTime);
         NodeIds nodes = new NodeIds(fileSystem.root());
         SessionHandlers beginning = new SessionHandlers(options, fileSystem);
-        DeviceKernelCache cache = new DeviceKernelCache(device, beginning::agreed, beginning::agreedEpochs, nodes);
+        DeviceKernelCache cache = new DeviceKernelCache(device, beginning::agreed, nodes);
         fileSystem.attach(cache);
         fileSystem.attach(taken);
         Requests requests = new Requests(
@@ -77,7 +78,9 @@ public final class KernelMounter {
                 new SplittableRandom().nextLong());
         Workers workers = new Workers(
                 device, taken, dispatcher(fileSystem, cache, options, beginning, requests), nodes, MAX_THREADS);
-        Mount mount = new SessionMount(directory, new KernelSession(libfuse, channel, workers, cache, requests));
+        Mount mount = new SessionMount(
+                directory,
+                new KernelSession(libfuse, channel, workers, cache, requests, KilledDaemons.mark(directory)));
         workers.start();
         try {
             Negotiation agreed = beginning.negotiated().get(INIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -57,8 +57,7 @@ public final class KernelRehearsal implements AutoCloseable {
         NodeIds nodes = new NodeIds(fileSystem.root());
         SessionHandlers beginning = new SessionHandlers(options, fileSystem);
         requests = new Requests((address, length) -> true, pid -> false, timer, new CallTimes(System::nanoTime), 0);
-        DeviceKernelCache cache =
-                new DeviceKernelCache((address, length) -> true, beginning::agreed, beginning::agreedEpochs, nodes);
+        DeviceKernelCache cache = new DeviceKernelCache((address, length) -> true, beginning::agreed, nodes);
         dispatcher = KernelMounter.dispatcher(fileSystem, cache, options, beginning, requests);
         request = new Request(memory.request(), nodes);
         reply = new Reply(memory, this::receive);

@@ -3,6 +3,7 @@ package io.dbfs.fuse.kernel;
 import io.dbfs.fuse.kernel.device.Workers;
 import io.dbfs.fuse.kernel.protocol.Requests;
 import io.dbfs.fuse.libfuse.KernelConnection;
+import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.fuse.libfuse.LibFuse;
 import java.time.Duration;
 import jnr.ffi.Pointer;
@@ -14,8 +15,16 @@ final class KernelSession implements KernelConnection {
     private final Workers workers;
     private final DeviceKernelCache cache;
     private final Requests requests;
+    private final KilledDaemons.Mark mark;
 
-    KernelSession(LibFuse libfuse, Pointer channel, Workers workers, DeviceKernelCache cache, Requests requests) {
+    KernelSession(
+            LibFuse libfuse,
+            Pointer channel,
+            Workers workers,
+            DeviceKernelCache cache,
+            Requests requests,
+            KilledDaemons.Mark mark) {
+        this.mark = mark;
         this.libfuse = libfuse;
         this.channel = channel;
         this.workers = workers;
@@ -39,5 +48,6 @@ final class KernelSession implements KernelConnection {
         cache.close();
         requests.close();
         libfuse.unmount("", channel);
+        mark.close();
     }
 }

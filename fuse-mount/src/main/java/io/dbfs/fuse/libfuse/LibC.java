@@ -12,6 +12,7 @@ public final class LibC {
             LibraryLoader.create(Functions.class).failImmediately().load("c");
     private static final Runtime RUNTIME = Runtime.getRuntime(FUNCTIONS);
 
+    private static final int MFD_CLOEXEC = 1;
     private static final int O_WRONLY = 1;
     private static final int O_APPEND = 0x400;
     /** PROT_READ | PROT_WRITE. */
@@ -26,6 +27,17 @@ public final class LibC {
     /** Whether the effective user is root. */
     public static boolean isRoot() {
         return FUNCTIONS.geteuid() == 0;
+    }
+
+    /** The size of the kernel's memory pages. */
+    public static int pageBytes() {
+        return FUNCTIONS.getpagesize();
+    }
+
+    /** Creates an empty file in memory, whose name shows in /proc: its descriptor, or the negated errno. */
+    static int createMemoryFile(String name) {
+        int descriptor = FUNCTIONS.memfd_create(name, MFD_CLOEXEC);
+        return descriptor >= 0 ? descriptor : -LastError.getLastError(RUNTIME);
     }
 
     /** open(2) for appending: the descriptor, or a negative number. */
@@ -105,6 +117,10 @@ public final class LibC {
     /** Native function names; public because the generated implementation is in another class loader. */
     public interface Functions {
         int geteuid();
+
+        int getpagesize();
+
+        int memfd_create(String name, int flags);
 
         int umount2(String path, int flags);
 

@@ -2,6 +2,7 @@ package io.dbfs.fuse.libfuse;
 
 import io.dbfs.common.Errno;
 import io.dbfs.fuse.MountException;
+import io.dbfs.fuse.MountTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,11 +61,16 @@ public final class Unmounter {
         }
     }
 
-    /** Unmounts even if the mount is in use; if permitted, pending calls of programs fail at once. */
-    void force() {
+    /**
+     * Unmounts even if the mount is in use; if permitted, pending calls of programs fail at once.
+     *
+     * @throws MountException if refused
+     */
+    public void force() {
         if (LibC.isRoot()) {
             requireGone(LibC.unmount(directory.toString(), MNT_FORCE | MNT_DETACH | UMOUNT_NOFOLLOW));
         } else {
+            MountTable.read().deviceAt(directory).ifPresent(KilledDaemons::abort);
             detach();
         }
     }

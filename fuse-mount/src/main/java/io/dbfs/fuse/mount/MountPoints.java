@@ -3,6 +3,7 @@ package io.dbfs.fuse.mount;
 import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.MountOptions;
 import io.dbfs.fuse.MountTable;
+import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.fuse.libfuse.LibC;
 import io.dbfs.fuse.libfuse.Unmounter;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +51,7 @@ public final class MountPoints {
     /** Removes a mount whose process has ended. Returns whether there was one. */
     public static boolean clearDeadMount(Path mountPoint) {
         Path directory = locate(mountPoint);
+        boolean unused = abortKilledDaemons();
         Optional<String> type = MountTable.read().fuseTypeAt(directory);
         if (type.isEmpty()) {
             return false;
@@ -56,9 +59,19 @@ public final class MountPoints {
         if (!isDead(directory)) {
             throw new MountException(directory + " is mounted already (" + type.get() + ")");
         }
-        Unmounter.of(directory).detach();
+        Unmounter.of(directory).force();
         LOG.info("mount: cleared a dead mount at {}", directory);
         return true;
+    }
+
+    /**
+     * Fails the calls that wait for daemons that were killed but cannot exit, also on mounts that were unmounted lazily. Returns
+     * whether there were such daemons.
+     */
+    public static boolean abortKilledDaemons() {
+        Set<String> devices = KilledDaemons.devices();
+        devices.forEach(KilledDaemons::abort);
+        return !devices.isEmpty();
     }
 
     /**
@@ -97,7 +110,8 @@ public final class MountPoints {
         }
         try {
             Path direct = parent.toRealPath().resolve(name);
-            return Files.isSymbolicLink(direct) ? direct.toRealPath() : direct;
+            // Even lstat(2) blocks on a mount whose daemon does not respond.
+            return typeAt(direct).isEmpty() && Files.isSymbolicLink(direct) ? direct.toRealPath() : direct;
         } catch (NoSuchFileException e) {
             throw new MountException("mount point " + mountPoint + " does not exist", e);
         } catch (IOException e) {
@@ -105,8 +119,14 @@ public final class MountPoints {
         }
     }
 
-    /** Whether the process that served the mount has ended. */
+    /** Whether the process that served the mount has exited or was killed. */
     public static boolean isDead(Path directory) {
+        if (MountTable.read()
+                .deviceAt(directory)
+                .filter(device -> KilledDaemons.devices().contains(device))
+                .isPresent()) {
+            return true;
+        }
         try {
             Files.readAttributes(directory, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             return false;

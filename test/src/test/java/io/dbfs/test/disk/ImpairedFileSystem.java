@@ -10,6 +10,7 @@ import io.dbfs.common.fs.HandleId;
 import io.dbfs.test.harness.Await;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.OptionalInt;
 
 /** Passes everything on to another filesystem, whose disk can be slow, full or broken for a time. Thread-safe. */
 final class ImpairedFileSystem extends ForwardingFileSystem {
@@ -43,9 +44,10 @@ final class ImpairedFileSystem extends ForwardingFileSystem {
     }
 
     @Override
-    public void write(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+    public void write(
+            Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
         change();
-        super.write(caller, inode, handle, offset, source);
+        super.write(caller, inode, handle, offset, source, flags);
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -145,9 +146,10 @@ final class VolatileFileSystem extends ForwardingFileSystem {
     }
 
     @Override
-    public synchronized void write(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+    public synchronized void write(
+            Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
         keep(inode, offset, source.remaining());
-        super.write(caller, inode, handle, offset, source);
+        super.write(caller, inode, handle, offset, source, flags);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.dbfs.common.fs.HandleId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -134,11 +135,12 @@ enum PlantedMistake {
         }
 
         @Override
-        public void write(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+        public void write(
+                Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
             if (appending.remove(handle) && isNextWrong()) {
-                super.write(caller, inode, handle, offset, source.duplicate());
+                super.write(caller, inode, handle, offset, source.duplicate(), flags);
             }
-            super.write(caller, inode, handle, offset, source);
+            super.write(caller, inode, handle, offset, source, flags);
         }
     }
 
@@ -148,9 +150,10 @@ enum PlantedMistake {
         }
 
         @Override
-        public void write(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+        public void write(
+                Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
             if (!isNextWrong()) {
-                super.write(caller, inode, handle, offset, source);
+                super.write(caller, inode, handle, offset, source, flags);
             }
         }
     }
@@ -161,12 +164,13 @@ enum PlantedMistake {
         }
 
         @Override
-        public void write(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+        public void write(
+                Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
             int half = source.remaining() / 2;
-            super.write(caller, inode, handle, offset, source.slice(source.position(), half));
+            super.write(caller, inode, handle, offset, source.slice(source.position(), half), flags);
             flush(inode, handle);
             source.position(source.position() + half);
-            super.write(caller, inode, handle, offset + half, source);
+            super.write(caller, inode, handle, offset + half, source, flags);
         }
     }
 

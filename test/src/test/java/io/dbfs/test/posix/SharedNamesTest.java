@@ -24,7 +24,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -107,16 +106,6 @@ final class SharedNamesTest {
 
     @Test
     void everyPairOfCallsIsSeenAlikeOnceBothHaveReturned(Pair pair, Path third) throws Exception {
-        everyPairOfCalls(pair, third);
-    }
-
-    @Test
-    @Tag("long")
-    void everyPairOfCallsIsSeenAlikeBelowOverlayfs(@Pair.BelowOverlayfs Pair pair, Path third) throws Exception {
-        everyPairOfCalls(pair, third);
-    }
-
-    private static void everyPairOfCalls(Pair pair, Path third) throws Exception {
         try (Rounds rounds = new Rounds(pair, third)) {
             for (Call here : Call.values()) {
                 for (Call there : Call.values()) {
@@ -131,16 +120,6 @@ final class SharedNamesTest {
 
     @Test
     void oneOfTwoRenamesOntoANameIsSeenOnBothMounts(Pair pair, Path third) throws Exception {
-        renamesOntoAName(pair, third);
-    }
-
-    @Test
-    @Tag("slow")
-    void oneOfTwoRenamesOntoANameIsSeenBelowOverlayfs(@Pair.BelowOverlayfs Pair pair, Path third) throws Exception {
-        renamesOntoAName(pair, third);
-    }
-
-    private static void renamesOntoAName(Pair pair, Path third) throws Exception {
         try (Rounds rounds = new Rounds(pair, third)) {
             for (int i = 0; i < ROUNDS_OF_RENAMES; i++) {
                 rounds.run(Call.RENAME_ONTO, Call.RENAME_ONTO, Start.FILE);

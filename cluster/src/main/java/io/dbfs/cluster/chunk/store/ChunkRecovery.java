@@ -31,13 +31,24 @@ final class ChunkRecovery {
 
     private final ChunkFiles files;
     private final ChunkSyncer syncer;
+    private final Opener opener;
     private final List<ChunkEntry> recent = new ArrayList<>();
     private Instant newest = Instant.MIN;
     private int pruneAt = RECENT_BEFORE_PRUNING;
     private long chunks;
     private long bytes;
 
+    /** Opens the file of a chunk for reading and syncing. */
+    interface Opener {
+        FileChannel open(Path file) throws IOException;
+    }
+
     ChunkRecovery(ChunkFiles files, ChunkSyncer syncer) {
+        this(files, syncer, file -> FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE));
+    }
+
+    ChunkRecovery(ChunkFiles files, ChunkSyncer syncer, Opener opener) {
+        this.opener = opener;
         this.files = files;
         this.syncer = syncer;
     }
@@ -114,15 +125,21 @@ final class ChunkRecovery {
     private void examine(ChunkEntry entry) throws IOException {
         ChunkFiles.Sealed chunk = files.find(entry.id());
         Path path = chunk.path();
-        FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        FileChannel file = opener.open(path);
         try {
             ChunkTrailer.read(file, chunk.format(), entry.id());
-        } catch (IOException e) {
+        } catch (ChunkTrailer.DamagedException e) {
             LOG.warn("deleted a torn chunk: {}", e.getMessage());
             file.close();
             Files.delete(path);
             chunks--;
             bytes -= entry.length();
+            return;
+        } catch (IOException e) {
+            // The error may be temporary, and this may be the last replica. The scrub reports it if it stays
+            // unreadable.
+            LOG.warn("chunk {} cannot be read and is kept: {}", entry.id(), e.toString());
+            file.close();
             return;
         }
         syncer.add(entry.id(), file);

@@ -19,6 +19,13 @@ record ChunkTrailer(ChunkFormat format, ChunkId id, int length, int[] checksums)
     /** What the trailer has beside the checksums. */
     static final int FIXED_BYTES = 8 + 4 + 4 + 8 + 4 + 4;
 
+    /** The file was read, and its size or its trailer is wrong. */
+    static final class DamagedException extends IOException {
+        private DamagedException(String message) {
+            super(message);
+        }
+    }
+
     ByteBuffer encode() {
         ByteBuffer encoded = ByteBuffer.allocate(format.trailerBytes(length));
         for (int checksum : checksums) {
@@ -52,7 +59,7 @@ record ChunkTrailer(ChunkFormat format, ChunkId id, int length, int[] checksums)
     static int lengthIn(FileChannel file, ChunkFormat format, ChunkId id) throws IOException {
         long size = file.size();
         return format.lengthInFileOf(size)
-                .orElseThrow(() -> new IOException("chunk " + id + " has a torn file of " + size + " bytes"));
+                .orElseThrow(() -> new DamagedException("chunk " + id + " has a torn file of " + size + " bytes"));
     }
 
     /**
@@ -72,7 +79,7 @@ record ChunkTrailer(ChunkFormat format, ChunkId id, int length, int[] checksums)
                 && encoded.getInt() == length
                 && crc(encoded) == encoded.getInt();
         if (!whole) {
-            throw new IOException("chunk " + id + " has a damaged trailer");
+            throw new DamagedException("chunk " + id + " has a damaged trailer");
         }
         return new ChunkTrailer(format, id, length, checksums);
     }

@@ -197,6 +197,24 @@ class FileChunkStoreTest extends ChunkStoreContract {
     }
 
     @Test
+    void fileThatCannotBeReadAtStartIsKept() throws IOException {
+        ChunkBytes.write(store, ID, new byte[BLOCK]);
+        store.close();
+        ChunkFiles files = new ChunkFiles(root);
+        try (ChunkSyncer syncer = new ChunkSyncer(files, 1, 1, id -> {})) {
+            // Reads of a closed channel fail, as those of a failing disk do.
+            new ChunkRecovery(files, syncer, file -> {
+                        FileChannel unreadable = FileChannel.open(file);
+                        unreadable.close();
+                        return unreadable;
+                    })
+                    .run();
+        }
+        store = FileChunkStore.open(ChunkStoreOptions.of(root, 0));
+        assertEquals(BLOCK, store.length(ID));
+    }
+
+    @Test
     void foreignFilesAreLeftAlone() throws IOException {
         Path foreign = Files.createDirectory(root.resolve("lost+found")).resolve("notes.txt");
         Files.writeString(foreign, "mine");

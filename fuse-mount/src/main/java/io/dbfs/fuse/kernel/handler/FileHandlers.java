@@ -21,6 +21,7 @@ import io.dbfs.fuse.kernel.protocol.Reply;
 import io.dbfs.fuse.kernel.protocol.Request;
 import io.dbfs.fuse.kernel.protocol.RequestMemory;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Handles open files: open, read, write and release. */
 public final class FileHandlers {
@@ -133,14 +134,16 @@ public final class FileHandlers {
         long offset = in.u64();
         int size = in.u32();
         int writeFlags = in.u32();
-        in.skip(16);
+        in.skip(8);
+        int flags = in.u32();
+        in.skip(4);
         if ((writeFlags & WRITE_KILL_PRIVILEGES) != 0) {
             clearPrivileges(in.caller(), in.inode(), Optional.of(handle));
         }
         if ((writeFlags & WRITE_CACHED_PAGES) != 0) {
             fileSystem.writePages(in.inode(), handle, offset, in.data(size));
         } else {
-            fileSystem.write(in.caller(), in.inode(), handle, offset, in.data(size));
+            fileSystem.write(in.caller(), in.inode(), handle, offset, in.data(size), OptionalInt.of(flags));
         }
         reply.u32(size).u32(0).send();
     }
@@ -165,11 +168,12 @@ public final class FileHandlers {
     private void flush(Request in, Reply reply) {
         HandleId handle = in.handle();
         in.skip(8);
-        LockOwner owner = new LockOwner(in.inode(), handle, in.u64());
+        Runnable releaseLocks = fileSystem.closingOwner(new LockOwner(in.inode(), handle, in.u64()));
+        reply.pending().allowAbandon();
         try {
             fileSystem.flush(in.inode(), handle);
         } finally {
-            fileSystem.closeOwner(owner);
+            releaseLocks.run();
         }
         reply.send();
     }

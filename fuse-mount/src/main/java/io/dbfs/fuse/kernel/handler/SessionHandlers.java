@@ -22,7 +22,6 @@ public final class SessionHandlers {
     private final int maxBackground;
     private final Set<Negotiation.Flag> unwanted;
     private final CompletableFuture<Negotiation> negotiated = new CompletableFuture<>();
-    private volatile boolean overlaid;
 
     /** ACLs require the kernel's permission checks; if the filesystem does not support locks, the kernel handles them. */
     public SessionHandlers(MountOptions options, FileSystem fileSystem) {
@@ -57,20 +56,6 @@ public final class SessionHandlers {
         return agreement != null && agreement.has(flag);
     }
 
-    /** Whether the kernel can invalidate all names at once; false before INIT, and if overlayfs uses the mount. */
-    public boolean agreedEpochs() {
-        Negotiation agreement = agreement();
-        return agreement != null && agreement.epochs() && !overlaid;
-    }
-
-    /**
-     * Overlayfs has a layer on this mount. It keeps looked-up dentries, and returns ESTALE for them permanently after the kernel
-     * has invalidated all names (fs/overlayfs/super.c, ovl_revalidate_real).
-     */
-    void overlaid() {
-        overlaid = true;
-    }
-
     /** Whether the kernel supports version 7.minor; false before INIT. */
     boolean speaks(int minor) {
         Negotiation agreement = agreement();
@@ -81,7 +66,7 @@ public final class SessionHandlers {
         return negotiated.isCompletedExceptionally() ? null : negotiated.getNow(null);
     }
 
-    /** Linux 6.18 only sends this to mounts on block devices and to virtiofs; for others it handles syncfs(2) itself. */
+    /** Only sent if {@link Negotiation.Flag#HAS_SYNCFS} was negotiated. */
     private void syncFilesystem(Request in, Reply reply) {
         fileSystem.sync(in.caller());
         reply.send();

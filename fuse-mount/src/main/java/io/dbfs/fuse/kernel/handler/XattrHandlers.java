@@ -76,9 +76,6 @@ public final class XattrHandlers {
     /** ACLs are only accepted if the kernel enforces them. */
     private byte[] name(Request in) {
         byte[] name = in.text();
-        if (Xattrs.isOfOverlay(name)) {
-            session.overlaid();
-        }
         return Xattrs.isAccessList(name) && session.agreed(Flag.POSIX_ACL) ? name : Xattrs.requireSupported(name);
     }
 

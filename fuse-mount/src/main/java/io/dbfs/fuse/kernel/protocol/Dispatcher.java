@@ -66,8 +66,8 @@ public final class Dispatcher {
         @Nullable Opcode opcode = Opcode.of(request.opcode());
         @Nullable Served served = opcode == null ? null : handlers.get(opcode);
         boolean expectsReply = opcode == null || opcode.expectsReply();
-        if (expectsReply && served != null) {
-            reply.begin(requests.begin(request.unique(), request.caller().pid(), served.operation()));
+        if (opcode != null && expectsReply && served != null) {
+            reply.begin(requests.begin(request.unique(), request.caller().pid(), opcode, served.operation()));
         } else {
             reply.begin(request.unique());
         }

@@ -1,5 +1,6 @@
 package io.dbfs.fuse.kernel.protocol;
 
+import io.dbfs.fuse.libfuse.LibC;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -8,9 +9,8 @@ import java.util.Set;
  *
  * @param minor the newest common version, 7.minor
  * @param flags the common features, as 64 bits
- * @param epochs whether the kernel can invalidate all names at once
  */
-public record Negotiation(int minor, long flags, boolean epochs, int maxReadaheadBytes, int maxBackground) {
+public record Negotiation(int minor, long flags, int maxReadaheadBytes, int maxBackground) {
     public static final int MAJOR = 7;
 
     /** The oldest supported kernel: Linux 5.4. */
@@ -18,9 +18,6 @@ public record Negotiation(int minor, long flags, boolean epochs, int maxReadahea
 
     /** The newest version whose structs this adapter was written against. */
     private static final int NEWEST_MINOR = 39;
-
-    /** The oldest version with FUSE_NOTIFY_INC_EPOCH. */
-    private static final int EPOCHS_MINOR = 44;
 
     private static final int PERCENT_CONGESTED = 75;
 
@@ -70,7 +67,9 @@ public record Negotiation(int minor, long flags, boolean epochs, int maxReadahea
         /** Names can be marked for revalidation without being dropped. */
         HAS_EXPIRE_ONLY(35),
         /** Files opened for direct I/O can be mapped. */
-        DIRECT_IO_ALLOW_MMAP(36);
+        DIRECT_IO_ALLOW_MMAP(36),
+        /** syncfs(2) and sync(2) reach the filesystem. Only offered to privileged daemons. */
+        HAS_SYNCFS(43);
 
         private final long bit;
 
@@ -90,7 +89,6 @@ public record Negotiation(int minor, long flags, boolean epochs, int maxReadahea
         return new Negotiation(
                 Math.min(kernelMinor, NEWEST_MINOR),
                 offered & wanted,
-                kernelMinor >= EPOCHS_MINOR,
                 Math.max(maxReadaheadBytes, RequestMemory.MAX_DATA_BYTES),
                 maxBackground);
     }
@@ -104,9 +102,13 @@ public record Negotiation(int minor, long flags, boolean epochs, int maxReadahea
         return Math.max(1, Math.min(CONGESTED_MAX, maxBackground * PERCENT_CONGESTED / 100));
     }
 
+    /** The limit of a request in pages of this size. The kernel limits reads by this alone. */
+    static int maxPages(int pageBytes) {
+        return RequestMemory.MAX_DATA_BYTES / pageBytes;
+    }
+
     /** Writes {@code struct fuse_init_out}. */
     public Reply put(Reply reply) {
-        int pages = RequestMemory.MAX_DATA_BYTES / RequestMemory.PAGE_BYTES;
         return reply.u32(MAJOR)
                 .u32(minor)
                 .u32(maxReadaheadBytes)
@@ -115,7 +117,7 @@ public record Negotiation(int minor, long flags, boolean epochs, int maxReadahea
                 .u16(congestion())
                 .u32(RequestMemory.MAX_DATA_BYTES)
                 .u32(1)
-                .u16(pages)
+                .u16(maxPages(LibC.pageBytes()))
                 .u16(0)
                 .u32((int) (flags >>> 32))
                 .zeros(OUT_UNUSED_BYTES);

@@ -18,6 +18,7 @@ public final class PendingRequest {
     private final Requests requests;
     private final AtomicBoolean answered = new AtomicBoolean();
     private volatile boolean interrupted;
+    private volatile boolean abandonable = true;
     private volatile @Nullable Runnable onInterrupt;
     private volatile @Nullable Runnable onAbandon;
 
@@ -75,6 +76,20 @@ public final class PendingRequest {
     public boolean onAbandon(Runnable action) {
         onAbandon = action;
         return !answered.get();
+    }
+
+    /** Keeps a dying program waiting until {@link #allowAbandon}. Must precede the request's registration. */
+    void deferAbandon() {
+        abandonable = false;
+    }
+
+    /** Called when the handler has recorded what must be known once the program is gone. */
+    public void allowAbandon() {
+        abandonable = true;
+    }
+
+    boolean isAbandonable() {
+        return abandonable;
     }
 
     /** The program is dying and no longer waits. */

@@ -60,8 +60,12 @@ public final class Requests {
     }
 
     /** Registers a request that has been read and will be answered. */
-    PendingRequest begin(long unique, int pid, CallTimes.Call operation) {
+    PendingRequest begin(long unique, int pid, Opcode opcode, CallTimes.Call operation) {
         PendingRequest request = new PendingRequest(unique, pid, operation, nowNanos(), this);
+        if (opcode == Opcode.FLUSH) {
+            // The parent of a killed process must not find its locks still held.
+            request.deferAbandon();
+        }
         pending.put(unique, request);
         return request;
     }
@@ -103,7 +107,7 @@ public final class Requests {
         if (request.isAnswered()) {
             return;
         }
-        if (signals.isDying(request.pid())) {
+        if (request.isAbandonable() && signals.isDying(request.pid())) {
             request.abandon();
             return;
         }

@@ -28,9 +28,16 @@ final class NegotiationTest {
     }
 
     @Test
-    void namesCanBeDroppedAllAtOnceSinceVersion44() {
-        assertFalse(Negotiation.of(43, -1, 131_072, 64, Set.of()).epochs());
-        assertTrue(Negotiation.of(44, -1, 131_072, 64, Set.of()).epochs());
+    void aRequestHasAtMostOneMebibyteWithAnyPageSize() {
+        assertEquals(256, Negotiation.maxPages(4 << 10));
+        assertEquals(64, Negotiation.maxPages(16 << 10));
+        assertEquals(16, Negotiation.maxPages(64 << 10));
+    }
+
+    @Test
+    void syncfsIsAcceptedIfItIsOffered() {
+        assertEquals(
+                1L << 43, Negotiation.of(47, 1L << 43, 131_072, 64, Set.of()).flags());
     }
 
     @Test

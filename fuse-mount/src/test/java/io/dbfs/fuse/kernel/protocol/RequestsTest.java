@@ -63,7 +63,7 @@ final class RequestsTest {
 
     @Test
     void aDyingProgramWaitsNoLonger() {
-        PendingRequest pending = requests.begin(42, 7, requests.operation(Opcode.READ));
+        PendingRequest pending = requests.begin(42, 7, Opcode.READ, requests.operation(Opcode.READ));
         dying.set(true);
         interrupt(42);
         assertEquals(List.of("42: " + Errno.EINTR.code()), answers);
@@ -72,7 +72,7 @@ final class RequestsTest {
 
     @Test
     void whatADyingProgramAskedForIsAbandonedBeforeItIsGone() {
-        PendingRequest pending = requests.begin(42, 7, requests.operation(Opcode.READ));
+        PendingRequest pending = requests.begin(42, 7, Opcode.READ, requests.operation(Opcode.READ));
         assertTrue(pending.onAbandon(() -> assertEquals(List.of(), answers)));
         dying.set(true);
         interrupt(42);
@@ -81,8 +81,19 @@ final class RequestsTest {
     }
 
     @Test
+    void aDyingProgramWaitsInCloseUntilTheReleaseOfItsLocksIsAnnounced() {
+        PendingRequest pending = requests.begin(42, 7, Opcode.FLUSH, requests.operation(Opcode.FLUSH));
+        dying.set(true);
+        interrupt(42);
+        assertFalse(pending.isAnswered());
+        pending.allowAbandon();
+        interrupt(42);
+        assertTrue(pending.isAnswered());
+    }
+
+    @Test
     void aProgramThatLivesGetsItsAnswer() {
-        PendingRequest pending = requests.begin(42, 7, requests.operation(Opcode.READ));
+        PendingRequest pending = requests.begin(42, 7, Opcode.READ, requests.operation(Opcode.READ));
         interrupt(42);
         assertEquals(List.of(), answers);
         assertTrue(pending.answer(Optional.empty()));
@@ -91,7 +102,7 @@ final class RequestsTest {
 
     @Test
     void aWaitIsToldOfASignalThatCameBeforeIt() {
-        PendingRequest pending = requests.begin(42, 7, requests.operation(Opcode.READ));
+        PendingRequest pending = requests.begin(42, 7, Opcode.READ, requests.operation(Opcode.READ));
         interrupt(42);
         AtomicBoolean told = new AtomicBoolean();
         pending.onInterrupt(() -> told.set(true));

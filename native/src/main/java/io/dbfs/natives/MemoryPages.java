@@ -1,0 +1,11 @@
+package io.dbfs.natives;
+
+import com.kenai.jffi.PageManager;
+
+/** The kernel's memory pages, which are also the unit of its page cache. */
+public final class MemoryPages {
+    /** 4 KiB on x86; 4, 16 or 64 KiB on ARM. */
+    public static final int BYTES = Math.toIntExact(PageManager.getInstance().pageSize());
+
+    private MemoryPages() {}
+}
