@@ -61,10 +61,13 @@ public final class MountService {
         lifetime.add("metrics", MetricsEndpoint.start(plan.metrics(), security(plan), metrics));
         ProcessMetrics.describe(metrics);
         Metrics own = metrics.with("role", Role.MOUNT.text());
-        DbfsFileSystem fileSystem = lifetime.add("write-back", connect(plan, own));
+        TransportSecurity security = security(plan).identified();
+        DbfsFileSystem fileSystem = lifetime.add("write-back", connect(plan, security, own));
         if (plan.security().isPresent()) {
             SecurityDirectory host = new SecurityDirectory(plan.security().get());
-            lifetime.add("certificate", CertificateKeeper.start(host, Role.MOUNT, fileSystem.supernodes()));
+            lifetime.add(
+                    "certificate",
+                    CertificateKeeper.start(host, Role.MOUNT, fileSystem.supernodes(), security.system()));
         }
         awaitStatistics(fileSystem, plan);
         Mount mount = lifetime.add("mount " + plan.mountPoint(), mount(fileSystem, plan, own));
@@ -107,8 +110,8 @@ public final class MountService {
         return SecurityDirectory.open(plan.security(), Role.MOUNT);
     }
 
-    private static DbfsFileSystem connect(MountPlan plan, Metrics metrics) throws IOException {
-        TransportSecurity security = security(plan);
+    private static DbfsFileSystem connect(MountPlan plan, TransportSecurity security, Metrics metrics)
+            throws IOException {
         try {
             Channels channels = new Channels(security);
             channels.describe(metrics);

@@ -56,8 +56,15 @@ public final class NamesMachine implements StateMachine {
     /** A message of the type of the command's outcome. */
     private static MessageLite outcomeOf(NamesCommand command) {
         return switch (command.getCommandCase()) {
-            case OPERATION, DELETE_ORPHANS, CONFIRM_RELEASED, CHANGE_SUPERNODES, PUT_PAIR, MUTE_FINDINGS, SET_POLICY ->
-                NameOutcome.getDefaultInstance();
+            case OPERATION,
+                    DELETE_ORPHANS,
+                    CONFIRM_RELEASED,
+                    CHANGE_SUPERNODES,
+                    PUT_PAIR,
+                    MUTE_FINDINGS,
+                    ASSIGN_SYSTEM_ID,
+                    SKIP_INODES,
+                    SET_POLICY -> NameOutcome.getDefaultInstance();
             case OPEN_SESSION -> OpenSessionReply.getDefaultInstance();
             case END_SESSION -> EndSessionOutcome.getDefaultInstance();
             case REGISTER_CLUSTER -> NodeReportReply.getDefaultInstance();
@@ -72,6 +79,9 @@ public final class NamesMachine implements StateMachine {
     @Override
     public <O> O decide(Transaction state, Command<O> command) {
         NamesCommand message = (NamesCommand) ((MessageCommand<?, ?>) command).message();
+        if (message.hasSkipInodes()) {
+            return command.typed(skipInodes(state, message.getSkipInodes().getLastInode()));
+        }
         MessageLite outcome = message.hasLease()
                 ? LeaseCommands.decide(state, message.getLease())
                 : decideFor(LeaseTable.NOBODY, state, message);
@@ -100,10 +110,17 @@ public final class NamesMachine implements StateMachine {
 
     @Override
     public void restored(Transaction state) {
+        skipInodes(state, 0);
+    }
+
+    /** Ends all journals, which hold reserved ids, and continues far beyond the ids that are known to be reserved. */
+    private static MessageLite skipInodes(Transaction state, long lastKnown) {
         LeaseCommands.endAll(state);
         NamesTransaction transaction = new NamesTransaction(state, 0);
-        transaction.reserveInodes(RESTORE_GAP);
+        transaction.reserveInodes(
+                Math.max(0, lastKnown - transaction.namespace().getLastInode()) + RESTORE_GAP);
         transaction.flush();
+        return NameOutcome.getDefaultInstance();
     }
 
     /** @param journal whose operation this is, or {@link LeaseTable#NOBODY} */
@@ -172,7 +189,16 @@ public final class NamesMachine implements StateMachine {
                 command.getDeleteOrphans()
                         .getInodesList()
                         .forEach(inode -> Orphans.delete(transaction, new InodeId(inode)));
-            case LEASE -> throw new IllegalArgumentException("a command on leases has transactions of its own");
+            case ASSIGN_SYSTEM_ID -> {
+                if (transaction.namespace().getSystemId().isEmpty()
+                        && transaction.state().at().level() >= FeatureLevel.RELEASE_0_3) {
+                    transaction
+                            .namespace()
+                            .setSystemId(command.getAssignSystemId().getSystemId());
+                }
+            }
+            case LEASE, SKIP_INODES ->
+                throw new IllegalArgumentException("a command on leases has transactions of its own");
             case COMMAND_NOT_SET -> throw new IllegalStateException("command of a newer version");
         }
         return NameOutcome.getDefaultInstance();

@@ -64,7 +64,8 @@ public final class GatewayServices implements AutoCloseable {
     }
 
     GatewayServices(GatewayConfig config, Duration patience) {
-        this.config = config;
+        // All connections of the gateway share the id that its session receives.
+        this.config = config.withSecurity(config.security().identified());
         supernodes = config.supernodes();
         queue = new RequestQueue(new Admission(config.runningMax(), config.waitingMax()), timer, patience);
         threads = new ThreadPoolExecutor(

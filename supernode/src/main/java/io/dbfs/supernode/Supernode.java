@@ -2,6 +2,7 @@ package io.dbfs.supernode;
 
 import io.dbfs.common.Caller;
 import io.dbfs.common.metrics.Metrics;
+import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.watch.InvalidationSubscribers;
 import io.dbfs.common.watch.WatchService;
 import io.dbfs.machine.FeatureLevel;
@@ -25,6 +26,9 @@ import io.dbfs.supernode.health.HealthMonitor;
 import io.dbfs.supernode.health.SupernodePeers;
 import io.dbfs.supernode.health.SystemActivity;
 import io.dbfs.supernode.health.SystemStatus;
+import io.dbfs.supernode.identity.ClusterAdmission;
+import io.dbfs.supernode.identity.RollbackGuard;
+import io.dbfs.supernode.identity.SystemIdKeeper;
 import io.dbfs.supernode.member.Departure;
 import io.dbfs.supernode.member.MemberQuery;
 import io.dbfs.supernode.member.Membership;
@@ -46,7 +50,9 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -88,11 +94,14 @@ final class Supernode implements AutoCloseable {
     private final HealthMonitor health;
     private final SystemActivity activity;
     private final ActivityHistory history;
+    private final SystemIdKeeper systemId;
+    private final RollbackGuard rollbacks;
 
     /**
      * @param initial returns the initial processes of the group
      * @param joins whether this process waits to be added instead
      * @param rootOwner owner of the root directory, if this process creates the namespace
+     * @param failed receives the reason if the process must stop
      * @param nanoTime monotonic clock
      */
     // Not grouped: tests replace each port separately.
@@ -106,11 +115,15 @@ final class Supernode implements AutoCloseable {
             OwnFigures figures,
             Patience patience,
             Caller rootOwner,
+            SystemIdentity identity,
+            Consumer<String> failed,
             LongSupplier nanoTime,
             RandomGenerator random) {
         this.group = group;
         this.disk = figures.disk();
         namespace = new Namespace(group, this::apiAddress, rootOwner);
+        systemId = new SystemIdKeeper(namespace, identity, UUID::randomUUID, failed);
+        rollbacks = new RollbackGuard(namespace);
         membership = new Membership(namespace, group, () -> records(initial.get()), memberQuery, nanoTime);
         promotion = new Promotion(namespace, group, () -> otherRecords(self.get()), memberQuery);
         departure = new Departure(() -> self.get().raftAddress(), () -> others(self.get()), memberQuery);
@@ -123,7 +136,8 @@ final class Supernode implements AutoCloseable {
         leases = new SessionLeases(patience.session(), nanoTime);
         profiles = new MountProfiles(nanoTime);
         peers = new SupernodePeers(() -> others(self.get()), memberQuery, InstantSource.system());
-        system = new SystemStatus(namespace, registry, leases, status::list, peers, InstantSource.system());
+        system = new SystemStatus(
+                namespace, registry, leases, status::list, peers, identity.foreignPeers(), InstantSource.system());
         health = new HealthMonitor(system::snapshot);
         activity = new SystemActivity(system, leases);
         history = new ActivityHistory(InstantSource.system());
@@ -149,7 +163,9 @@ final class Supernode implements AutoCloseable {
     private void onLeadership(Leadership now) {
         if (now.leads()) {
             subscribers.succeed();
+            rollbacks.begin(now.term(), UUID.randomUUID().getLeastSignificantBits());
             beginAtNewestLevel();
+            systemId.tick();
         }
         leaderContact.changed(!now.leaderRaftAddress().isEmpty());
     }
@@ -167,6 +183,7 @@ final class Supernode implements AutoCloseable {
                         }
                         return null;
                     });
+            systemId.create();
         }
     }
 
@@ -223,7 +240,8 @@ final class Supernode implements AutoCloseable {
                                 promotion,
                                 leaderContact::lostMillis,
                                 upgrade,
-                                mirrors),
+                                mirrors,
+                                new ClusterAdmission(namespace, systemId, rollbacks)),
                         audit),
                 ServerInterceptors.intercept(
                         new HealthChecksService(
@@ -246,6 +264,7 @@ final class Supernode implements AutoCloseable {
         } else {
             registry.clear();
         }
+        systemId.tick();
         keeper.tick();
         directoryLeases.tick();
         orphans.tick();

@@ -2,6 +2,7 @@ package io.dbfs.supernode;
 
 import io.dbfs.common.Caller;
 import io.dbfs.common.DataDirectory;
+import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.audit.AuditLog;
 import io.dbfs.common.audit.AuditedCalls;
@@ -36,6 +37,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -96,6 +98,7 @@ public final class SupernodeServer implements AutoCloseable {
             DataDirectory directory = resources.add(
                     DataDirectory.open(config.dataDir(), GROUP_ID, config.self().raftAddress()));
             WireServer wire = resources.add(WireServer.start(wireBind(config).resolve(), List.of(), security));
+            wire.security().system().storeIn(List.of(directory.path()));
             JRaftGroups groups = resources.add(new JRaftGroups(InstantSource.system(), System::nanoTime));
             resources.measure(groups::describe);
             if (config.joins() || hasLostItsData(config, directory, groups, wire)) {
@@ -103,7 +106,7 @@ public final class SupernodeServer implements AutoCloseable {
             }
             CompletableFuture<String> failed = new CompletableFuture<>();
             ReplicatedGroup group =
-                    resources.add(groups.open(replica(config, directory, security, failed::complete), wire));
+                    resources.add(groups.open(replica(config, directory, wire.security(), failed::complete), wire));
             DiskReserve disk = new DiskReserve(config.reserveBytes(), usableBytes(directory.path()));
             serve(
                     group,
@@ -117,6 +120,7 @@ public final class SupernodeServer implements AutoCloseable {
                     config.rootOwner(),
                     () -> FSDirectory.open(directory.resolve(SEARCH_FOLDER)),
                     authority,
+                    failed::complete,
                     resources);
             LOG.info(
                     "supernode listening at {}, raft at {}, data in {}",
@@ -135,17 +139,44 @@ public final class SupernodeServer implements AutoCloseable {
      * nodes and mounts would take that for theirs.
      */
     private static boolean hasLostItsData(
-            SupernodeConfig config, DataDirectory directory, JRaftGroups groups, WireServer wire) {
+            SupernodeConfig config, DataDirectory directory, JRaftGroups groups, WireServer wire)
+            throws DataDirectoryException {
         GroupConfig group = groupConfig(config, directory);
+        if (!LostReplica.isEmpty(group, directory.resolve(STATE_FOLDER))) {
+            return false;
+        }
+        String system = wire.security().system().id();
         boolean lost = config.members().size() == 1
-                && LostReplica.isEmpty(group, directory.resolve(STATE_FOLDER))
-                && groups.isMember(group, wire);
+                ? groups.isMember(group, wire)
+                : !system.isEmpty() || isInUse(config, wire.security());
         if (lost) {
             LOG.warn(
                     "{} is empty, but this process is a member of a supernode: restoring it from the other members",
                     directory.path());
+        } else if (!system.isEmpty()) {
+            throw new DataDirectoryException(
+                    "data directory " + directory.path() + " belongs to system " + system
+                            + ", but its metadata is missing; put its raft and state subdirectories back, or run: dbfs backup restore");
         }
         return lost;
+    }
+
+    /** Whether another initial member answers that it has a namespace with clusters. Empty members must not outvote it. */
+    private static boolean isInUse(SupernodeConfig config, TransportSecurity security) {
+        try (Channels channels = new Channels(security)) {
+            GrpcMemberQuery query = new GrpcMemberQuery(channels);
+            List<CompletableFuture<Boolean>> answers = config.members().stream()
+                    .filter(member -> !member.equals(config.self()))
+                    .map(member -> query.status(member.apiAddress())
+                            .handle((status, unreachable) -> unreachable == null && status.getClustersCount() > 0))
+                    .toList();
+            return answers.stream().anyMatch(CompletableFuture::join);
+        }
+    }
+
+    /** Whether a data directory contains a replica of the namespace. */
+    public static boolean hasMetadata(Path dataDir) {
+        return Files.exists(dataDir.resolve(RAFT_FOLDER)) || Files.exists(dataDir.resolve(STATE_FOLDER));
     }
 
     /** Whether a directory belongs to the member with this Raft address. */
@@ -178,7 +209,13 @@ public final class SupernodeServer implements AutoCloseable {
     public static boolean restore(SupernodeConfig config, BackupReader backup) throws IOException {
         try (DataDirectory directory =
                 DataDirectory.open(config.dataDir(), GROUP_ID, config.self().raftAddress())) {
-            return RestoredReplica.create(replica(config, directory, TransportSecurity.off(), fatal -> {}), backup);
+            backup.requireSystemOf(List.of(directory.path()));
+            boolean restored =
+                    RestoredReplica.create(replica(config, directory, TransportSecurity.off(), fatal -> {}), backup);
+            if (restored) {
+                backup.label(List.of(directory.path()));
+            }
+            return restored;
         }
     }
 
@@ -242,6 +279,7 @@ public final class SupernodeServer implements AutoCloseable {
             WireServer wire = resources.add(
                     WireServer.start(HostPort.parse(apiBind).withPort(0).resolve(), List.of(), security));
             AtomicReference<SupernodeMember> self = new AtomicReference<>();
+            CompletableFuture<String> failed = new CompletableFuture<>();
             RpcServer server = serve(
                     group,
                     self::get,
@@ -254,10 +292,11 @@ public final class SupernodeServer implements AutoCloseable {
                     Caller.ROOT,
                     ByteBuffersDirectory::new,
                     authority,
+                    failed::complete,
                     resources);
             String address = new HostPort(HostPort.parse(apiBind).host(), server.port()).toString();
             self.set(new SupernodeMember(address, group.leadership().leaderRaftAddress()));
-            return new SupernodeServer(address, new CompletableFuture<>(), resources);
+            return new SupernodeServer(address, failed, resources);
         } catch (IOException | RuntimeException failure) {
             resources.close();
             throw failure;
@@ -276,6 +315,7 @@ public final class SupernodeServer implements AutoCloseable {
             Caller rootOwner,
             IndexKeeper.Storage searchIndex,
             Optional<Path> authority,
+            Consumer<String> failed,
             Resources resources)
             throws IOException {
         Channels channels = resources.add(new Channels(wire.security()));
@@ -290,6 +330,8 @@ public final class SupernodeServer implements AutoCloseable {
                 new OwnFigures(new ProcessProbe(wire.security(), InstantSource.system()), disk, auditLog),
                 patience,
                 rootOwner,
+                wire.security().system(),
+                failed,
                 System::nanoTime,
                 new SplittableRandom());
         SecurityParts certification = new SecurityParts(

@@ -33,6 +33,7 @@ final class BackupDownload {
             groups.add(new GroupState(access, Optional.of(cluster)));
         }
         BackupHeader header = BackupHeader.newBuilder()
+                .setSystemId(access.ledStatus().getSystemId())
                 .setTimeNanos(TimeUnit.SECONDS.toNanos(now.getEpochSecond()) + now.getNano())
                 .addAllGroups(groups.stream().map(GroupState::group).toList())
                 .build();

@@ -63,7 +63,8 @@ record BackupSummary(Instant time, long files, long directories, long bytes) {
             throws IOException {
         long[] bytes = new long[1];
         try (BackupReader reader = BackupReader.open(directory, group, progress::add)) {
-            if (reader.header().getTimeNanos() != names.getTimeNanos()) {
+            if (reader.header().getTimeNanos() != names.getTimeNanos()
+                    || !reader.header().getSystemId().equals(names.getSystemId())) {
                 throw new IOException(BackupReader.file(directory, group)
                         + ": does not belong to the same backup as the namespace in this directory");
             }

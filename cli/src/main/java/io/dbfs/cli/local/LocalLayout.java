@@ -1,9 +1,13 @@
 package io.dbfs.cli.local;
 
+import io.dbfs.cluster.node.NodeServer;
+import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.config.ServerAddress;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.host.FreePorts;
+import io.dbfs.common.security.SystemIdentity;
+import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -41,10 +45,14 @@ record LocalLayout(Path data, ServerAddress supernode, List<ServerAddress> nodes
         Path file = data.resolve(FILE);
         try {
             LocalLayout layout = parse(data, file, Files.readAllLines(file));
+            layout.requireComplete();
             layout.requireFree(file);
             return layout;
         } catch (NoSuchFileException e) {
             LocalLayout layout = choose(data, ports);
+            if (SupernodeServer.hasMetadata(layout.supernodeData()) || layout.hasNodeInService()) {
+                throw layout.incomplete(file);
+            }
             Files.createDirectories(data);
             DurableFiles.write(file, layout.format());
             return layout;
@@ -109,6 +117,36 @@ record LocalLayout(Path data, ServerAddress supernode, List<ServerAddress> nodes
     private static DataDirectoryException damaged(Path file, String what) {
         return new DataDirectoryException(file + ": damaged: " + what
                 + " (expected: one line SERVER HOST:PORT/RAFTPORT for each of " + (NODES + 1) + " servers)");
+    }
+
+    /** Starting without the supernode's metadata, or without a majority of the nodes, would create half of a new system. */
+    private void requireComplete() throws IOException {
+        List<Path> directories = new ArrayList<>(List.of(supernodeData()));
+        directories.addAll(nodeDirectories());
+        boolean hasId = !SystemIdentity.storedIn(directories).isEmpty();
+        if (hasNodeInService() && !SupernodeServer.hasMetadata(supernodeData())) {
+            throw incomplete(supernodeData());
+        }
+        List<Path> missing = nodeDirectories().stream()
+                .filter(node -> Files.notExists(node.resolve(DataDirectory.LOCK_FILE)))
+                .toList();
+        if ((hasId || hasNodeInService()) && missing.size() > NODES / 2) {
+            throw incomplete(missing.get(0));
+        }
+    }
+
+    private List<Path> nodeDirectories() {
+        return IntStream.range(0, nodes.size()).mapToObj(this::nodeData).toList();
+    }
+
+    private boolean hasNodeInService() {
+        return nodeDirectories().stream().anyMatch(NodeServer::wasInService);
+    }
+
+    private DataDirectoryException incomplete(Path missing) {
+        return new DataDirectoryException(
+                missing + " is missing or empty, but the rest of the system exists; put it back, or move " + data
+                        + " away to create a new system");
     }
 
     private void requireFree(Path file) throws DataDirectoryException {

@@ -4,6 +4,7 @@ import io.dbfs.client.membership.CertificateKeeper;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
 /** The certificates of a server, which its configuration may name. */
 final class ServerSecurity implements AutoCloseable {
     private final Optional<SecurityDirectory> directory;
+    private final SystemIdentity system = new SystemIdentity();
     private final List<CertificateKeeper> keepers = new ArrayList<>();
 
     /** @param schema of the server's role */
@@ -24,7 +26,13 @@ final class ServerSecurity implements AutoCloseable {
 
     /** Protects connections with the certificate of a role; none without certificates. */
     TransportSecurity open(Role role) throws IOException {
-        return SecurityDirectory.open(directory.map(SecurityDirectory::path), role);
+        return SecurityDirectory.open(directory.map(SecurityDirectory::path), role)
+                .withSystem(system);
+    }
+
+    /** As {@link #open}, for the gateway inside a node. */
+    TransportSecurity openEmbeddedGateway() throws IOException {
+        return open(Role.GATEWAY).withSystem(system.forEmbeddedClient());
     }
 
     /** Where a role's certificate is; empty without certificates. */
@@ -40,7 +48,7 @@ final class ServerSecurity implements AutoCloseable {
     void keep(Supplier<List<String>> supernodes, Role... roles) throws IOException {
         if (directory.isPresent()) {
             for (Role role : roles) {
-                keepers.add(CertificateKeeper.start(directory.get(), role, supernodes));
+                keepers.add(CertificateKeeper.start(directory.get(), role, supernodes, system));
             }
         }
     }

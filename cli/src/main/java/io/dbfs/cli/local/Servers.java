@@ -138,10 +138,11 @@ public final class Servers {
     public static Server node(Path file) throws IOException {
         NodeConfig config = NodeSettings.read(file);
         ServerSecurity security = new ServerSecurity(NodeSettings.SCHEMA, file);
+
         // It serves files as a gateway, since a node itself may not change names.
         GatewayServices files = new GatewayServices(
                 GatewayConfig.of(config.self().address().api(), config.self().supernodes(), hostOf(config))
-                        .withSecurity(security.open(Role.GATEWAY)));
+                        .withSecurity(security.openEmbeddedGateway()));
         ServerMetrics metrics = new ServerMetrics(NodeSettings.SCHEMA, file, security, Role.NODE);
         NodeServer server = StartFailures.naming(
                 config.dataDirectory(),

@@ -75,6 +75,7 @@ public final class StatusJson {
                 known ? status.getOrphans() : null,
                 known ? status.getReleasesPending() : null,
                 protection(status.getProtection()),
+                status.getSystemId().isEmpty() ? null : status.getSystemId(),
                 status.getFindingsList().stream().map(FindingView::of).toList());
     }
 
@@ -202,6 +203,7 @@ public final class StatusJson {
             @Nullable Long orphans,
             @Nullable Long releasesPending,
             @Nullable String security,
+            @Nullable String systemId,
             List<FindingView> findings) {}
 
     private record SupernodeView(

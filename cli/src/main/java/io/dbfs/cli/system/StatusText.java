@@ -65,6 +65,7 @@ public record StatusText(Ansi colours) {
                 .append(" unlinked but open, ")
                 .append(status.getReleasesPending())
                 .append(" deleted files to release\n")
+                .append(status.getSystemId().isEmpty() ? "" : "System ID: " + status.getSystemId() + "\n")
                 .append(warning(status.getProtection()));
         return text.toString();
     }

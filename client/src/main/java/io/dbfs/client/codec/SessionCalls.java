@@ -44,7 +44,8 @@ public final class SessionCalls {
                         reply.getSession(),
                         Duration.ofMillis(reply.getLeaseMillis()),
                         reply.getSupernodesList(),
-                        reply.hasExport() ? tree(reply.getExport()) : ExportedTree.WHOLE));
+                        reply.hasExport() ? tree(reply.getExport()) : ExportedTree.WHOLE,
+                        reply.getSystemId()));
     }
 
     private static ExportedTree tree(ExportView export) {
@@ -89,7 +90,8 @@ public final class SessionCalls {
                 .map(reply -> new SessionRenewal(
                         reply.getOrphansList().stream().map(InodeId::new).toList(),
                         reply.getSupernodesList(),
-                        reply.hasProfile() ? Optional.of(order(reply.getProfile())) : Optional.empty()));
+                        reply.hasProfile() ? Optional.of(order(reply.getProfile())) : Optional.empty(),
+                        reply.getSystemId()));
     }
 
     private static ProfileOrder order(ProfileRequest profile) {

@@ -35,7 +35,11 @@ public final class Connection implements AutoCloseable {
         this.capabilities =
                 channels.isLimited() ? FileCapabilities.from(supernode, System::nanoTime) : FileCapabilities.unneeded();
         this.session = Session.open(
-                supernode, identity, addresses, new ProcessProbe(channels.security(), InstantSource.system()));
+                supernode,
+                identity,
+                addresses,
+                channels.security().system(),
+                new ProcessProbe(channels.security(), InstantSource.system()));
         this.watches = new Watches(supernode, session::id, System::nanoTime);
         this.names = new GrpcNamesClient(supernode, stamps(), watches.names()::watcher, capabilities);
     }

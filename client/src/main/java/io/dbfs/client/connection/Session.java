@@ -14,6 +14,7 @@ import io.dbfs.common.model.SessionRenewal;
 import io.dbfs.common.model.SessionRenewal.ProfileOrder;
 import io.dbfs.common.process.OperationsReport;
 import io.dbfs.common.process.ProcessProbe;
+import io.dbfs.common.security.SystemIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,7 @@ public final class Session implements AutoCloseable {
     private final GroupCalls supernode;
     private final MountIdentity identity;
     private final SupernodeAddresses addresses;
+    private final SystemIdentity system;
     private final BlockingQueue<InodeId> releases = new ArrayBlockingQueue<>(RELEASES_QUEUED_MAX);
     private final long leaseMillis;
     private final ExportedTree tree;
@@ -55,7 +57,13 @@ public final class Session implements AutoCloseable {
     private volatile Consumer<Optional<ProfileOrder>> profiles = order -> {};
     private volatile boolean closed;
 
-    private Session(GroupCalls supernode, MountIdentity identity, SupernodeAddresses addresses, ProcessProbe process) {
+    private Session(
+            GroupCalls supernode,
+            MountIdentity identity,
+            SupernodeAddresses addresses,
+            SystemIdentity system,
+            ProcessProbe process) {
+        this.system = system;
         this.process = process;
         this.supernode = supernode;
         this.identity = identity;
@@ -66,10 +74,14 @@ public final class Session implements AutoCloseable {
         this.tree = lease.tree();
     }
 
-    /** Opens a session; fails like every request to the supernode. Keeps {@code addresses} up to date. */
+    /** Opens a session; fails like every request to the supernode. Keeps {@code addresses} and {@code system} up to date. */
     static Session open(
-            GroupCalls supernode, MountIdentity identity, SupernodeAddresses addresses, ProcessProbe process) {
-        return new Session(supernode, identity, addresses, process);
+            GroupCalls supernode,
+            MountIdentity identity,
+            SupernodeAddresses addresses,
+            SystemIdentity system,
+            ProcessProbe process) {
+        return new Session(supernode, identity, addresses, system, process);
     }
 
     /**
@@ -139,6 +151,7 @@ public final class Session implements AutoCloseable {
         try {
             SessionRenewal renewal = supernode.call(SessionCalls.keepAlive(
                     id, identity.host(), identity.mountPoint(), identity.version(), process, operations.get()));
+            system.adopt(renewal.systemId());
             addresses.learn(renewal.supernodes());
             profiles.accept(renewal.profile());
             return renewal.orphans();
@@ -159,6 +172,7 @@ public final class Session implements AutoCloseable {
     private SessionLease begin() {
         SessionLease lease =
                 supernode.call(SessionCalls.open(identity.host(), identity.mountPoint(), identity.version()));
+        system.adopt(lease.systemId());
         addresses.learn(lease.supernodes());
         return lease;
     }

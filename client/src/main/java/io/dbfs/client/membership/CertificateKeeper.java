@@ -10,6 +10,7 @@ import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.common.security.SystemIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -53,12 +54,17 @@ public final class CertificateKeeper implements AutoCloseable {
      * Begins to keep the certificate of a role.
      *
      * @param supernodes returns host:port of each known supernode process
+     * @param system of the process; a supernode of another system must not change whom it trusts
      * @throws IOException if there is none
      */
-    public static CertificateKeeper start(SecurityDirectory host, Role role, Supplier<List<String>> supernodes)
+    public static CertificateKeeper start(
+            SecurityDirectory host, Role role, Supplier<List<String>> supernodes, SystemIdentity system)
             throws IOException {
         CertificateKeeper keeper = new CertificateKeeper(
-                host.of(role), new Channels(host.open(role).alwaysEncrypted()), supernodes, InstantSource.system());
+                host.of(role),
+                new Channels(host.open(role).alwaysEncrypted().withSystem(system)),
+                supernodes,
+                InstantSource.system());
         ScheduledFuture<?> unused = keeper.timer.scheduleWithFixedDelay(
                 keeper::checkQuietly, PERIOD.toSeconds(), PERIOD.toSeconds(), TimeUnit.SECONDS);
         return keeper;

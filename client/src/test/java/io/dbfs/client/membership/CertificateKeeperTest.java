@@ -12,6 +12,7 @@ import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.GetTrustReply;
 import io.dbfs.proto.GetTrustRequest;
@@ -72,7 +73,7 @@ final class CertificateKeeperTest {
     }
 
     private CertificateKeeper keeper(Role role) throws IOException {
-        return CertificateKeeper.start(host, role, () -> List.of(address));
+        return CertificateKeeper.start(host, role, () -> List.of(address), new SystemIdentity());
     }
 
     private <R> R as(Role role, RemoteCall<R> call) throws IOException {

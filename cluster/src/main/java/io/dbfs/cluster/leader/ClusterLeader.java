@@ -69,6 +69,7 @@ public final class ClusterLeader implements AutoCloseable {
     private final BooleanSupplier room;
     private final LongSupplier nanoClock;
     private final Supplier<UUID> uuids;
+    private final Supplier<String> systemId;
     private final NodeWatch nodes;
     private final ReservedIds ids;
     private final AbandonedChunkWatermark watermark;
@@ -111,7 +112,9 @@ public final class ClusterLeader implements AutoCloseable {
             Executor background,
             TimeSource time,
             RandomGenerator random,
-            Supplier<UUID> uuids) {
+            Supplier<UUID> uuids,
+            Supplier<String> systemId) {
+        this.systemId = systemId;
         this.group = group;
         this.settings = settings;
         this.room = room;
@@ -211,6 +214,11 @@ public final class ClusterLeader implements AutoCloseable {
     /** Whether this process leads and has finished its takeover. */
     boolean ready() {
         return term != 0 && group.leads();
+    }
+
+    /** The id of the cluster's system; empty if it has none yet. */
+    String systemId() {
+        return systemId.get();
     }
 
     /** Whether commands that grow the state are accepted. */

@@ -46,6 +46,7 @@ import io.dbfs.proto.StoppingRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -204,19 +205,42 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         // Every leader parses them.
         HostPort.require(request.getAddress());
         HostPort.require(request.getRaftAddress());
+        requireNotRunningElsewhere(request);
         return group.propose(LeaderCommands.join(request)).thenApply(outcome -> {
             Refusals.check(outcome.getRefusal());
             leader.refreshNodes();
             work.check(outcome.getNodeId());
             return JoinReply.newBuilder()
                     .setNodeId(outcome.getNodeId())
+                    .setSystemId(leader.systemId())
+                    .setHoldsFiles(group.readNow(view -> view.cluster().getFiles() > 0))
                     .setClusterUuid(group.readNow(view -> view.cluster().getClusterUuid()))
                     .build();
         });
     }
 
+    /** A node may move to another address, but two copies of its data directory must not run at the same time. */
+    private void requireNotRunningElsewhere(JoinRequest request) {
+        Optional<NodeRecord> running = nodes.record(request.getNodeId())
+                .filter(node -> node.getName().equals(request.getName())
+                        && !node.getAddress().equals(request.getAddress()))
+                .filter(node -> !node.getStopped() && nodes.health(node.getNodeId()) == Health.HEALTHY);
+        if (running.isPresent()) {
+            throw new FsException(
+                    Errno.EBUSY,
+                    "node " + request.getName() + " is already running at "
+                            + running.get().getAddress());
+        }
+    }
+
     private HeartbeatReply heartbeat(HeartbeatRequest request) {
         int node = request.getNodeId();
+        if (!request.getAddress().isEmpty()
+                && nodes.record(node)
+                        .filter(known -> !known.getAddress().equals(request.getAddress()))
+                        .isPresent()) {
+            throw new FsException(Errno.ESTALE, "node n" + node + " has joined from another address");
+        }
         if (nodes.health(node) == Health.DEAD) {
             work.check(node);
         }

@@ -103,6 +103,18 @@ final class Acceptance {
     }
 
     /**
+     * The supernode belongs to another system. The node keeps running, so that it serves the mounts of its own system and resumes
+     * as soon as the right supernode is back.
+     */
+    synchronized void foreignSupernode(String why) {
+        String waiting = "waiting: " + why;
+        if (!ended && !status.equals(waiting)) {
+            LOG.error("node {} is refused by the supernode and keeps its data: {}", node, why);
+            setStatus(waiting);
+        }
+    }
+
+    /**
      * Called every second to check how long the node has waited.
      *
      * @param supernode why the supernode does not answer; empty if it does

@@ -1,5 +1,6 @@
 package io.dbfs.cluster.node;
 
+import io.dbfs.cluster.supernode.StoredInodeMark;
 import io.dbfs.common.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,9 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** This node's id in its cluster: assigned when it first joined, and stored in a file. Thread-safe. */
 final class NodeIdentity {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeIdentity.class);
     private static final String FILE = "NODE";
     /** Exists from the node's first join until the supernode has accepted it as well. */
     private static final String PENDING_FILE = "PENDING";
@@ -18,6 +22,8 @@ final class NodeIdentity {
     private static final Pattern NODE_ID = Pattern.compile("[1-9][0-9]{0,8}");
 
     private final @Nullable Path file;
+    private final @Nullable NodeDirectories directories;
+    private final StoredInodeMark inodeMark;
     private volatile Joined joined;
     private volatile boolean accepted;
 
@@ -30,23 +36,27 @@ final class NodeIdentity {
         static final Joined NOT_YET = new Joined(0, "");
     }
 
-    private NodeIdentity(@Nullable Path file, Joined joined) {
-        this.file = file;
+    private NodeIdentity(@Nullable NodeDirectories directories, Joined joined, StoredInodeMark inodeMark) {
+        this.directories = directories;
+        this.inodeMark = inodeMark;
+        this.file = directories == null ? null : directories.data().resolve(FILE);
         this.joined = joined;
-        this.accepted = file != null && joined.nodeId != 0 && !Files.exists(file.resolveSibling(PENDING_FILE));
+        this.accepted = directories != null && wasAccepted(directories.data());
     }
 
-    /** Loads the identity from a data directory. */
-    static NodeIdentity load(Path directory) throws IOException {
-        Path file = directory.resolve(FILE);
+    /** Loads the identity from a node's directories, which must not belong to another node. */
+    static NodeIdentity load(NodeDirectories directories) throws IOException {
+        directories.requireOwn();
+        StoredInodeMark inodeMark = StoredInodeMark.load(directories.data());
+        Path file = directories.data().resolve(FILE);
         if (!Files.exists(file)) {
-            return new NodeIdentity(file, Joined.NOT_YET);
+            return new NodeIdentity(directories, Joined.NOT_YET, inodeMark);
         }
         List<String> lines = Files.readAllLines(file);
         if (lines.size() != 2 || !NODE_ID.matcher(lines.get(0)).matches()) {
             throw new IOException(file + ": damaged (expected: two lines, node id and cluster)");
         }
-        return new NodeIdentity(file, new Joined(Integer.parseInt(lines.get(0)), lines.get(1)));
+        return new NodeIdentity(directories, new Joined(Integer.parseInt(lines.get(0)), lines.get(1)), inodeMark);
     }
 
     /** Forgets the identity in a data directory: the node gets it again from its cluster, which knows it by its name. */
@@ -58,7 +68,16 @@ final class NodeIdentity {
 
     /** An identity that is not persisted. */
     static NodeIdentity inMemory() {
-        return new NodeIdentity(null, Joined.NOT_YET);
+        return new NodeIdentity(null, Joined.NOT_YET, StoredInodeMark.inMemory());
+    }
+
+    /** Whether a data directory belongs to a node that has been in service. */
+    static boolean wasAccepted(Path directory) {
+        return Files.exists(directory.resolve(FILE)) && !Files.exists(directory.resolve(PENDING_FILE));
+    }
+
+    StoredInodeMark inodeMark() {
+        return inodeMark;
     }
 
     Joined get() {
@@ -92,6 +111,14 @@ final class NodeIdentity {
 
     /** Stores the identity durably. */
     synchronized void set(Joined now) {
+        if (directories != null) {
+            try {
+                directories.label();
+            } catch (IOException e) {
+                // The labels only add a check at the next start, so a node with a full disk still joins.
+                LOG.warn("cannot label the directories in {}: {}", directories.data(), e.toString());
+            }
+        }
         if (now.equals(joined)) {
             return;
         }

@@ -196,7 +196,8 @@ final class NodeProcess implements AutoCloseable {
                 task -> NodeThreads.soon(threads.leader, "leadership", task),
                 TimeSource.SYSTEM,
                 new SplittableRandom(),
-                UUID::randomUUID);
+                UUID::randomUUID,
+                parts.wire().security().system()::id);
     }
 
     private RpcServer serve(CapabilityGuard guard) throws IOException {

@@ -16,6 +16,7 @@ import io.dbfs.common.host.DiskSpace;
 import io.dbfs.common.host.OshiHostStatistics;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.rpc.HostPort;
+import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.common.wire.WireServer;
 import io.dbfs.machine.ReplicatedGroup;
@@ -44,7 +45,6 @@ public final class NodeServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeServer.class);
     private static final long RESERVE_BYTES_MAX = 1L << 30;
     private static final int RESERVE_DISK_SHARE = 50;
-    private static final String CHUNKS_FOLDER = "chunks";
 
     private final DataDirectory directory;
     private final JRaftGroups groups;
@@ -85,7 +85,7 @@ public final class NodeServer implements AutoCloseable {
                 DataDirectory.open(config.dataDirectory(), "node", config.self().cluster());
         JRaftGroups groups = new JRaftGroups(InstantSource.system(), System::nanoTime);
         try {
-            return start(config, guests, security, directory, groups);
+            return start(config, guests, security.identified(), directory, groups);
         } catch (IOException | RuntimeException failure) {
             groups.close();
             directory.close();
@@ -100,12 +100,12 @@ public final class NodeServer implements AutoCloseable {
             DataDirectory directory,
             JRaftGroups groups)
             throws IOException {
-        NodeIdentity identity = NodeIdentity.load(directory.path());
+        NodeDirectories directories = NodeDirectories.of(config);
+        NodeIdentity identity = loadIdentity(directories, security.system());
         SupernodeAddresses supernodes = new SupernodeAddresses(config.self().supernodes());
         SupernodeFile.keep(supernodes, directory.path(), guests.supernodes());
-        FileChunkStore store =
-                FileChunkStore.open(ChunkStoreOptions.of(directory.resolve(CHUNKS_FOLDER), reserveBytes(config))
-                        .withDirectIo(config.directIo()));
+        FileChunkStore store = FileChunkStore.open(
+                ChunkStoreOptions.of(directories.chunks(), reserveBytes(config)).withDirectIo(config.directIo()));
         // Until the supernode replies that no process returns to the previous release.
         store.writeAs(ChunkFormat.BLOCKS);
         WireServer wire;
@@ -156,6 +156,20 @@ public final class NodeServer implements AutoCloseable {
                 config.self().cluster(),
                 process.address().api());
         return new NodeServer(directory, groups, process, audit, failed);
+    }
+
+    private static NodeIdentity loadIdentity(NodeDirectories directories, SystemIdentity system) throws IOException {
+        NodeIdentity identity = NodeIdentity.load(directories);
+        system.storeIn(directories.both());
+        if (!identity.accepted()) {
+            system.markNew();
+        }
+        return identity;
+    }
+
+    /** Whether a data directory belongs to a node that has been in service. */
+    public static boolean wasInService(Path dataDirectory) {
+        return NodeIdentity.wasAccepted(dataDirectory);
     }
 
     /** Registers the metrics of this node. */
@@ -233,7 +247,10 @@ public final class NodeServer implements AutoCloseable {
      */
     public static boolean restore(NodeConfig config, BackupReader backup) throws IOException {
         Path data = config.dataDirectory();
-        if (Files.isDirectory(data.resolve(CHUNKS_FOLDER)) && Files.notExists(data.resolve(DataDirectory.LOCK_FILE))) {
+        NodeDirectories directories = NodeDirectories.of(config);
+        directories.requireOwn();
+        backup.requireSystemOf(directories.both());
+        if (Files.isDirectory(directories.chunks()) && Files.notExists(data.resolve(DataDirectory.LOCK_FILE))) {
             // Of a node whose other files are all lost.
             Files.createFile(data.resolve(DataDirectory.LOCK_FILE));
         }
@@ -242,6 +259,7 @@ public final class NodeServer implements AutoCloseable {
             boolean restored =
                     RestoredReplica.create(replica(config, directory, TransportSecurity.off(), fatal -> {}), backup);
             NodeIdentity.delete(data);
+            backup.label(directories.both());
             return restored;
         }
     }

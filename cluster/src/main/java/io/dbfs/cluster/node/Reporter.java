@@ -17,6 +17,7 @@ import io.dbfs.common.Version;
 import io.dbfs.common.capability.CapabilityKeys;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.process.ProcessProbe;
+import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.ReplicaHealth;
 import io.dbfs.machine.ReplicatedGroup;
@@ -58,6 +59,7 @@ final class Reporter {
 
     private final JoinRequest self;
     private final NodeIdentity identity;
+    private final SystemIdentity system;
     private final ChunkStore store;
     private final StorageNode node;
     private final LedCluster led;
@@ -92,6 +94,7 @@ final class Reporter {
         this.founders = parts.self().founders().size();
         this.self = self;
         this.identity = parts.identity();
+        this.system = parts.wire().security().system();
         this.store = parts.store();
         this.node = node;
         this.led = led;
@@ -161,13 +164,15 @@ final class Reporter {
 
     /** Sends one report, while the node belongs to its cluster. Repeated failures are logged once. */
     void report() {
-        if (identity.nodeId() == 0 || node.hasLeft()) {
+        if (identity.nodeId() == 0 || node.hasLeft() || node.isDuplicate()) {
             return;
         }
         try {
             long askedNanos = nanoTime.getAsLong();
             last = next();
             NodeReportReply reply = supernodes.report(last);
+            system.adopt(reply.getSystemId());
+            identity.inodeMark().raise(reply.getInodeMark());
             follow(reply.getFeatureLevel());
             // Files of the newer format are lost to the previous release, to which a system can return until then.
             store.writeAs(
@@ -192,7 +197,9 @@ final class Reporter {
                         self.getName(),
                         failure.getMessage());
             }
-            if (failure.errno() == Errno.EEXIST) {
+            if (failure.errno() == Errno.EXDEV) {
+                acceptance.foreignSupernode(String.valueOf(failure.getMessage()));
+            } else if (failure.errno() == Errno.EEXIST) {
                 acceptance.refusedBySupernode(failure.getMessage() + "; choose another name for the cluster");
             }
         }
@@ -230,6 +237,10 @@ final class Reporter {
                 .setChunkBytes(usage.bytes())
                 .setFilesystem(store.filesystem())
                 .setStopping(stopping)
+                .setSystemId(system.id())
+                .setHoldsFiles(node.mayHoldFiles())
+                .setInodeMark(identity.inodeMark().get())
+                .addAllForeignPeers(system.foreignPeers().recent())
                 .setKnownLevel(FeatureLevel.NEWEST)
                 .setTransfers(transfers.getAsInt())
                 .setProcess(process.figures())

@@ -5,6 +5,7 @@ import io.dbfs.cluster.chunk.store.ChunkUsage;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.host.HostStatistics;
+import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.proto.HeartbeatReply;
 import io.dbfs.proto.HeartbeatRequest;
 import io.dbfs.proto.HostLoad;
@@ -38,9 +39,12 @@ final class StorageNode {
     private static final Duration ANNOUNCE_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration ANNOUNCE_PAUSE = Duration.ofMillis(100);
+    /** A node that has moved to another address is accepted a few seconds after its last heartbeat from the old one. */
+    private static final int DUPLICATE_JOINS_MAX = 10;
 
     private final JoinRequest self;
     private final NodeIdentity identity;
+    private final SystemIdentity system;
     private final String zone;
     private final ChunkStore store;
     private final HostStatistics statistics;
@@ -53,6 +57,9 @@ final class StorageNode {
     private final CompletableFuture<Void> left = new CompletableFuture<>();
     private boolean joined;
     private int failedBeats;
+    private int duplicateJoins;
+    private volatile boolean clusterHoldsFiles;
+    private volatile boolean isDuplicate;
     private volatile boolean leaving;
     private volatile boolean stopping;
     private volatile String announceFailure = "no answer";
@@ -70,6 +77,7 @@ final class StorageNode {
             Acceptance acceptance) {
         this.self = self;
         this.identity = parts.identity();
+        this.system = parts.wire().security().system();
         this.zone = parts.self().domain().zone();
         this.store = parts.store();
         this.statistics = parts.statistics();
@@ -118,7 +126,7 @@ final class StorageNode {
      */
     void announceStop(ScheduledExecutorService beats) {
         stopping = true;
-        if (identity.nodeId() == 0) {
+        if (identity.nodeId() == 0 || isDuplicate) {
             return;
         }
         CompletableFuture<Boolean> acknowledged = new CompletableFuture<>();
@@ -164,6 +172,16 @@ final class StorageNode {
         return firstJoined;
     }
 
+    /** Whether the cluster has refused this process because another one is running as the same node. */
+    boolean isDuplicate() {
+        return isDuplicate;
+    }
+
+    /** Whether the cluster may hold files of some namespace, as far as this node knows. */
+    boolean mayHoldFiles() {
+        return identity.accepted() || clusterHoldsFiles || store.usage().bytes() > 0;
+    }
+
     /** Reason of the last failed heartbeat. */
     String trouble() {
         return trouble;
@@ -184,9 +202,14 @@ final class StorageNode {
         try {
             reply = leader.members(stub -> stub.join(request), JoinReply::getRefusal);
         } catch (FsException refusal) {
+            isDuplicate |= refusal.errno() == Errno.EBUSY;
             refusalOfJoin(refusal).ifPresent(acceptance::refused);
             throw refusal;
         }
+        system.adopt(reply.getSystemId());
+        clusterHoldsFiles = reply.getHoldsFiles();
+        isDuplicate = false;
+        duplicateJoins = 0;
         identity.set(new NodeIdentity.Joined(reply.getNodeId(), reply.getClusterUuid()));
         joined = true;
         firstJoined.complete(null);
@@ -204,6 +227,12 @@ final class StorageNode {
             case ESTALE ->
                 Optional.of("it was removed from the cluster, or its data directory belongs to another node; to add it"
                         + " as a new node, start it with an empty data directory (" + refusal.getMessage() + ")");
+            case EBUSY ->
+                ++duplicateJoins < DUPLICATE_JOINS_MAX
+                        ? Optional.empty()
+                        : Optional.of(
+                                refusal.getMessage()
+                                        + ". Probably its data directory was copied; to add a node, give it another name and an empty data directory");
             default -> Optional.empty();
         };
     }
@@ -219,6 +248,7 @@ final class StorageNode {
                 .setChunkBytes(usage.bytes())
                 .setFilesystem(store.filesystem())
                 .setZone(zone)
+                .setAddress(self.getAddress())
                 .setIdleWorkers(tasks.idle());
         report.writeTo(builder);
         visible.writeTo(builder);

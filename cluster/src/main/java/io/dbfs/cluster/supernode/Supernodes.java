@@ -138,7 +138,7 @@ public final class Supernodes {
         }
         leader = "";
         trouble = Optional.of(contact);
-        throw new FsException(Errno.ENOTCONN, contact.explain());
+        throw new FsException(contact.isForeign() ? Errno.EXDEV : Errno.ENOTCONN, contact.explain());
     }
 
     /**

@@ -114,7 +114,7 @@ class AcceptanceTest {
     }
 
     private void start(boolean joins) throws IOException {
-        identity = NodeIdentity.load(Files.createDirectories(directory));
+        identity = NodeIdentity.load(new NodeDirectories(Files.createDirectories(directory), "first/a-disk1"));
         acceptance = new Acceptance("a-disk1", joins, true, identity, () -> now, failures::add);
         acceptance.listen(statuses::add);
     }

@@ -11,8 +11,10 @@ import java.util.List;
  * @param duration session timeout without a renewal
  * @param supernodes "host:port" of each supernode process now; empty if unknown
  * @param tree what the mount gets
+ * @param systemId empty if the system has no id yet
  */
-public record SessionLease(long session, Duration duration, List<String> supernodes, ExportedTree tree) {
+public record SessionLease(
+        long session, Duration duration, List<String> supernodes, ExportedTree tree, String systemId) {
     public SessionLease {
         supernodes = List.copyOf(supernodes);
         if (session == 0) {

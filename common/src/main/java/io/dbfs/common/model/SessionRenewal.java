@@ -11,8 +11,10 @@ import java.util.Optional;
  * @param orphans unlinked inodes whose contents cannot be deleted until this session releases them
  * @param supernodes "host:port" of each supernode process now; empty if unknown
  * @param profile that somebody wants of the mount
+ * @param systemId empty if the system has no id yet
  */
-public record SessionRenewal(List<InodeId> orphans, List<String> supernodes, Optional<ProfileOrder> profile) {
+public record SessionRenewal(
+        List<InodeId> orphans, List<String> supernodes, Optional<ProfileOrder> profile, String systemId) {
     public SessionRenewal {
         orphans = List.copyOf(orphans);
         supernodes = List.copyOf(supernodes);

@@ -36,6 +36,7 @@ public final class Channels implements AutoCloseable {
     private final ConcurrentMap<String, ReconnectingChannel> control = new ConcurrentHashMap<>();
     private final WirePool wire;
     private final TransportSecurity security;
+    private final ClientInterceptor system;
     private final CallTimes calls = new CallTimes(System::nanoTime);
     private final List<ClientInterceptor> interceptors = new ArrayList<>();
 
@@ -46,20 +47,21 @@ public final class Channels implements AutoCloseable {
 
     /** Channels whose calls pass these interceptors, the first one outermost. */
     public Channels(TransportSecurity security, ClientInterceptor... interceptors) {
-        this.security = security;
-        wire = new WirePool(new DescribedPorts(this::connected), System::nanoTime, security);
+        this.security = security.identified();
+        system = new SystemHeader(this.security.system());
+        wire = new WirePool(new DescribedPorts(this::connected), System::nanoTime, this.security);
         this.interceptors.add(new CallTimer(calls));
         this.interceptors.addAll(List.of(interceptors));
     }
 
     /** For asynchronous calls: callbacks run on network threads and must not block. {@code address} is host:port. */
     public Channel control(String address) {
-        return intercepted(ClientInterceptors.intercept(connected(address), OPERATION));
+        return intercepted(ClientInterceptors.intercept(connected(address), OPERATION, system));
     }
 
     /** For blocking calls. {@code address} is host:port. */
     public Channel calls(String address) {
-        return intercepted(new WireChannel(wire, address, connected(address)));
+        return intercepted(new WireChannel(wire, address, ClientInterceptors.intercept(connected(address), system)));
     }
 
     /** Registers what this process calls others for. */

@@ -145,6 +145,7 @@ public final class RpcServer implements AutoCloseable {
     private static List<ServerServiceDefinition> guarded(
             List<ServerServiceDefinition> services, WireServer wire, RefusedCalls refused) {
         List<ServerInterceptor> interceptors = new ArrayList<>();
+        interceptors.add(new SystemHeader(wire.security().system()));
         if (wire.security().protectsServer()) {
             interceptors.add(new RoleGuard(wire.security(), refused));
         }

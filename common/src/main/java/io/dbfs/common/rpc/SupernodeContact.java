@@ -12,10 +12,13 @@ public final class SupernodeContact {
     private final List<String> unreachable = new ArrayList<>();
     private final List<String> strangers = new ArrayList<>();
     private final List<String> leaderless = new ArrayList<>();
+    private final List<String> foreign = new ArrayList<>();
 
     /** A process did not answer, or not as a supernode. */
     public void failed(String address, Status failure) {
-        if (isAnswer(failure.getCode())) {
+        if (failure.getCode() == Status.Code.FAILED_PRECONDITION) {
+            foreign.add(address + ": " + failure.getDescription());
+        } else if (isAnswer(failure.getCode())) {
             strangers.add(address);
         } else {
             unreachable.add(address + " (" + TransportFailures.reason(failure) + ")");
@@ -32,8 +35,16 @@ public final class SupernodeContact {
         return !leaderless.isEmpty();
     }
 
+    /** Whether only supernode processes of another system answered. */
+    public boolean isForeign() {
+        return !foreign.isEmpty() && leaderless.isEmpty();
+    }
+
     /** One line with the problem, the addresses, and what to check. */
     public String explain() {
+        if (isForeign()) {
+            return "supernode " + foreign.get(0);
+        }
         String rest = unreachable.isEmpty() ? "" : "; not reached: " + String.join(", ", unreachable);
         if (!leaderless.isEmpty()) {
             return "the supernode has no leader: " + String.join(", ", leaderless)

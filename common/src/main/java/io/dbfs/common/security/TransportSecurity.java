@@ -41,12 +41,23 @@ public final class TransportSecurity {
     private final @Nullable Supplier<SslContext> server;
     private final boolean mayAllowPlain;
     private final PlainConnections plainConnections = new PlainConnections();
+    private final @Nullable SystemIdentity system;
 
     private TransportSecurity(
             @Nullable Supplier<Credentials> credentials,
             @Nullable Supplier<SslContext> client,
             @Nullable Supplier<SslContext> server,
             boolean mayAllowPlain) {
+        this(credentials, client, server, mayAllowPlain, null);
+    }
+
+    private TransportSecurity(
+            @Nullable Supplier<Credentials> credentials,
+            @Nullable Supplier<SslContext> client,
+            @Nullable Supplier<SslContext> server,
+            boolean mayAllowPlain,
+            @Nullable SystemIdentity system) {
+        this.system = system;
         this.credentials = credentials;
         this.client = client;
         this.server = server;
@@ -125,7 +136,22 @@ public final class TransportSecurity {
      * whom to trust.
      */
     public TransportSecurity alwaysEncrypted() {
-        return new TransportSecurity(credentials, client, server, false);
+        return new TransportSecurity(credentials, client, server, false, system);
+    }
+
+    /** Returns the same protection for a member of a system. All connections that use the result share the identity. */
+    public TransportSecurity withSystem(SystemIdentity identity) {
+        return new TransportSecurity(credentials, client, server, mayAllowPlain, identity);
+    }
+
+    /** Returns this object if it has a system identity, and otherwise a copy with a new one. */
+    public TransportSecurity identified() {
+        return system == null ? withSystem(new SystemIdentity()) : this;
+    }
+
+    /** The system that this end of the connections belongs to. Requires {@link #identified} or {@link #withSystem}. */
+    public SystemIdentity system() {
+        return Objects.requireNonNull(system, "system");
     }
 
     /**

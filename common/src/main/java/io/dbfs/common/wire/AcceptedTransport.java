@@ -3,6 +3,7 @@ package io.dbfs.common.wire;
 import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.RoleTable;
+import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.common.wire.transport.PlainTransport;
 import io.dbfs.common.wire.transport.TlsRecord;
@@ -106,6 +107,11 @@ final class AcceptedTransport implements WireTransport {
     public Optional<X509Certificate> peer() {
         WireTransport current = actual;
         return current == null ? Optional.empty() : current.peer();
+    }
+
+    /** The system of the server. */
+    SystemIdentity system() {
+        return security.system();
     }
 
     /** Whether the peer may use connections of this kind. What it may do with calls depends on each call. */

@@ -5,6 +5,7 @@ import java.nio.channels.CancelledKeyException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ final class ServedConnection implements PortMemory.Peer {
         this.key = key;
         this.owner = owner;
         this.socket = new ServedSocket(channel, transport, silenceMax, memory, this::watchWritable, this::closed);
-        this.connection = WireConnection.accepted(socket);
+        this.connection = WireConnection.accepted(socket, transport.system());
     }
 
     /** Enables or disables an operation of {@link SelectionKey} at the port's selector. */
@@ -134,7 +135,10 @@ final class ServedConnection implements PortMemory.Peer {
                 return false;
             }
             transport.requireValid();
-            current.receive(header);
+            if (connection.admitsClient(
+                    Objects.requireNonNull(service, "service").kind())) {
+                current.receive(header);
+            }
         }
         return false;
     }

@@ -2,6 +2,7 @@ package io.dbfs.common.wire;
 
 import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.PeerIdentity;
+import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.common.wire.transport.PlainTransport;
 import io.dbfs.common.wire.transport.TlsTransport;
@@ -34,6 +35,13 @@ public final class WireConnection implements Closeable {
     public static final int PAYLOAD_BYTES_MAX = 16 << 20;
 
     private static final int VERSION = 1;
+    /** The preface continues with the client's system id. Systems have an id only when all their servers know this version. */
+    private static final int VERSION_WITH_SYSTEM = 2;
+
+    private static final int SYSTEM_ID_BYTES = 36;
+    /** Replaces the header length in the frame that refuses a client. The payload is the server's system id, if it has one. */
+    private static final int REFUSAL = -1;
+
     private static final byte[] MAGIC = "DBFS".getBytes(StandardCharsets.US_ASCII);
     private static final int PREFACE_BYTES = MAGIC.length + 2;
     private static final int PREFIX_BYTES = 2 * Integer.BYTES;
@@ -57,9 +65,16 @@ public final class WireConnection implements Closeable {
     private final @Nullable InetSocketAddress server;
 
     private final BufferedInput input;
+    private final SystemIdentity system;
+    /** The system id in the preface; empty if the client sent none. */
+    private volatile String claimedSystem = "";
+
+    private boolean isRefused;
     private int payloadLeft;
 
-    private WireConnection(WireSocket socket, ByteBuffer in, @Nullable InetSocketAddress server) throws IOException {
+    private WireConnection(WireSocket socket, ByteBuffer in, @Nullable InetSocketAddress server, SystemIdentity system)
+            throws IOException {
+        this.system = system;
         this.socket = socket;
         this.transport = socket.transport();
         this.input = new BufferedInput(socket, in);
@@ -85,11 +100,12 @@ public final class WireConnection implements Closeable {
      */
     public static WireConnection connect(InetSocketAddress server, WireKind kind, TransportSecurity security)
             throws IOException {
+        SystemIdentity system = security.identified().system();
         try {
-            return connect(server, kind, security.connect(server));
+            return connect(server, kind, security.connect(server), system);
         } catch (HandshakeEndedException e) {
             if (security.allowsPlain()) {
-                return connect(server, kind, (SSLEngine) null);
+                return connect(server, kind, null, system);
             }
             throw e;
         }
@@ -104,7 +120,8 @@ public final class WireConnection implements Closeable {
         }
     }
 
-    private static WireConnection connect(InetSocketAddress server, WireKind kind, @Nullable SSLEngine engine)
+    private static WireConnection connect(
+            InetSocketAddress server, WireKind kind, @Nullable SSLEngine engine, SystemIdentity system)
             throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
@@ -112,17 +129,62 @@ public final class WireConnection implements Closeable {
             WireTransport transport = transport(channel, engine);
             ByteBuffer in =
                     ByteBuffer.allocateDirect(BufferedInput.BUFFER_BYTES).flip();
-            WireConnection connection = new WireConnection(new ClientSocket(channel, transport), in, server);
-            connection.writeFully(ByteBuffer.allocate(PREFACE_BYTES)
-                    .put(MAGIC)
-                    .put((byte) VERSION)
-                    .put(kind.code())
-                    .flip());
+            WireConnection connection = new WireConnection(new ClientSocket(channel, transport), in, server, system);
+            connection.sendPreface(kind);
             return connection;
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
         }
+    }
+
+    private void sendPreface(WireKind kind) throws IOException {
+        claimedSystem = system.id();
+        writeFully(ByteBuffer.allocate(PREFACE_BYTES + SYSTEM_ID_BYTES)
+                .put(MAGIC)
+                .put((byte) (claimedSystem.isEmpty() ? VERSION : VERSION_WITH_SYSTEM))
+                .put(kind.code())
+                .put(claimedSystem.getBytes(StandardCharsets.US_ASCII))
+                .flip());
+    }
+
+    /** Whether the preface had the client's current system id. It has not if the client learned the id later. */
+    public boolean claimsCurrentSystem() {
+        return claimedSystem.equals(system.id());
+    }
+
+    /**
+     * Whether the server may handle the frame that it has received. If not, the client is told why, and none of its later frames
+     * is admitted. Each frame is checked, because the server may learn its id while the connection is open.
+     */
+    boolean admitsClient(WireKind kind) throws IOException {
+        if (isRefused || claimedSystem.isEmpty()) {
+            return !isRefused;
+        }
+        // A new replica receives its state before it knows its system.
+        boolean isEarly = system.isNew() && kind != WireKind.RAFT;
+        String own = isEarly ? "" : system.id();
+        if (SystemIdentity.conflict(own, claimedSystem)) {
+            IOException unused = system.refuseClient(remoteAddress().orElse(null), claimedSystem);
+        } else if (!isEarly) {
+            return true;
+        }
+        isRefused = true;
+        sending.lock();
+        try {
+            writeFully(ByteBuffer.allocate(PREFIX_BYTES + own.length())
+                    .putInt(REFUSAL)
+                    .putInt(own.length())
+                    .put(own.getBytes(StandardCharsets.US_ASCII))
+                    .flip());
+        } finally {
+            sending.unlock();
+        }
+        return false;
+    }
+
+    private String receiveSystemId() throws IOException {
+        return new String(input.readArray(SYSTEM_ID_BYTES), StandardCharsets.US_ASCII);
     }
 
     private static WireTransport transport(SocketChannel channel, @Nullable SSLEngine engine) throws IOException {
@@ -152,8 +214,8 @@ public final class WireConnection implements Closeable {
     }
 
     /** The server's end of a connection. */
-    static WireConnection accepted(ServedSocket socket) throws IOException {
-        return new WireConnection(socket, EMPTY, null);
+    static WireConnection accepted(ServedSocket socket, SystemIdentity system) throws IOException {
+        return new WireConnection(socket, EMPTY, null, system);
     }
 
     /** Receives through this buffer from now on. */
@@ -178,10 +240,15 @@ public final class WireConnection implements Closeable {
             }
         }
         byte version = in.get();
-        if (version != VERSION) {
-            throw new IOException("version of the wire protocol: " + version + " (expected: " + VERSION + ")");
+        if (version != VERSION && version != VERSION_WITH_SYSTEM) {
+            throw new IOException("version of the wire protocol: " + version + " (expected: " + VERSION + " or "
+                    + VERSION_WITH_SYSTEM + ")");
         }
-        return in.get();
+        byte kind = in.get();
+        if (version == VERSION_WITH_SYSTEM) {
+            claimedSystem = receiveSystemId();
+        }
+        return kind;
     }
 
     /**
@@ -234,6 +301,11 @@ public final class WireConnection implements Closeable {
         }
         int headerBytes = input.buffered().getInt();
         int payloadBytes = input.buffered().getInt();
+        if (headerBytes == REFUSAL && server != null) {
+            throw payloadBytes == SYSTEM_ID_BYTES
+                    ? system.refusedByServer(server, receiveSystemId())
+                    : new IOException("the server has not joined a system yet");
+        }
         requireWithin("header", headerBytes, HEADER_BYTES_MAX);
         requireWithin("payload", payloadBytes, PAYLOAD_BYTES_MAX);
         byte[] header = input.readArray(headerBytes);

@@ -97,7 +97,7 @@ public final class WirePool implements AutoCloseable {
     /** Unexpected input means that the peer has disconnected, or sent something that no exchange waits for. */
     private static boolean isFit(WireConnection connection) {
         try {
-            return !connection.hasInput();
+            return connection.claimsCurrentSystem() && !connection.hasInput();
         } catch (IOException e) {
             return false;
         }

@@ -76,7 +76,7 @@ public final class WireServer implements AutoCloseable {
             failure.initCause(e);
             throw failure;
         }
-        WireServer server = new WireServer(listening, limits, security);
+        WireServer server = new WireServer(listening, limits, security.identified());
         services.forEach(server::add);
         server.connections.start();
         return server;

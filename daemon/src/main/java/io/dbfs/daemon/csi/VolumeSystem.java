@@ -49,14 +49,15 @@ final class VolumeSystem implements AutoCloseable {
         }
         try {
             Optional<Path> security = system.security();
-            TransportSecurity transport = SecurityDirectory.open(security, Role.MOUNT);
+            TransportSecurity transport =
+                    SecurityDirectory.open(security, Role.MOUNT).identified();
             connected = DbfsFileSystem.connect(
                     MountConfig.of(system.supernodes(), "csi", HostName.current(), Version.current()),
                     new Channels(transport));
             fileSystem = connected;
             if (security.isPresent()) {
                 SecurityDirectory host = new SecurityDirectory(security.get());
-                certificate = CertificateKeeper.start(host, Role.MOUNT, connected.supernodes());
+                certificate = CertificateKeeper.start(host, Role.MOUNT, connected.supernodes(), transport.system());
                 if (!transport.isLimited()) {
                     exports = Optional.of(new VolumeExports(transport, connected.supernodes(), directory));
                 }

@@ -1,5 +1,8 @@
 package io.dbfs.raft.backup;
 
+import io.dbfs.common.DataDirectoryException;
+import io.dbfs.common.DirectoryLabel;
+import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.proto.BackupFrame;
 import io.dbfs.proto.BackupHeader;
 import io.dbfs.proto.StateRecord;
@@ -8,6 +11,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
@@ -64,6 +68,29 @@ public final class BackupReader implements AutoCloseable {
 
     public BackupHeader header() {
         return header;
+    }
+
+    /**
+     * Checks that the backup may be restored into a server's directories.
+     *
+     * @throws DataDirectoryException if they belong to another system
+     */
+    public void requireSystemOf(List<Path> directories) throws IOException {
+        String stored = SystemIdentity.storedIn(directories);
+        if (SystemIdentity.conflict(stored, header.getSystemId())) {
+            throw new DataDirectoryException(path + " is a backup of system " + header.getSystemId() + ", but "
+                    + directories.get(0) + " belongs to system " + stored
+                    + "; use a backup of that system, or restore into an empty directory");
+        }
+    }
+
+    /** Records in a restored server's directories that they belong to the backup's system, if it had an id. */
+    public void label(List<Path> directories) throws IOException {
+        if (!header.getSystemId().isEmpty()) {
+            for (Path directory : directories) {
+                DirectoryLabel.SYSTEM.write(directory, header.getSystemId());
+            }
+        }
     }
 
     /**

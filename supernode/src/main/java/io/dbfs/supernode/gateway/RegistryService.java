@@ -37,6 +37,7 @@ import io.dbfs.proto.SetPolicyRequest;
 import io.dbfs.supernode.authority.SharedSecrets;
 import io.dbfs.supernode.health.HealthMonitor;
 import io.dbfs.supernode.health.SystemStatus;
+import io.dbfs.supernode.identity.ClusterAdmission;
 import io.dbfs.supernode.member.Membership;
 import io.dbfs.supernode.member.Promotion;
 import io.dbfs.supernode.mirror.DirectoryPolicies;
@@ -67,6 +68,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
     private final Supplier<OptionalLong> leaderlessMillis;
     private final UpgradeFinalizer upgrade;
     private final MirrorPairs mirrors;
+    private final ClusterAdmission admission;
 
     /**
      * @param promotion makes this process the whole supernode
@@ -82,7 +84,9 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
             Promotion promotion,
             Supplier<OptionalLong> leaderlessMillis,
             UpgradeFinalizer upgrade,
-            MirrorPairs mirrors) {
+            MirrorPairs mirrors,
+            ClusterAdmission admission) {
+        this.admission = admission;
         this.namespace = namespace;
         this.registry = registry;
         this.status = status;
@@ -143,14 +147,18 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
         if (invalid.isPresent()) {
             return CompletableFuture.failedFuture(invalid.get());
         }
-        return mirrors.recall(report).thenCompose(recalled -> clusterId(report)).thenCompose(reply -> {
-            if (Refusals.refused(reply.getRefusal())) {
-                return CompletableFuture.completedFuture(reply);
-            }
-            ClusterId cluster = new ClusterId(reply.getClusterId());
-            registry.onReport(cluster, report);
-            return mirrors.duty(report).thenApply(duty -> answer(reply, cluster, duty));
-        });
+        return admission
+                .admit(report)
+                .thenCompose(admitted -> mirrors.recall(report))
+                .thenCompose(recalled -> clusterId(report))
+                .thenCompose(reply -> {
+                    if (Refusals.refused(reply.getRefusal())) {
+                        return CompletableFuture.completedFuture(reply);
+                    }
+                    ClusterId cluster = new ClusterId(reply.getClusterId());
+                    registry.onReport(cluster, report);
+                    return mirrors.duty(report).thenApply(duty -> answer(reply, cluster, duty));
+                });
     }
 
     private NodeReportReply answer(NodeReportReply registered, ClusterId cluster, Optional<ClusterDuty> duty) {
@@ -159,6 +167,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
                 .addAllSupernodes(namespace.readHere(Membership::addresses))
                 .setCapabilityKey(namespace.readHere(names -> SharedSecrets.newest(names.security())));
         duty.ifPresent(reply::setDuty);
+        admission.describe(reply);
         return reply.build();
     }
 

@@ -74,6 +74,7 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
         leases.renew(new SessionId(opened.getSession()));
         return namespace.readHere(names -> {
             OpenSessionReply.Builder reply = opened.toBuilder()
+                    .setSystemId(names.namespace().getSystemId())
                     .setLeaseMillis(leases.leaseMillis())
                     .addAllSupernodes(Membership.addresses(names));
             holder.ifPresent(limited -> reply.setExport(limited.in(names).view()));
@@ -100,7 +101,8 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
             throw new FsException(Errno.ESTALE, "session " + session + " has ended");
         }
         leases.renew(session, MountReport.of(request, InstantSource.system()));
-        KeepAliveReply.Builder reply = KeepAliveReply.newBuilder();
+        KeepAliveReply.Builder reply =
+                KeepAliveReply.newBuilder().setSystemId(names.namespace().getSystemId());
         profiles.renewed(session, request.getProfile()).ifPresent(reply::setProfile);
         return reply.addAllOrphans(orphans.heldBy(names, session, ORPHANS_MAX).stream()
                         .map(InodeId::value)

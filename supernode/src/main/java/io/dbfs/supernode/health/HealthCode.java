@@ -191,6 +191,11 @@ public enum HealthCode {
             Duration.ZERO,
             "a supernode process is out of disk space; files cannot be created while it is the leader",
             "free some space on the disk that holds its data directory"),
+    SYSTEM_MISMATCH(
+            Severity.SEVERITY_ERROR,
+            Duration.ZERO,
+            "a process is being refused because it belongs to another system",
+            "start the supernode with its original data directory, or correct or stop the process on that host"),
     AUDIT_LOG_INCOMPLETE(
             Severity.SEVERITY_WARNING,
             Duration.ZERO,

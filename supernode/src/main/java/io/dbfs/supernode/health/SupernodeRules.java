@@ -1,6 +1,7 @@
 package io.dbfs.supernode.health;
 
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.ForeignPeer;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.ReplicaState;
@@ -38,6 +39,13 @@ final class SupernodeRules {
                         subject,
                         supernode.getAuditLinesLost() + " entries were lost"));
             }
+        }
+        for (ForeignPeer peer : system.status().getForeignPeersList()) {
+            // The rest of the message is the remedy, which a finding has in its own field.
+            found.accept(new Finding(
+                    HealthCode.SYSTEM_MISMATCH,
+                    "host " + peer.getHost(),
+                    peer.getDetail().split("\\. ", 2)[0]));
         }
         for (ClusterStatus cluster : system.status().getClustersList()) {
             for (NodeStatus node : cluster.getNodesList()) {

@@ -2,6 +2,7 @@ package io.dbfs.supernode.health;
 
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.SessionId;
+import io.dbfs.common.security.ForeignPeers;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.MountStatus;
@@ -31,6 +32,7 @@ public final class SystemStatus {
     private final SessionLeases leases;
     private final Supplier<List<SupernodeStatus>> supernodes;
     private final SupernodePeers peers;
+    private final ForeignPeers foreignPeers;
     private final InstantSource clock;
 
     /** @param supernodes returns all members of the supernode's group, with the leader marked */
@@ -40,7 +42,9 @@ public final class SystemStatus {
             SessionLeases leases,
             Supplier<List<SupernodeStatus>> supernodes,
             SupernodePeers peers,
+            ForeignPeers foreignPeers,
             InstantSource clock) {
+        this.foreignPeers = foreignPeers;
         this.namespace = namespace;
         this.registry = registry;
         this.leases = leases;
@@ -117,6 +121,8 @@ public final class SystemStatus {
         GetStatusReply.Builder reply = GetStatusReply.newBuilder()
                 .addAllSupernodes(supernodes.get())
                 .setFeatureLevel(namespace.featureLevel())
+                .setSystemId(counts.getSystemId())
+                .addAllForeignPeers(foreignPeers.recent())
                 .setInodes(counts.getInodes())
                 .setOrphans(counts.getOrphans())
                 .setReleasesPending(counts.getReleasesPending())

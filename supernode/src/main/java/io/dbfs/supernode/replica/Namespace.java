@@ -23,6 +23,7 @@ import io.dbfs.names.lease.LeaseRecalls;
 import io.dbfs.names.operation.HomeChoice;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.AppliedOperation;
+import io.dbfs.proto.AssignSystemIdCommand;
 import io.dbfs.proto.ChangeSupernodesCommand;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.ConfirmReleasedCommand;
@@ -53,6 +54,7 @@ import io.dbfs.proto.SecurityCommand;
 import io.dbfs.proto.SecurityOutcome;
 import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.SetPolicyCommand;
+import io.dbfs.proto.SkipInodesCommand;
 import io.dbfs.proto.StampedNameOperation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -223,6 +225,28 @@ public final class Namespace {
                                         ReserveInodesCommand.newBuilder().setCount(count)),
                         ReservedInodes.getDefaultInstance())
                 .thenApply(ReservedInodes::getFirst);
+    }
+
+    /** Gives the system an id, unless it has one. From {@link FeatureLevel#RELEASE_0_3} on. */
+    public CompletableFuture<Void> assignSystemId(String id) {
+        return propose(
+                        NamesCommand.newBuilder()
+                                .setAssignSystemId(
+                                        AssignSystemIdCommand.newBuilder().setSystemId(id)),
+                        NameOutcome.getDefaultInstance())
+                .thenAccept(nothing -> {});
+    }
+
+    /** Gives up all reserved inode ids, and continues far beyond {@code lastInode}. From {@link FeatureLevel#RELEASE_0_3} on. */
+    public CompletableFuture<Void> skipInodes(long lastInode) {
+        return propose(
+                        NamesCommand.newBuilder()
+                                .setSkipInodes(SkipInodesCommand.newBuilder().setLastInode(lastInode)),
+                        NameOutcome.getDefaultInstance())
+                .thenAccept(nothing -> {
+                    inodeIds.reset();
+                    leases.update();
+                });
     }
 
     /** Removes from the release queue what a cluster has dropped. */

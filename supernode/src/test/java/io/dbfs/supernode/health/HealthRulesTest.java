@@ -236,6 +236,9 @@ class HealthRulesTest {
         faults.put(
                 HealthCode.AUDIT_LOG_INCOMPLETE,
                 system -> system.status.getSupernodesBuilder(2).setAuditLinesLost(1));
+        faults.put(
+                HealthCode.SYSTEM_MISMATCH,
+                system -> system.status.addForeignPeersBuilder().setHost("b").setDetail("another system"));
         faults.put(HealthCode.VERSIONS_DIFFER, system -> system.node().setVersion("2"));
         faults.put(HealthCode.UPGRADE_NOT_FINALIZED, system -> system.status.setFeatureLevel(FeatureLevel.NEWEST - 1));
         faults.put(HealthCode.SECURITY_OFF, system -> system.status.setProtection(Protection.PROTECTION_OFF));

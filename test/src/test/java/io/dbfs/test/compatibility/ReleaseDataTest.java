@@ -10,6 +10,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.dbfs.cli.local.LocalSystem;
+import io.dbfs.common.DirectoryLabel;
 import io.dbfs.common.file.FileTrees;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
@@ -35,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +133,54 @@ final class ReleaseDataTest {
         try (InProcessServers servers = new InProcessServers()) {
             servers.start(configurationFiles(fixture));
             assertSecuredSystemMatches(fixture, "backup-files");
+        }
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("releasesWithTls")
+    void dataWithoutASystemIdIsKeptFromAnEmptySupernodeAndGetsAnIdWhenFinalized(String release) throws IOException {
+        ReleaseFixture fixture = unpackAsRoot(release);
+        Path supernode = fixture.resolve("data/supernode");
+        Path chunks = fixture.resolve("data/disk1/chunks");
+        Path disk = Files.move(supernode, scratch.resolve("disk"));
+        try (InProcessServers servers = new InProcessServers()) {
+            servers.start(configurationFiles(fixture));
+            Await.until(
+                    "the health error is reported",
+                    TIMEOUT,
+                    () -> DbfsCommand.runInProcess(
+                                    scratch.resolve("config/security"), "health", "--supernodes", SECURED_SUPERNODE)
+                            .out()
+                            .contains("holds files of a namespace that this supernode does not have"));
+            assertEquals("", DirectoryLabel.SYSTEM.read(chunks));
+        }
+
+        FileTrees.delete(supernode);
+        Files.move(disk, supernode);
+        try (InProcessServers servers = new InProcessServers()) {
+            servers.start(configurationFiles(fixture));
+            TransportSecurity security = new SecurityDirectory(fixture.resolve("config/security"))
+                    .open(Role.MOUNT)
+                    .identified();
+            try (Mounted mount = fixture.mount(SECURED_SUPERNODE, security)) {
+                assertEquals("", DirectoryLabel.SYSTEM.read(supernode));
+                Await.until(
+                        "the upgrade is finalized",
+                        TIMEOUT,
+                        () -> succeeds("upgrade", "finalize", "--supernodes", SECURED_SUPERNODE));
+                Await.until(
+                        "the running mount has the id",
+                        TIMEOUT,
+                        () -> !security.system().id().isEmpty());
+                Await.until(
+                        "the node has the id",
+                        TIMEOUT,
+                        () -> DirectoryLabel.SYSTEM
+                                .read(chunks)
+                                .equals(security.system().id()));
+                mount.assertMatches("files");
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package io.dbfs.common.wire.call;
 import io.dbfs.common.log.CurrentOperation;
 import io.dbfs.common.request.RequestWait;
 import io.dbfs.common.request.ServedRequest;
+import io.dbfs.common.security.SystemMismatchException;
 import io.dbfs.common.wire.WireDeadline;
 import io.dbfs.common.wire.WireKind;
 import io.dbfs.common.wire.WirePool;
@@ -124,6 +125,9 @@ final class UnaryClientCall<Q, A> extends ClientCall<Q, A> implements RequestWai
     private Status statusOf(IOException failure) {
         if (cancelled || failure instanceof ClosedByInterruptException) {
             return Status.CANCELLED.withDescription("cancelled").withCause(failure);
+        }
+        if (failure instanceof SystemMismatchException) {
+            return Status.FAILED_PRECONDITION.withDescription(failure.getMessage());
         }
         Status status = failure instanceof SocketTimeoutException ? Status.DEADLINE_EXCEEDED : Status.UNAVAILABLE;
         return status.withDescription(address + ": " + failure.getMessage()).withCause(failure);

@@ -148,6 +148,9 @@ public final class PeerClient implements RpcClient {
 
     private PeerLink linkTo(Key key) {
         PeerLink link = links.get(key);
+        if (link != null && link.isOutdated()) {
+            link.close();
+        }
         return link != null && !link.hasEnded()
                 ? link
                 : links.compute(key, (same, last) -> last == null || last.hasEnded() ? open(same) : last);

@@ -107,6 +107,12 @@ final class PeerLink {
         return end != null;
     }
 
+    /** Whether the link is idle and was opened before this process knew its system id, so that the peer cannot check it. */
+    synchronized boolean isOutdated() {
+        WireConnection opened = connection;
+        return opened != null && pending.isEmpty() && !opened.claimsCurrentSystem();
+    }
+
     /** Sends a request; {@code reply} receives the reply or the failure. Does not block. */
     void send(Message request, PeerReply reply, Duration timeout) {
         byte[] body = PeerFrame.encode(request);
