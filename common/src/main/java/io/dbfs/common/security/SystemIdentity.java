@@ -1,9 +1,9 @@
 package io.dbfs.common.security;
 
 import io.dbfs.common.DataDirectoryException;
+import io.dbfs.common.DirectoryLabel;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.DirectoryLabel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -34,7 +34,8 @@ final class ClusterAdmissionTest {
     /** A leading supernode of an earlier release that has registered the cluster "first". */
     private static final class Leader {
         final Namespace namespace = new Namespace(
-                new LocalGroup(new NamesMachine(), new MemoryKvStore(), InstantSource.system(), FeatureLevel.LOCAL_DECISIONS),
+                new LocalGroup(
+                        new NamesMachine(), new MemoryKvStore(), InstantSource.system(), FeatureLevel.LOCAL_DECISIONS),
                 raft -> raft,
                 Caller.ROOT);
         final SystemIdentity identity = new SystemIdentity();
