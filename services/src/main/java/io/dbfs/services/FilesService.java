@@ -36,8 +36,8 @@ import io.dbfs.services.file.OwnedFiles;
 import io.dbfs.services.file.TransferState;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
-import io.dbfs.services.path.VisiblePaths;
 import io.dbfs.services.watch.WatchCall;
+import io.dbfs.services.watch.WatchTarget;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;
@@ -120,10 +120,16 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     @Override
     public void watch(WatchRequest request, StreamObserver<WatchReply> client) {
         try {
-            VisiblePaths paths = files().visiblePaths(user(), FilePath.parse(request.getPath()));
+            ServiceUser user = user();
+            FilePath path = FilePath.parse(request.getPath());
+            WatchTarget target = new WatchTarget(
+                    backend.get().fileSystem(),
+                    user,
+                    path,
+                    () -> files().visiblePaths(user, path).top());
             new WatchCall(
                             backend.get().changeLogs(),
-                            paths,
+                            target,
                             (ServerCallStreamObserver<WatchReply>) client,
                             threads,
                             Failures::of)

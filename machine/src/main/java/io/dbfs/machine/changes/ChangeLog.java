@@ -1,5 +1,6 @@
 package io.dbfs.machine.changes;
 
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.StateReader;
 import io.dbfs.machine.Transaction;
 import io.dbfs.machine.changes.ChangeTables.Place;
@@ -103,8 +104,22 @@ public final class ChangeLog {
             if (!old || begun.get(i + 1).getFirstIndex() > firstIndexKept) {
                 return;
             }
+            if (begun.get(i + 1).getBytesBefore() > begun.get(i).getBytesBefore()) {
+                recordDeletion(into, minutes.get(i));
+            }
             ChangeTables.MINUTES.delete(into, minutes.get(i));
             ChangeTables.SETS.deleteAll(into, new Place(minutes.get(i), 0), 1);
+        }
+    }
+
+    private static void recordDeletion(Transaction into, long minute) {
+        if (into.at().level() >= FeatureLevel.RELEASE_0_3) {
+            ChangeLogRecord log = ChangeTables.LOG.get(into).orElseThrow();
+            ChangeTables.LOG.put(
+                    into,
+                    log.toBuilder()
+                            .setDeletedBeforeNanos((minute + 1) * NANOS_PER_MINUTE)
+                            .build());
         }
     }
 

@@ -72,6 +72,23 @@ public final class ChangeLogReader {
         }
     }
 
+    /**
+     * Fails if changes at or after a time may have been deleted.
+     *
+     * @throws FsException ERANGE
+     */
+    public void requireKeptSince(long timeNanos) {
+        Minute first = firstFrom(0).orElseThrow();
+        long keptSince = log.getDeletedBeforeNanos();
+        if (keptSince == 0 && first.begun.getBytesBefore() > 0) {
+            // A restore or an earlier release has deleted changes without recording their time.
+            keptSince = first.number * NANOS_PER_MINUTE;
+        }
+        if (timeNanos < keptSince) {
+            throw new FsException(Errno.ERANGE, "changes since that time have been deleted");
+        }
+    }
+
     /** The first position from which everything is kept. */
     public ChangePosition oldest() {
         return position(first().getFirstIndex() - 1);

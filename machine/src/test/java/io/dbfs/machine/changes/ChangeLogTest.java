@@ -1,10 +1,13 @@
 package io.dbfs.machine.changes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.Empty;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.machine.Command;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.MessageCommand;
@@ -99,6 +102,24 @@ final class ChangeLogTest {
         change();
 
         assertEquals(List.of(2L, 3L), after(oldest()));
+    }
+
+    @Test
+    void aTimeIsRefusedOnlyIfChangesSinceThenHaveBeenDeleted() {
+        retain(TEN_MINUTES);
+        change();
+        long deleted = Duration.between(Instant.EPOCH, now).toNanos();
+        now = now.plus(Duration.ofHours(1));
+        change();
+
+        try (StateView view = group.view(KvStore.NEWEST)) {
+            ChangeLogReader log = ChangeLogReader.of(view).orElseThrow();
+            assertEquals(
+                    Errno.ERANGE,
+                    assertThrows(FsException.class, () -> log.requireKeptSince(deleted))
+                            .errno());
+            log.requireKeptSince(deleted + Duration.ofMinutes(1).toNanos());
+        }
     }
 
     @Test

@@ -50,10 +50,15 @@ public final class IndexedNames {
 
     /** At most {@code limit} names of an inode. */
     public List<NamedInode> names(Inode inode, int limit) {
+        return namesAfter(inode, new Link(inode.getId(), 0, 0), limit);
+    }
+
+    /** Returns at most {@code limit} names of an inode that follow the given one, ordered by directory and cookie. */
+    public List<NamedInode> namesAfter(Inode inode, Link after, int limit) {
         if (inode.getCookie() == 0) {
             return List.of();
         }
-        return linksAfter(inode, new Link(inode.getId(), 0, 0), limit).stream()
+        return linksAfter(inode, after, limit).stream()
                 .map(link -> new NamedInode(inode, link, nameOf(link)))
                 .toList();
     }

@@ -1,14 +1,18 @@
 package io.dbfs.names.state;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.Change;
 import io.dbfs.proto.ChangeKind;
+import io.dbfs.proto.DirectoryAccess;
 import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.InodeOrBuilder;
 import io.dbfs.proto.InodeType;
 
 /** What operations write to the change log. Each of these is called after the change. */
 public final class PublishedChanges {
+    private static final ByteString ACCESS_ACL = ByteString.copyFromUtf8("system.posix_acl_access");
+
     private PublishedChanges() {}
 
     /** An inode has a first or a further name. */
@@ -25,12 +29,21 @@ public final class PublishedChanges {
     /** A name was removed or is replaced. */
     public static void unlinked(
             NamesTransaction transaction, InodeOrBuilder parent, EntryRecord entry, InodeOrBuilder inode) {
-        publish(
-                transaction,
-                of(ChangeKind.UNLINKED, inode)
-                        .setParent(parent.getId())
-                        .setName(entry.getName())
-                        .setLast(inode.getLinkCount() == 0));
+        Change.Builder change = of(ChangeKind.UNLINKED, inode)
+                .setParent(parent.getId())
+                .setName(entry.getName())
+                .setLast(inode.getLinkCount() == 0);
+        if (isDirectory(inode) && transaction.state().at().level() >= FeatureLevel.RELEASE_0_3) {
+            // A watch needs these to decide who sees earlier changes in the directory.
+            DirectoryAccess.Builder access =
+                    change.getAccessBuilder().setMode(inode.getMode()).setGid(inode.getGid());
+            if (inode.getHasXattrs()) {
+                NamesTables.XATTRS
+                        .get(transaction.state(), new NamesTables.Name(inode.getId(), ACCESS_ACL))
+                        .ifPresent(access::setAcl);
+            }
+        }
+        publish(transaction, change);
     }
 
     /** A name was moved. */

@@ -122,6 +122,9 @@ final class Follower {
     }
 
     private ChangePosition start(ChangeLogReader log) {
+        if (request.getComplete() && request.hasSinceNanos()) {
+            log.requireKeptSince(request.getSinceNanos());
+        }
         return switch (request.getStartCase()) {
             case AFTER -> request.getAfter();
             case SINCE_NANOS -> log.at(request.getSinceNanos());

@@ -11,15 +11,14 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * The paths of files and directories below another one, as far as a user may read the directories in between: where they are or, if they
- * are gone, where they were last. Used by one thread at a time.
+ * The paths of files and directories below another one, as far as a user may read the directories in between.
+ * Used by one thread at a time.
  */
 public final class VisiblePaths {
     private static final int REMEMBERED_MAX = 50_000;
@@ -33,13 +32,6 @@ public final class VisiblePaths {
     private final InodeId top;
     private final FilePath topPath;
     private final Map<InodeId, Node> present = new HashMap<>();
-    /** The oldest are forgotten first. */
-    private final Map<InodeId, Node> removed = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<InodeId, Node> eldest) {
-            return size() > REMEMBERED_MAX;
-        }
-    };
 
     /** @param isOpen whether the user may see what is in it */
     private record Node(InodeId parent, Name name, boolean isOpen) {}
@@ -56,26 +48,6 @@ public final class VisiblePaths {
     /** The directory above them. */
     public InodeId top() {
         return top;
-    }
-
-    /**
-     * Remembers where a file or directory was that has been removed.
-     *
-     * @param owner the only user, beside root, who still sees what was in it: its permissions are not known any more
-     */
-    public void learnRemoved(InodeId inode, InodeId parent, Name name, int owner) {
-        removed.put(inode, new Node(parent, name, user.isRoot() || user.uid() == owner));
-    }
-
-    /** Files may have moved: asks for all of these, also if they are known. */
-    public void reload(Collection<InodeId> files) {
-        files.forEach(present::remove);
-        load(files);
-    }
-
-    /** Directories have moved, or their permissions have changed. */
-    public void forget() {
-        present.clear();
     }
 
     /**
@@ -124,16 +96,8 @@ public final class VisiblePaths {
         return directory(directory).map(path -> path.resolve(name));
     }
 
-    /** A path of a file, if it has one that the user can see. */
-    public Optional<FilePath> file(InodeId inode) {
-        if (inode.equals(top)) {
-            return Optional.of(topPath);
-        }
-        return node(inode).flatMap(node -> entry(node.parent, node.name));
-    }
-
     private Optional<Node> node(InodeId inode) {
-        return Optional.ofNullable(present.getOrDefault(inode, removed.get(inode)));
+        return Optional.ofNullable(present.get(inode));
     }
 
     private Optional<FilePath> directory(InodeId directory) {

@@ -1,5 +1,7 @@
 package io.dbfs.services.watch;
 
+import io.dbfs.client.connection.RetryPolicy;
+import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.changes.GroupLogs;
@@ -7,11 +9,13 @@ import io.dbfs.common.changes.LogFollower;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.proto.FollowRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -20,6 +24,15 @@ public final class ChangeLogs implements AutoCloseable {
     /** Each follows every log, and remembers some thousand paths. */
     static final int CLIENTS_MAX = 200;
 
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    /** An estimate for one rename or removal in a {@link NameHistory}. */
+    private static final int HISTORY_ENTRY_BYTES = 400;
+
+    /** The histories of all watches together use at most a quarter of the heap. */
+    private final Semaphore historyCapacity = new Semaphore(
+            (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 4 / HISTORY_ENTRY_BYTES));
+
+    private final NamespaceLog namespace;
     private final LongSupplier wallNanos;
     private final Channels channels;
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(2, DaemonThreads.factory("watch"));
@@ -35,6 +48,16 @@ public final class ChangeLogs implements AutoCloseable {
         this.channels = channels;
         this.wallNanos = wallNanos;
         logs = new GroupLogs(supernodes, channels, timer);
+        namespace = new NamespaceLog(
+                logs, new SystemGroups(supernodes, channels::control, RetryPolicy.of(TIMEOUT)).supernode());
+    }
+
+    NamespaceLog namespace() {
+        return namespace;
+    }
+
+    Semaphore historyCapacity() {
+        return historyCapacity;
     }
 
     long nowNanos() {

@@ -1,8 +1,8 @@
 package io.dbfs.services.watch;
 
-import com.google.protobuf.ByteString;
+import com.google.common.collect.Iterators;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.Name;
+import io.dbfs.common.fs.OwnerIndex.Place;
 import io.dbfs.files.ChangeType;
 import io.dbfs.files.FileChange;
 import io.dbfs.files.FileType;
@@ -10,69 +10,81 @@ import io.dbfs.proto.Change;
 import io.dbfs.proto.ChangeKind;
 import io.dbfs.proto.InodeType;
 import io.dbfs.services.path.FilePath;
-import io.dbfs.services.path.VisiblePaths;
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Translates changes of inodes to changes of paths. Used by one thread at a time. */
 final class FileChanges {
-    /** As many files as the journal of a mount has. */
-    private static final int EARLY_WRITES_MAX = 4_096;
+    /** Several times as many files as the journal of a mount has. */
+    private static final int EARLY_WRITES_MAX = 16_384;
 
-    private final VisiblePaths paths;
+    private final WatchedTree tree;
+    private final NamespaceLog namespace;
 
     /** The last write of files without a path, oldest first: under a directory lease, contents are stored before their name. */
     private final Map<Long, Change> earlyWrites = new LinkedHashMap<>();
 
-    FileChanges(VisiblePaths paths) {
-        this.paths = paths;
+    /** One current name of each inode whose contents or attributes change in this batch. */
+    private final Map<InodeId, Place> places = new HashMap<>();
+
+    FileChanges(WatchedTree tree, NamespaceLog namespace) {
+        this.tree = tree;
+        this.namespace = namespace;
     }
 
-    /** What must be known to tell where these changes were: directories, and files whose change names none. */
-    static Set<InodeId> directories(List<Change> changes) {
+    /** Loads what is needed to translate a batch of changes, with few requests. Blocks. */
+    void prepare(List<Change> changes) {
+        tree.refresh();
+        Set<InodeId> files = new HashSet<>();
         Set<InodeId> directories = new HashSet<>();
         for (Change change : changes) {
-            add(change.getParent(), directories);
-            add(change.getOldParent(), directories);
-        }
-        return directories;
-    }
-
-    private static void add(long inode, Set<InodeId> to) {
-        if (inode != 0) {
-            to.add(new InodeId(inode));
-        }
-    }
-
-    /** The changes that are visible, in order. What {@link #directories} returned must be loaded. */
-    List<FileChange> translate(List<Change> changes) {
-        Set<InodeId> files = new HashSet<>();
-        changes.stream().filter(change -> change.getParent() == 0).forEach(change -> add(change.getInode(), files));
-        paths.reload(files);
-        List<FileChange> visible = new ArrayList<>();
-        for (int i = 0; i < changes.size(); i++) {
-            Change change = changes.get(i);
-            if (change.getType() == InodeType.DIRECTORY && movesEntries(change.getKind())) {
-                paths.forget();
-                paths.load(directories(changes.subList(i, changes.size())));
-                paths.load(files);
+            if (change.getParent() == 0) {
+                files.add(new InodeId(change.getInode()));
+            } else {
+                directories.add(new InodeId(change.getParent()));
             }
-            boolean repeated = change.getKind() == ChangeKind.WRITTEN && isFollowed(changes, i);
-            if (!repeated) {
-                translate(change).ifPresent(visible::add);
+            if (change.getOldParent() != 0) {
+                directories.add(new InodeId(change.getOldParent()));
             }
-            earlyWrite(change).ifPresent(visible::add);
         }
-        return visible;
+        places.clear();
+        for (Place place : tree.places(files)) {
+            places.put(place.inode().inode(), place);
+            directories.add(place.parent());
+        }
+        if (!files.isEmpty()) {
+            // A file may have lost a name since the change, and a write may follow a chmod that the watch has not
+            // reached.
+            tree.history().catchUp();
+            tree.refresh();
+        }
+        tree.load(directories);
     }
 
-    private static boolean movesEntries(ChangeKind kind) {
-        return kind == ChangeKind.RENAMED || kind == ChangeKind.ATTRIBUTES || kind == ChangeKind.XATTRS;
+    /** Returns the events for one change of the prepared batch. They are computed lazily, because a file can have many names. */
+    Iterator<FileChange> translate(List<Change> changes, int index) {
+        Change change = changes.get(index);
+        return switch (change.getKind()) {
+            case CREATED, LINKED -> created(change).iterator();
+            case UNLINKED -> entry(change, ChangeType.DELETED).stream().iterator();
+            case RENAMED ->
+                Stream.concat(moved(change).stream(), earlyWrite(change).stream())
+                        .iterator();
+            case WRITTEN -> isFollowed(changes, index) ? Collections.emptyIterator() : written(change);
+            case ATTRIBUTES -> file(change, ChangeType.ATTRIBUTES);
+            case XATTRS -> file(change, ChangeType.TAGS);
+            // The namespace has reported a dropped file as deleted. Other kinds are of a newer version, unknown to
+            // clients.
+            case DROPPED, CHANGE_KIND_UNSPECIFIED, UNRECOGNIZED -> Collections.emptyIterator();
+        };
     }
 
     /** Whether the next change is one more write to the same file. */
@@ -82,24 +94,14 @@ final class FileChanges {
                 && changes.get(at + 1).getInode() == changes.get(at).getInode();
     }
 
-    private Optional<FileChange> translate(Change change) {
-        return switch (change.getKind()) {
-            case CREATED, LINKED -> entry(change, change.getParent(), change.getName(), ChangeType.CREATED);
-            case UNLINKED -> entry(change, change.getParent(), change.getName(), ChangeType.DELETED);
-            case RENAMED -> moved(change);
-            case WRITTEN -> written(change);
-            case ATTRIBUTES -> file(change, ChangeType.ATTRIBUTES);
-            case XATTRS -> file(change, ChangeType.TAGS);
-            // The namespace has reported a dropped file as deleted. Other kinds are of a newer version, unknown to
-            // clients.
-            case DROPPED, CHANGE_KIND_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
-        };
+    private Stream<FileChange> created(Change change) {
+        return Stream.concat(entry(change, ChangeType.CREATED).stream(), earlyWrite(change).stream());
     }
 
-    private Optional<FileChange> written(Change change) {
-        Optional<FileChange> visible = file(change, ChangeType.WRITTEN);
+    private Iterator<FileChange> written(Change change) {
+        Iterator<FileChange> visible = file(change, ChangeType.WRITTEN);
         earlyWrites.remove(change.getInode());
-        if (visible.isEmpty()) {
+        if (!visible.hasNext() && !places.containsKey(new InodeId(change.getInode()))) {
             earlyWrites.put(change.getInode(), change);
             if (earlyWrites.size() > EARLY_WRITES_MAX) {
                 earlyWrites.remove(earlyWrites.keySet().iterator().next());
@@ -108,25 +110,22 @@ final class FileChanges {
         return visible;
     }
 
-    /** The write that came before this change, if that creates its file. */
+    /** Returns the write that was logged before this change gave the file a name. */
     private Optional<FileChange> earlyWrite(Change change) {
-        Change write = change.getKind() == ChangeKind.CREATED ? earlyWrites.remove(change.getInode()) : null;
-        return write == null
-                ? Optional.empty()
-                : entry(write, change.getParent(), change.getName(), ChangeType.WRITTEN);
+        boolean isNamed = change.getParent() != InodeId.TRANSFERS.value();
+        return Optional.ofNullable(isNamed ? earlyWrites.remove(change.getInode()) : null)
+                .flatMap(write -> tree.entry(EntryName.of(change))
+                        .map(path -> of(write, ChangeType.WRITTEN, path).build()));
     }
 
-    private Optional<FileChange> entry(Change change, long directory, ByteString name, ChangeType type) {
-        return path(directory, name).map(path -> of(change, type, path).build());
-    }
-
-    private Optional<FilePath> path(long directory, ByteString name) {
-        return paths.entry(new InodeId(directory), Name.of(name.toByteArray()));
+    private Optional<FileChange> entry(Change change, ChangeType type) {
+        return tree.entry(EntryName.of(change))
+                .map(path -> of(change, type, path).build());
     }
 
     private Optional<FileChange> moved(Change change) {
-        Optional<FilePath> from = path(change.getOldParent(), change.getOldName());
-        Optional<FilePath> to = path(change.getParent(), change.getName());
+        Optional<FilePath> from = tree.entry(EntryName.removedBy(change));
+        Optional<FilePath> to = tree.entry(EntryName.of(change));
         if (from.isPresent() && to.isPresent()) {
             return Optional.of(of(change, ChangeType.MOVED, to.get())
                     .setOldPath(from.get().toBytes())
@@ -137,9 +136,43 @@ final class FileChanges {
                 .or(() -> from.map(path -> of(change, ChangeType.DELETED, path).build()));
     }
 
-    private Optional<FileChange> file(Change change, ChangeType type) {
-        return paths.file(new InodeId(change.getInode()))
-                .map(path -> of(change, type, path).build());
+    private Iterator<FileChange> file(Change change, ChangeType type) {
+        return Iterators.transform(paths(change), path -> of(change, type, path).build());
+    }
+
+    /** Returns all paths of an inode in the tree or, if it has left the tree since the change, a former one. */
+    private Iterator<FilePath> paths(Change change) {
+        InodeId inode = new InodeId(change.getInode());
+        if (inode.equals(tree.top())) {
+            return List.of(tree.topPath()).iterator();
+        }
+        List<EntryName> names = names(inode);
+        tree.load(names.stream().map(EntryName::directory).toList());
+        Iterator<FilePath> current = visible(names);
+        if (current.hasNext()) {
+            return current;
+        }
+        List<EntryName> former = change.getType() == InodeType.DIRECTORY
+                ? tree.history().formerName(inode).stream().toList()
+                : tree.history().formerNames(inode, change.getTimeNanos());
+        return Iterators.limit(visible(former), 1);
+    }
+
+    private Iterator<FilePath> visible(List<EntryName> names) {
+        return names.stream().map(tree::file).flatMap(Optional::stream).iterator();
+    }
+
+    private List<EntryName> names(InodeId inode) {
+        Place place = places.get(inode);
+        if (place == null) {
+            return List.of();
+        }
+        if (place.inode().type() != io.dbfs.common.InodeType.DIRECTORY
+                && place.inode().linkCount() > 1) {
+            return namespace.links(inode);
+        }
+        return place.name().map(name -> new EntryName(place.parent(), name)).stream()
+                .toList();
     }
 
     private static FileChange.Builder of(Change change, ChangeType type, FilePath path) {

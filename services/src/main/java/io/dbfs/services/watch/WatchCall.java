@@ -3,21 +3,20 @@ package io.dbfs.services.watch;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.InodeId;
-import io.dbfs.common.Name;
 import io.dbfs.common.changes.GroupLogs;
 import io.dbfs.files.FileChange;
 import io.dbfs.files.WatchReply;
 import io.dbfs.files.WatchRequest;
 import io.dbfs.proto.Change;
-import io.dbfs.proto.ChangeKind;
 import io.dbfs.proto.FollowReply;
-import io.dbfs.services.path.VisiblePaths;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,19 +26,26 @@ import org.jspecify.annotations.Nullable;
  * happens.
  */
 public final class WatchCall {
-    /** Replies in memory, while the removal of a directory is looked for in which something has changed before. */
-    private static final int AHEAD_MAX = 100;
+    /** A reply ends at this size, and no change is larger. Clients accept 4 MiB by default. */
+    private static final int REPLY_BYTES = 1 << 20;
 
     private final ServerCallStreamObserver<WatchReply> client;
     private final Executor threads;
     private final Function<RuntimeException, RuntimeException> failures;
-    private final VisiblePaths paths;
+    private final WatchedTree tree;
     private final FileChanges changes;
     private final WatchedLogs logs;
     /** Used by the working thread. */
     private final Deque<Received> pending = new ArrayDeque<>();
 
+    private @Nullable Batch batch;
+    private boolean hasNamespacePosition;
     private boolean wasCurrent;
+
+    /** The watched path no longer leads to the directory. The call ends after the changes up to then. */
+    private boolean isDisplaced;
+
+    private volatile boolean isCheckDue;
 
     @GuardedBy("this")
     private final Deque<Received> arrived = new ArrayDeque<>();
@@ -60,29 +66,45 @@ public final class WatchCall {
 
     private record Received(int group, FollowReply reply) {}
 
+    /** A reply of a log that is being delivered. */
+    private static final class Batch {
+        final Received received;
+        /** The number of leading changes that the client's cursor already covers. */
+        final int skipped;
+        /** The number of changes whose events have all been delivered. */
+        int done;
+        /** The remaining events of the next change; null if it has not been translated yet. */
+        @Nullable
+        Iterator<FileChange> events;
+
+        Batch(Received received, int skipped) {
+            this.received = received;
+            this.skipped = skipped;
+        }
+    }
+
     /**
-     * @param paths of the directory that is watched
      * @param threads find paths, which blocks
      * @param failures maps a failure to that of the call
      */
     public WatchCall(
             ChangeLogs logs,
-            VisiblePaths paths,
+            WatchTarget target,
             ServerCallStreamObserver<WatchReply> client,
             Executor threads,
             Function<RuntimeException, RuntimeException> failures) {
-        this.paths = paths;
-        this.changes = new FileChanges(paths);
+        this.tree = new WatchedTree(target, logs.namespace(), logs.historyCapacity());
+        this.changes = new FileChanges(tree, logs.namespace());
         this.client = client;
         this.threads = threads;
         this.failures = failures;
-        this.logs = new WatchedLogs(logs, this::receive, this::signal, this::fail);
+        this.logs = new WatchedLogs(logs, this::receive, this::tick, this::fail);
     }
 
     /** Called by the method of the call, before it returns. Blocks. */
     public void start(WatchRequest request) {
         client.setOnReadyHandler(this::signal);
-        client.setOnCancelHandler(this::end);
+        client.setOnCancelHandler(() -> fail(new FsException(Errno.ENOTCONN, "the call was cancelled")));
         logs.start(request);
     }
 
@@ -90,6 +112,11 @@ public final class WatchCall {
         synchronized (this) {
             arrived.add(new Received(group, reply));
         }
+        signal();
+    }
+
+    private void tick() {
+        isCheckDue = true;
         signal();
     }
 
@@ -107,9 +134,10 @@ public final class WatchCall {
     private void work() {
         try {
             while (take()) {
-                while (!pending.isEmpty() && client.isReady() && tellNext()) {
+                while (client.isReady() && sendNext()) {
                     // The next reply.
                 }
+                checkTarget();
             }
         } catch (RuntimeException e) {
             end();
@@ -129,46 +157,99 @@ public final class WatchCall {
                 throw failure;
             }
             pending.addAll(arrived);
-            for (Received received : arrived) {
-                received.reply.getChangesList().stream()
-                        .filter(change -> change.getKind() == ChangeKind.UNLINKED && change.getLast())
-                        .forEach(removed -> paths.learnRemoved(
-                                new InodeId(removed.getInode()),
-                                new InodeId(removed.getParent()),
-                                Name.of(removed.getName().toByteArray()),
-                                removed.getUid()));
-            }
             arrived.clear();
         }
         return true;
     }
 
-    /** Tells the client of the oldest reply; false if that has to wait. */
-    private boolean tellNext() {
-        Received next = pending.element();
-        List<Change> told = next.reply.getChangesList();
-        Set<InodeId> gone = paths.load(FileChanges.directories(told));
-        if (!gone.isEmpty() && pending.size() < AHEAD_MAX && !logs.hasWaited()) {
-            // They were removed after this change: the log says where they were.
-            logs.proceed(GroupLogs.NAMES);
+    /** Ends the call if the directory was already displaced at the previous check, so that its last changes come first. */
+    private void checkTarget() {
+        if (isCheckDue && wasCurrent && batch == null && pending.isEmpty()) {
+            isCheckDue = false;
+            boolean wasDisplaced = isDisplaced;
+            try {
+                isDisplaced = !tree.isInPlace();
+            } catch (FsException e) {
+                if (e.errno() != Errno.ETIMEDOUT) {
+                    throw e;
+                }
+                // An idle watch survives an outage of the supernode. The next tick checks again.
+                return;
+            }
+            if (wasDisplaced && isDisplaced) {
+                throw WatchGap.because("the watched directory was moved or removed");
+            }
+        }
+    }
+
+    /** Delivers the next part of the oldest reply; false if there is none. */
+    private boolean sendNext() {
+        Batch next = batch != null ? batch : nextBatch().orElse(null);
+        if (next == null) {
             return false;
         }
-        pending.remove();
-        List<FileChange> visible = changes.translate(told);
-        logs.reached(next.group, next.reply);
+        int group = next.received.group;
+        List<FileChange> events = fill(next);
+        boolean isComplete = next.done == next.received.reply.getChangesCount();
+        batch = isComplete ? null : next;
+        if (isComplete) {
+            logs.reached(group, next.received.reply);
+            logs.proceed(group);
+        } else {
+            logs.reachedPart(group, next.received.reply, next.done);
+        }
         boolean isCurrent = pending.isEmpty() && logs.areCurrent();
-        if (!visible.isEmpty() || (isCurrent && !wasCurrent) || logs.isCursorOld()) {
+        if (!events.isEmpty() || (isCurrent && !wasCurrent) || logs.isCursorOld()) {
             client.onNext(WatchReply.newBuilder()
                     .setCursor(logs.cursor())
-                    .addAllChanges(visible)
+                    .addAllChanges(events)
                     .setCurrent(isCurrent)
                     .build());
         }
         wasCurrent = isCurrent;
-        if (pending.stream().noneMatch(other -> other.group == next.group)) {
-            logs.proceed(next.group);
-        }
         return true;
+    }
+
+    /** Paths depend on a position in the namespace, so its first reply precedes those of the clusters. */
+    private Optional<Batch> nextBatch() {
+        Optional<Received> next = pending.stream()
+                .filter(received -> hasNamespacePosition || received.group == GroupLogs.NAMES)
+                .findFirst();
+        next.ifPresent(received -> {
+            pending.remove(received);
+            if (received.group == GroupLogs.NAMES) {
+                tree.history().cover(received.reply);
+                hasNamespacePosition = true;
+            }
+            changes.prepare(received.reply.getChangesList());
+        });
+        return next.map(received -> new Batch(received, logs.delivered(received.group)));
+    }
+
+    /** Takes events from a batch until it is exhausted or they fill a reply. */
+    private List<FileChange> fill(Batch from) {
+        List<Change> all = from.received.reply.getChangesList();
+        List<FileChange> events = new ArrayList<>();
+        int bytes = 0;
+        while (from.done < all.size() && bytes < REPLY_BYTES) {
+            if (from.events == null) {
+                from.events =
+                        from.done < from.skipped ? Collections.emptyIterator() : changes.translate(all, from.done);
+            }
+            if (from.events.hasNext()) {
+                FileChange event = from.events.next();
+                if (event.getSerializedSize() > REPLY_BYTES) {
+                    throw WatchGap.because("a path is longer than " + REPLY_BYTES + " bytes");
+                }
+                events.add(event);
+                bytes += event.getSerializedSize();
+            }
+            if (!from.events.hasNext()) {
+                tree.history().pass(all.get(from.done++));
+                from.events = null;
+            }
+        }
+        return events;
     }
 
     private void fail(RuntimeException reason) {
@@ -181,9 +262,7 @@ public final class WatchCall {
     private static RuntimeException explained(RuntimeException failure) {
         if (failure instanceof FsException refused) {
             if (refused.errno() == Errno.ERANGE) {
-                return new FsException(
-                        Errno.ESPIPE,
-                        "changes since then have been deleted; start from a later time and rescan the files");
+                return WatchGap.because("changes since then have been deleted");
             }
             if (refused.errno() == Errno.ESTALE) {
                 return new FsException(Errno.EINVAL, "the cursor belongs to another system");
@@ -197,5 +276,6 @@ public final class WatchCall {
             ended = true;
         }
         logs.close();
+        tree.close();
     }
 }

@@ -11,6 +11,7 @@ import io.dbfs.proto.FollowRequest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -41,9 +42,6 @@ final class WatchedLogs implements AutoCloseable {
 
     @GuardedBy("this")
     private final Set<Integer> current = new HashSet<>();
-
-    @GuardedBy("this")
-    private int idleTicks;
 
     /** Since the client was last told where it is. */
     @GuardedBy("this")
@@ -98,7 +96,9 @@ final class WatchedLogs implements AutoCloseable {
             return FollowRequest.getDefaultInstance();
         }
         FollowRequest.Builder start = FollowRequest.newBuilder();
-        return (from.hasPosition() ? start.setAfter(from.getPosition()) : start.setSinceNanos(from.getSinceNanos()))
+        return (from.hasPosition()
+                        ? start.setAfter(from.getPosition())
+                        : start.setSinceNanos(from.getSinceNanos()).setComplete(from.getSinceNanos() > 0))
                 .build();
     }
 
@@ -123,12 +123,10 @@ final class WatchedLogs implements AutoCloseable {
 
     private synchronized void received(int group) {
         requested.remove(group);
-        idleTicks = 0;
     }
 
     private void tick() {
         synchronized (this) {
-            idleTicks++;
             cursorTicks++;
             for (int group : logs.groups()) {
                 if (!closed && !followers.containsKey(group)) {
@@ -140,17 +138,33 @@ final class WatchedLogs implements AutoCloseable {
         ticked.run();
     }
 
-    /** Nothing has come for some seconds. */
-    synchronized boolean hasWaited() {
-        return idleTicks > 1;
-    }
-
     /** Asks for a group's next reply, unless that is on its way. */
     synchronized void proceed(int group) {
         LogFollower follower = followers.get(group);
         if (follower != null && requested.add(group)) {
             follower.proceed();
         }
+    }
+
+    /** Returns how many changes after a group's position the client already has. */
+    synchronized int delivered(int group) {
+        return position(group).getDelivered();
+    }
+
+    @GuardedBy("this")
+    private Group position(int group) {
+        return Objects.requireNonNull(positions.get(group));
+    }
+
+    /** Records that the client has the first {@code count} changes of a group's next reply. */
+    synchronized void reachedPart(int group, FollowReply reply, int count) {
+        Group.Builder position = position(group).toBuilder().setDelivered(count);
+        if (!position.hasPosition()) {
+            // The count must start at the same change even if the oldest part of the log is deleted.
+            position.setSinceNanos(reply.getChanges(0).getTimeNanos());
+        }
+        positions.put(group, position.build());
+        current.remove(group);
     }
 
     /** The client knows everything up to this reply. */
@@ -160,6 +174,7 @@ final class WatchedLogs implements AutoCloseable {
                 Group.newBuilder()
                         .setCluster(group)
                         .setPosition(reply.getPosition())
+                        .setDelivered(Math.max(0, delivered(group) - reply.getChangesCount()))
                         .build());
         if (reply.getCurrent()) {
             current.add(group);

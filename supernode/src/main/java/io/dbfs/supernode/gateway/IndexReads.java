@@ -70,6 +70,9 @@ final class IndexReads {
         }
         requireComplete(names);
         GetPlacesReply.Builder reply = GetPlacesReply.newBuilder();
+        if (request.hasLinksAfter()) {
+            reply.setLinks(links(names, request.getLinksAfter()));
+        }
         // Those that were asked for come first, then what is above them.
         Deque<Long> next = new ArrayDeque<>(request.getDirectoriesList());
         Set<Long> seen = new HashSet<>();
@@ -80,6 +83,21 @@ final class IndexReads {
             }
         }
         return reply.build();
+    }
+
+    private static GetPlacesReply.Links links(NamesReader names, OwnedPosition after) {
+        Link start = new Link(after.getInode(), after.getDirectory(), after.getCookie());
+        List<NamedInode> found = names.inode(InodeId.of(after.getInode()))
+                .map(inode -> names.index().namesAfter(inode, start, LIMIT_MAX))
+                .orElse(List.of());
+        GetPlacesReply.Links.Builder links = GetPlacesReply.Links.newBuilder();
+        found.forEach(name ->
+                links.addNamesBuilder().setDirectory(name.link().directory()).setName(name.name()));
+        if (found.size() == LIMIT_MAX) {
+            Link last = found.get(LIMIT_MAX - 1).link();
+            links.setNext(after.toBuilder().setDirectory(last.directory()).setCookie(last.cookie()));
+        }
+        return links.build();
     }
 
     /** Adds a directory if it exists, and returns the one above it, otherwise 0. */

@@ -1,0 +1,299 @@
+package io.dbfs.services.watch;
+
+import com.google.common.collect.Iterables;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.InodeType;
+import io.dbfs.common.Name;
+import io.dbfs.common.access.FileUser;
+import io.dbfs.common.access.PosixAcl;
+import io.dbfs.common.fs.OwnerIndex.Place;
+import io.dbfs.proto.Change;
+import io.dbfs.proto.ChangeKind;
+import io.dbfs.proto.DirectoryAccess;
+import io.dbfs.services.path.FilePath;
+import io.dbfs.services.path.Permissions;
+import io.dbfs.services.path.ServiceUser;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+
+/**
+ * Decides whether a name is in the watched tree, and finds its path. A change belongs to the tree if its directory was
+ * there at the time of the change. Permissions are the current ones, or the last ones of a removed directory. Not
+ * thread-safe.
+ */
+final class WatchedTree implements AutoCloseable {
+    private static final int CACHED_MAX = 50_000;
+    private static final int QUERY_INODES_MAX = 1000;
+    private static final int LIST = Permissions.READ | Permissions.EXECUTE;
+
+    private final WatchTarget target;
+    private final Permissions permissions;
+    private final InodeId top;
+    private final NameHistory history;
+
+    /** Renames are applied as the history reads them. Removed directories stay, because older logs lack their permissions. */
+    private final Map<InodeId, Directory> cache = new HashMap<>();
+
+    /** Cached directories whose permissions may have changed. */
+    private final Set<InodeId> stale = new HashSet<>();
+
+    /** The names from the watched directory up to the root when the watch began, without symbolic links. */
+    private List<EntryName> topNames = List.of();
+
+    private record Directory(EntryName name, boolean isListable) {}
+
+    /** @throws FsException if the user cannot list the directory */
+    WatchedTree(WatchTarget target, NamespaceLog log, Semaphore historyCapacity) {
+        this.target = target;
+        permissions = new Permissions(target.fileSystem());
+        top = target.resolver().get();
+        history = new NameHistory(log, historyCapacity, this::directoryChanged);
+    }
+
+    NameHistory history() {
+        return history;
+    }
+
+    InodeId top() {
+        return top;
+    }
+
+    FilePath topPath() {
+        return target.path();
+    }
+
+    private void directoryChanged(Change change) {
+        InodeId inode = new InodeId(change.getInode());
+        Directory cached = cache.get(inode);
+        if (cached != null && change.getKind() == ChangeKind.RENAMED) {
+            cache.put(inode, new Directory(EntryName.of(change), cached.isListable));
+        } else if (cached != null
+                && (change.getKind() == ChangeKind.ATTRIBUTES || change.getKind() == ChangeKind.XATTRS)) {
+            stale.add(inode);
+        }
+    }
+
+    /**
+     * Drops outdated directories from the cache before a batch of changes.
+     *
+     * @throws FsException EACCES if the user can no longer list the watched directory
+     */
+    void refresh() {
+        boolean affectsTop =
+                stale.contains(top) || topNames.stream().anyMatch(name -> stale.contains(name.directory()));
+        stale.forEach(cache::remove);
+        stale.clear();
+        if (cache.size() > CACHED_MAX) {
+            cache.clear();
+        }
+        load(Set.of(top));
+        if (topNames.isEmpty()) {
+            topNames = ancestry(top, this::latestName).orElse(List.of());
+        }
+        if (affectsTop) {
+            boolean unused = isInPlace();
+        }
+        Directory watched = cache.get(top);
+        if (watched != null && !watched.isListable) {
+            throw new FsException(Errno.EACCES, "user " + target.user().uid() + " can no longer list " + target.path());
+        }
+    }
+
+    /**
+     * Returns whether the watched path still leads to the same directory.
+     *
+     * @throws FsException EACCES if the user can no longer list it
+     */
+    boolean isInPlace() {
+        try {
+            return target.resolver().get().equals(top);
+        } catch (FsException e) {
+            if (e.errno() == Errno.ENOENT || e.errno() == Errno.ENOTDIR || e.errno() == Errno.ELOOP) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns one name and the attributes of each inode that has a name, and of some of their ancestors. */
+    List<Place> places(Collection<InodeId> inodes) {
+        List<Place> places = new ArrayList<>();
+        for (List<InodeId> part : Iterables.partition(inodes, QUERY_INODES_MAX)) {
+            places.addAll(target.fileSystem().owners().places(Set.copyOf(part)));
+        }
+        return places;
+    }
+
+    /** Loads directories with their present and former ancestors. Blocks. */
+    void load(Collection<InodeId> directories) {
+        Set<InodeId> queried = new HashSet<>();
+        for (Set<InodeId> missing = missing(directories, queried);
+                !missing.isEmpty();
+                missing = missing(directories, queried)) {
+            queried.addAll(missing);
+            places(missing).forEach(this::remember);
+            // The answer can reflect renames and removals that the history has not read yet.
+            history.catchUp();
+        }
+    }
+
+    private Set<InodeId> missing(Collection<InodeId> directories, Set<InodeId> queried) {
+        Set<InodeId> missing = new HashSet<>();
+        Set<InodeId> seen = new HashSet<>(Set.of(InodeId.TRANSFERS));
+        List<InodeId> next = new ArrayList<>(directories);
+        while (!next.isEmpty()) {
+            InodeId directory = next.remove(next.size() - 1);
+            if (seen.add(directory)) {
+                if (latestName(directory).isEmpty() && !queried.contains(directory)) {
+                    missing.add(directory);
+                }
+                latestName(directory).ifPresent(name -> next.add(name.directory()));
+                history.formerName(directory).ifPresent(name -> next.add(name.directory()));
+            }
+        }
+        return missing;
+    }
+
+    private void remember(Place place) {
+        if (place.inode().type() == InodeType.DIRECTORY
+                && !cache.containsKey(place.inode().inode())) {
+            // The root is its own parent, and its name is never used.
+            EntryName name = new EntryName(place.parent(), place.name().orElseGet(() -> Name.of("root")));
+            cache.put(
+                    place.inode().inode(), new Directory(name, permissions.allows(target.user(), place.inode(), LIST)));
+        }
+    }
+
+    private Optional<EntryName> latestName(InodeId directory) {
+        return history.removal(directory)
+                .map(EntryName::removedBy)
+                .or(() -> Optional.ofNullable(cache.get(directory)).map(Directory::name));
+    }
+
+    private Optional<EntryName> nameAtPosition(InodeId directory) {
+        return history.formerName(directory).or(() -> latestName(directory));
+    }
+
+    /**
+     * Returns the path of a name that the next change of the namespace creates or removes, if the user sees it in the tree.
+     *
+     * @throws FsException ESPIPE if that cannot be decided
+     */
+    Optional<FilePath> entry(EntryName entry) {
+        if (entry.directory().equals(InodeId.TRANSFERS)) {
+            return Optional.empty();
+        }
+        load(Set.of(entry.directory()));
+        if (ancestry(entry.directory(), this::nameAtPosition).isEmpty()) {
+            throw WatchGap.because("the former location of directory " + entry.directory() + " is not known");
+        }
+        return path(entry, this::nameAtPosition)
+                .map(former -> path(entry, this::latestName).orElse(former));
+    }
+
+    /** Returns the path of a file's name, if the user sees it in the tree now or at the position of the watch. */
+    Optional<FilePath> file(EntryName entry) {
+        load(Set.of(entry.directory()));
+        return path(entry, this::latestName).or(() -> path(entry, this::nameAtPosition));
+    }
+
+    /** Returns the names from a directory up to the root; empty if one is not known. */
+    private static Optional<List<EntryName>> ancestry(InodeId directory, Function<InodeId, Optional<EntryName>> names) {
+        List<EntryName> ancestry = new ArrayList<>();
+        Set<InodeId> seen = new HashSet<>();
+        for (InodeId current = directory; !current.equals(InodeId.ROOT); ) {
+            Optional<EntryName> name = names.apply(current);
+            if (name.isEmpty() || !seen.add(current)) {
+                return Optional.empty();
+            }
+            ancestry.add(name.get());
+            current = name.get().directory();
+        }
+        return Optional.of(ancestry);
+    }
+
+    private Optional<FilePath> path(EntryName entry, Function<InodeId, Optional<EntryName>> names) {
+        return ancestry(entry.directory(), names).flatMap(above -> {
+            List<EntryName> all = new ArrayList<>(List.of(entry));
+            all.addAll(above);
+            int depth = depthBelowTop(all);
+            if (depth == 0 || !isVisible(all)) {
+                return Optional.empty();
+            }
+            List<Name> path = new ArrayList<>(target.path().names());
+            for (int i = depth - 1; i >= 0; i--) {
+                path.add(all.get(i).name());
+            }
+            return Optional.of(new FilePath(path));
+        });
+    }
+
+    /** Counts the names below the watched directory, or below another directory that had its path at the time. */
+    private int depthBelowTop(List<EntryName> ancestry) {
+        for (int i = 0; i < ancestry.size(); i++) {
+            if (ancestry.get(i).directory().equals(top)) {
+                return i + 1;
+            }
+        }
+        int depth = ancestry.size() - topNames.size();
+        if (depth <= 0 || topNames.isEmpty()) {
+            return 0;
+        }
+        for (int i = 0; i < topNames.size(); i++) {
+            if (!ancestry.get(depth + i).name().equals(topNames.get(i).name())) {
+                return 0;
+            }
+        }
+        return depth;
+    }
+
+    /** Checks the directories from the top down, so that a gap reveals nothing about a hidden subtree. */
+    private boolean isVisible(List<EntryName> ancestry) {
+        Set<InodeId> checkedByResolver = new HashSet<>(Set.of(top));
+        topNames.forEach(name -> checkedByResolver.add(name.directory()));
+        List<InodeId> directories = new ArrayList<>(ancestry.stream()
+                .map(EntryName::directory)
+                .takeWhile(directory -> !checkedByResolver.contains(directory))
+                .toList());
+        Collections.reverse(directories);
+        return directories.stream().allMatch(this::isListable);
+    }
+
+    private boolean isListable(InodeId directory) {
+        ServiceUser user = target.user();
+        Optional<Change> removal = history.removal(directory);
+        if (user.isRoot()
+                || removal.filter(change -> change.getUid() == user.uid()).isPresent()) {
+            return true;
+        }
+        if (removal.filter(Change::hasAccess).isPresent()) {
+            DirectoryAccess access = removal.get().getAccess();
+            Optional<PosixAcl> acl = Optional.of(access.getAcl())
+                    .filter(bytes -> !bytes.isEmpty())
+                    .map(PosixAcl::parse);
+            return new FileUser(user.uid(), user.groups())
+                    .may(LIST, removal.get().getUid(), access.getGid(), access.getMode(), acl);
+        }
+        Directory cached = cache.get(directory);
+        if (cached == null) {
+            throw WatchGap.because("the permissions of a removed directory were not recorded before the upgrade");
+        }
+        return cached.isListable;
+    }
+
+    @Override
+    public void close() {
+        history.close();
+    }
+}
