@@ -5,12 +5,14 @@ import io.dbfs.common.audit.AuditedCalls;
 import io.dbfs.proto.AddSupernodeReply;
 import io.dbfs.proto.AddSupernodeRequest;
 import io.dbfs.proto.BackupGrpc;
+import io.dbfs.proto.BeginProfileReply;
 import io.dbfs.proto.ChangeMirrorReply;
 import io.dbfs.proto.FinalizeUpgradeReply;
 import io.dbfs.proto.HealthChecksGrpc;
 import io.dbfs.proto.MuteFindingsReply;
 import io.dbfs.proto.NamespaceChecksGrpc;
 import io.dbfs.proto.OpenStateReply;
+import io.dbfs.proto.PromoteSupernodeReply;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.RemoveSupernodeReply;
 import io.dbfs.proto.RemoveSupernodeRequest;
@@ -99,6 +101,16 @@ final class SecurityParts {
                         "mute findings",
                         request -> (request.getCode() + " " + request.getSubject()).strip(),
                         MuteFindingsReply::getRefusal)
+                .with(
+                        RegistryGrpc.getPromoteSupernodeMethod(),
+                        "promote supernode",
+                        request -> "",
+                        PromoteSupernodeReply::getRefusal)
+                .with(
+                        HealthChecksGrpc.getBeginProfileMethod(),
+                        "profile mount",
+                        request -> "session " + Long.toUnsignedString(request.getSession()),
+                        BeginProfileReply::getRefusal)
                 .with(BackupGrpc.getOpenStateMethod(), "back up names", request -> "", OpenStateReply::getRefusal)
                 .with(
                         NamespaceChecksGrpc.getDropStrayMethod(),

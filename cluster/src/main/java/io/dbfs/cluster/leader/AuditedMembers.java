@@ -4,6 +4,8 @@ import io.dbfs.common.audit.AuditLog;
 import io.dbfs.common.audit.AuditedCalls;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.BackupGrpc;
+import io.dbfs.proto.CollectChunksReply;
+import io.dbfs.proto.ContentsChecksGrpc;
 import io.dbfs.proto.DrainReply;
 import io.dbfs.proto.DrainRequest;
 import io.dbfs.proto.LeaveReply;
@@ -12,6 +14,9 @@ import io.dbfs.proto.MaintainReply;
 import io.dbfs.proto.MaintainRequest;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.OpenStateReply;
+import io.dbfs.proto.ScrubGrpc;
+import io.dbfs.proto.StartScrubReply;
+import io.dbfs.proto.VerifyChunksReply;
 import java.time.Duration;
 
 /** What administrators do at a cluster that is noted in the audit log of its leading node. */
@@ -22,6 +27,21 @@ public final class AuditedMembers {
         return new AuditedCalls(audit)
                 .with(MembersGrpc.getLeaveMethod(), "remove node", AuditedMembers::removed, LeaveReply::getRefusal)
                 .with(MembersGrpc.getDrainMethod(), "drain node", AuditedMembers::drained, DrainReply::getRefusal)
+                .with(
+                        ScrubGrpc.getStartScrubMethod(),
+                        "start scrub",
+                        request -> "n" + request.getNodeId(),
+                        StartScrubReply::getRefusal)
+                .with(
+                        ScrubGrpc.getVerifyChunksMethod(),
+                        "verify chunks",
+                        request -> "n" + request.getNodeId(),
+                        VerifyChunksReply::getRefusal)
+                .with(
+                        ContentsChecksGrpc.getCollectChunksMethod(),
+                        "collect chunks",
+                        request -> "",
+                        CollectChunksReply::getRefusal)
                 .with(BackupGrpc.getOpenStateMethod(), "back up contents", request -> "", OpenStateReply::getRefusal)
                 .with(
                         MembersGrpc.getMaintainMethod(),

@@ -57,6 +57,11 @@ public final class AuditedCalls implements ServerInterceptor, RefusedCalls {
         return this;
     }
 
+    /** Whether calls of a method, given by its full name, are recorded. */
+    public boolean audits(String method) {
+        return changes.containsKey(method);
+    }
+
     @Override
     public void add(@Nullable PeerIdentity caller, Attributes call, String method) {
         audit.addOnce(REFUSALS, new Source(caller, ClientAddress.of(call).orElse(null)), "call", method, "refused");

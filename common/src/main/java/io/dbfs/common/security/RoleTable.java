@@ -186,6 +186,9 @@ public final class RoleTable {
             "NamespaceChecks/DropStray",
             "Backup/OpenState",
             "Members/Maintain",
+            "Scrub/",
+            "ContentsChecks/CollectChunks",
+            "HealthChecks/BeginProfile",
             "HealthChecks/MuteFindings");
 
     /** Methods that are never called without encryption: what they do, or reveal, lasts longer than the move to TLS. */
@@ -212,6 +215,11 @@ public final class RoleTable {
     public static boolean allows(Role caller, String method) {
         Set<Role> roles = method.startsWith(PACKAGE) ? ROWS.getOrDefault(method, Set.of()) : OTHER_SERVICES;
         return roles.contains(caller);
+    }
+
+    /** Returns the full names of the system's own methods that a role may call. */
+    public static Set<String> methodsOf(Role caller) {
+        return ROWS.keySet().stream().filter(method -> allows(caller, method)).collect(Collectors.toUnmodifiableSet());
     }
 
     /** As {@link #allows(Role, String)}, for the holder of a certificate, who may be limited to an export. */
