@@ -11,6 +11,9 @@ public interface ConsoleAccount extends AutoCloseable {
     /** Whether more than files can be seen. */
     boolean administers();
 
+    /** Whether the certificate or token has been withdrawn. False if no server can tell; never throws. */
+    boolean isRevoked();
+
     /** A page's data, as JSON. */
     String read(PageQuery query);
 

@@ -12,7 +12,8 @@ public final class ConsoleRefusal extends RuntimeException {
         this.status = status;
     }
 
-    int status() {
+    /** The status of the HTTP reply. */
+    public int status() {
         return status;
     }
 

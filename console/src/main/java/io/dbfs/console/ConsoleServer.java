@@ -69,6 +69,7 @@ public final class ConsoleServer implements AutoCloseable {
         server.createContext("/", console::serve);
         server.start();
         var unused = console.expiry.scheduleWithFixedDelay(console::expire, 1, 1, TimeUnit.MINUTES);
+        unused = console.expiry.scheduleWithFixedDelay(console.sessions::endRevoked, 2, 2, TimeUnit.SECONDS);
         return console;
     }
 

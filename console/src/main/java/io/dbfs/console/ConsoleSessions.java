@@ -89,6 +89,15 @@ final class ConsoleSessions implements AutoCloseable {
         remove(this::isOver);
     }
 
+    /** Ends the sessions whose certificate or token has been withdrawn. Blocks while servers are asked. */
+    void endRevoked() {
+        List<ConsoleSession> all;
+        synchronized (this) {
+            all = entries.values().stream().map(entry -> entry.session).toList();
+        }
+        all.stream().filter(session -> session.account().isRevoked()).forEach(this::end);
+    }
+
     /** Accounts are closed without the lock, since that takes a call to a server. */
     private void remove(Predicate<Entry> which) {
         List<Entry> removed;

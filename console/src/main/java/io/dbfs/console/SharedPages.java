@@ -43,7 +43,9 @@ final class SharedPages {
         SharedPage page = page(query);
         synchronized (page) {
             long now = nanoTime.getAsLong();
-            boolean isFresh = now - page.readNanos < query.page().interval().toNanos() && hasRead(account, now);
+            boolean isFresh = now - page.readNanos < query.page().interval().toNanos()
+                    && hasRead(account, now)
+                    && !account.isRevoked();
             String text = page.text;
             if (isFresh && text != null) {
                 return text;

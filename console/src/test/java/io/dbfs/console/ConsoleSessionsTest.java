@@ -30,6 +30,19 @@ final class ConsoleSessionsTest {
     }
 
     @Test
+    void aSessionEndsWhenItsRightsAreWithdrawn() {
+        ConsoleSession session = sessions.begin(account);
+        sessions.endRevoked();
+        assertEquals(Optional.of(session), sessions.find(session.id()));
+
+        account.revoked = true;
+        sessions.endRevoked();
+
+        assertEquals(Optional.empty(), sessions.find(session.id()));
+        assertEquals(1, account.closes.get());
+    }
+
+    @Test
     void aSessionInUseEndsToo() {
         ConsoleSession session = sessions.begin(account);
         long step = ConsoleSessions.IDLE_MAX.toNanos() / 2;

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** An account in memory: every page says its own name, followed by a filling. */
 final class RecordingAccount implements ConsoleAccount {
+    volatile boolean revoked;
     final List<PageOrder> orders = new CopyOnWriteArrayList<>();
     final AtomicInteger closes = new AtomicInteger();
     final AtomicInteger reads = new AtomicInteger();
@@ -21,6 +22,11 @@ final class RecordingAccount implements ConsoleAccount {
     @Override
     public String name() {
         return "alice";
+    }
+
+    @Override
+    public boolean isRevoked() {
+        return revoked;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.dbfs.services;
 import com.google.common.base.Suppliers;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.rpc.RecheckedStream;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.services.path.ServiceUser;
@@ -53,10 +54,15 @@ public final class CallerIdentity implements ServerInterceptor {
         boolean encrypted = certificate != null || call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null;
         String ids = headers.get(HEADER);
         String authorization = headers.get(AUTHORIZATION);
-        Supplier<ServiceUser> caller =
-                Suppliers.memoize(() -> encrypted ? proven(authorization, certificate, ids) : named(ids));
+        Supplier<ServiceUser> identify = () -> encrypted ? proven(authorization, certificate, ids) : named(ids);
+        Supplier<ServiceUser> caller = Suppliers.memoize(identify::get);
+        ServerCallHandler<Q, A> rechecked = RecheckedStream.blockingHandler(next, AccessChecks.of(() -> {
+            if (!identify.get().equals(caller.get())) {
+                throw new FsException(Errno.EACCES, "the user's ids or groups have changed; repeat the request");
+            }
+        }));
         Context context = Context.current().withValue(CALLER, caller);
-        return new SimpleForwardingServerCallListener<>(Contexts.interceptCall(context, call, headers, next)) {
+        return new SimpleForwardingServerCallListener<>(Contexts.interceptCall(context, call, headers, rechecked)) {
             @Override
             public void onMessage(Q message) {
                 ServiceUser unused = caller.get();

@@ -79,6 +79,7 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     public void list(ListRequest request, StreamObserver<ListPart> client) {
         try {
             ServiceUser user = user();
+            AccessChecks.repeat(() -> files().visiblePaths(user, FilePath.parse(request.getPath())));
             stream(client, () -> new ListingSource(listing(user, request))).admit();
         } catch (RuntimeException e) {
             client.onError(Failures.of(e));
@@ -101,6 +102,7 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     public void download(DownloadRequest request, StreamObserver<DownloadMessage> client) {
         try {
             ServiceUser user = user();
+            AccessChecks.repeat(() -> files().requireReadable(user, FilePath.parse(request.getPath())));
             ReplyStream<DownloadMessage> stream = stream(
                     client,
                     () -> new DownloadSource(
@@ -127,6 +129,7 @@ final class FilesService extends FilesGrpc.FilesImplBase {
                     user,
                     path,
                     () -> files().visiblePaths(user, path).top());
+            AccessChecks.repeat(() -> files().visiblePaths(user, path));
             new WatchCall(
                             backend.get().changeLogs(),
                             target,

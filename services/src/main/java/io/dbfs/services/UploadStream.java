@@ -9,10 +9,12 @@ import io.dbfs.files.UploadMessage;
 import io.dbfs.services.file.FileEntry;
 import io.dbfs.services.file.Messages;
 import io.dbfs.services.file.Upload;
+import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,9 @@ final class UploadStream implements StreamObserver<UploadMessage>, SlowClients.S
 
     private boolean ended;
     private volatile long movedBytes;
+
+    /** Null until the upload has begun. */
+    private volatile @Nullable FilePath target;
 
     /** @param threads begin the upload when its turn has come */
     UploadStream(
@@ -84,6 +89,8 @@ final class UploadStream implements StreamObserver<UploadMessage>, SlowClients.S
         header = first;
         ServiceUser user = CallerIdentity.current();
         Backend connected = backend.get();
+        AccessChecks.repeat(() ->
+                Optional.ofNullable(target).ifPresent(path -> connected.files().requireWritable(user, path)));
         long since = first.getTransferId().isEmpty()
                 ? connected.wallNanos().getAsLong()
                 : connected.transfers().find(user, first.getTransferId()).begunNanos();
@@ -103,6 +110,7 @@ final class UploadStream implements StreamObserver<UploadMessage>, SlowClients.S
             fail(e);
             return;
         }
+        target = upload.destination().path();
         queue.served().add(this);
         if (isSent) {
             finish();

@@ -14,6 +14,7 @@ import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.raft.backup.BackupService;
 import io.dbfs.raft.changes.ChangeLogService;
 import io.dbfs.supernode.check.NamespaceChecksService;
+import io.dbfs.supernode.export.ExportedStreams;
 import io.dbfs.supernode.export.SessionOwners;
 import io.dbfs.supernode.gateway.ExportedNames;
 import io.dbfs.supernode.gateway.HealthChecksService;
@@ -226,7 +227,7 @@ final class Supernode implements AutoCloseable {
                 new ExportedNames(
                                 namespace, new NamesService(namespace, registry, orphans, subscribers, disk::exhausted))
                         .bindService(),
-                watching.bindService(),
+                ServerInterceptors.intercept(watching, new ExportedStreams(namespace)),
                 directoryLeases.bindService(),
                 changeLog.bindService(),
                 new SessionsService(namespace, leases, keeper, orphans, owners, profiles).bindService(),

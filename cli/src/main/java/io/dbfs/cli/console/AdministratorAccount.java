@@ -13,6 +13,7 @@ import io.dbfs.services.client.ClientAccess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,13 +30,21 @@ final class AdministratorAccount implements ConsoleAccount {
     private final SystemPages pages;
     private final SystemOrders orders;
     private final FilesAccount files;
+    private final BooleanSupplier isRevoked;
 
     /**
      * @param supernodes "host:port" of those that are asked first
      * @param audit of this process
+     * @param own the security of this process, which has the revocation list
      */
-    AdministratorAccount(Credentials credentials, List<String> supernodes, AuditTail audit, StatusCache statuses)
+    AdministratorAccount(
+            Credentials credentials,
+            List<String> supernodes,
+            AuditTail audit,
+            StatusCache statuses,
+            TransportSecurity own)
             throws IOException {
+        isRevoked = () -> own.isRevoked(credentials.chain().get(0));
         name = credentials.identity().name();
         TransportSecurity security = TransportSecurity.on(() -> credentials);
         access = new SystemAccess(supernodes, TIMEOUT, security);
@@ -47,6 +56,11 @@ final class AdministratorAccount implements ConsoleAccount {
     @Override
     public String name() {
         return name;
+    }
+
+    @Override
+    public boolean isRevoked() {
+        return isRevoked.getAsBoolean();
     }
 
     @Override

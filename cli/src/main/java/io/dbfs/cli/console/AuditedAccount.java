@@ -43,6 +43,11 @@ record AuditedAccount(ConsoleAccount account, PeerIdentity identity, AuditLog lo
     }
 
     @Override
+    public boolean isRevoked() {
+        return account.isRevoked();
+    }
+
+    @Override
     public boolean administers() {
         return account.administers();
     }

@@ -56,6 +56,16 @@ final class FilesAccount implements ConsoleAccount {
     }
 
     @Override
+    public boolean isRevoked() {
+        try {
+            check();
+            return false;
+        } catch (ConsoleRefusal refusal) {
+            return refusal.status() == Refused.FORBIDDEN;
+        }
+    }
+
+    @Override
     public boolean administers() {
         return false;
     }

@@ -39,6 +39,7 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
     /** With this process's own certificate: users have none, and may not ask where gateways are. */
     private final SystemAccess own;
 
+    private final TransportSecurity security;
     private final AuditLog actions;
     private final AuditTail audit;
     private final StatusCache statuses = new StatusCache(System::nanoTime);
@@ -52,6 +53,7 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
     TokenLogin(List<String> supernodes, TransportSecurity own, Path auditLog) {
         this.supernodes = List.copyOf(supernodes);
         this.own = new SystemAccess(supernodes, TIMEOUT, own);
+        security = own;
         Path actionLog = auditLog.resolveSibling(AuditedAccount.FILE);
         actions = new AuditLog(Optional.of(actionLog), AuditLog.DEFAULT_BYTES_MAX, InstantSource.system());
         audit = new AuditTail(List.of(auditLog, actionLog));
@@ -93,7 +95,7 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
             try {
                 Credentials credentials = Enrollment.certify(here, Role.ADMIN, newName(), TIMEOUT);
                 return new AuditedAccount(
-                        new AdministratorAccount(credentials, supernodes, audit, statuses),
+                        new AdministratorAccount(credentials, supernodes, audit, statuses, security),
                         credentials.identity(),
                         actions);
             } catch (IOException e) {

@@ -27,12 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the supernode once a minute whom to trust, and renews this process's certificate when two thirds of its life are over, or
+ * Asks the supernode regularly whom to trust, and renews this process's certificate when two thirds of its life are over, or
  * another authority issues. Stores both in the {@link SecurityDirectory}, where all connections notice. Thread-safe.
  */
 public final class CertificateKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateKeeper.class);
     private static final Duration PERIOD = Duration.ofMinutes(1);
+    /** Servers enforce revocations, which must take effect within ten seconds. */
+    private static final Duration SERVER_PERIOD = Duration.ofSeconds(3);
+
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Path directory;
@@ -41,6 +44,9 @@ public final class CertificateKeeper implements AutoCloseable {
     private final InstantSource clock;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("certificates"));
+
+    /** Used by the timer. Failures are logged, and renewals attempted, at most once in each {@link #PERIOD}. */
+    private Instant quietUntil = Instant.MIN;
 
     private CertificateKeeper(
             Path directory, Channels channels, Supplier<List<String>> supernodes, InstantSource clock) {
@@ -65,8 +71,9 @@ public final class CertificateKeeper implements AutoCloseable {
                 new Channels(host.open(role).alwaysEncrypted().withSystem(system)),
                 supernodes,
                 InstantSource.system());
-        ScheduledFuture<?> unused = keeper.timer.scheduleWithFixedDelay(
-                keeper::checkQuietly, PERIOD.toSeconds(), PERIOD.toSeconds(), TimeUnit.SECONDS);
+        long period = (role == Role.MOUNT ? PERIOD : SERVER_PERIOD).toSeconds();
+        ScheduledFuture<?> unused =
+                keeper.timer.scheduleWithFixedDelay(keeper::checkQuietly, period, period, TimeUnit.SECONDS);
         return keeper;
     }
 
@@ -74,9 +81,16 @@ public final class CertificateKeeper implements AutoCloseable {
         try {
             check();
         } catch (IOException | RuntimeException e) {
-            // Certificates last for months, and the next minute comes soon.
-            LOG.warn("the certificate in {} will be checked again later: {}", directory, e.getMessage());
+            // Certificates last for months, and the next check comes soon.
+            if (!isQuiet()) {
+                quietUntil = clock.instant().plus(PERIOD);
+                LOG.warn("the certificate in {} will be checked again later: {}", directory, e.getMessage());
+            }
         }
+    }
+
+    private boolean isQuiet() {
+        return clock.instant().isBefore(quietUntil);
     }
 
     /**
@@ -87,11 +101,13 @@ public final class CertificateKeeper implements AutoCloseable {
     void check() throws IOException {
         Credentials current = Credentials.load(directory);
         Credentials trusting = supernode.call(SecurityCalls.trust(current));
-        if (isRenewalDue(trusting)) {
+        // A renewal that fails must not delay revocations.
+        if (!trusting.equals(current)) {
+            trusting.store(directory);
+        }
+        if (isRenewalDue(trusting) && !isQuiet()) {
             supernode.call(SecurityCalls.renew(trusting)).store(directory);
             LOG.info("renewed the certificate of {}", current.identity());
-        } else if (!trusting.equals(current)) {
-            trusting.store(directory);
         }
     }
 

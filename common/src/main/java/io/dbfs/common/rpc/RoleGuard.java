@@ -15,10 +15,12 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,9 +65,12 @@ final class RoleGuard implements ServerInterceptor {
             // Few services ask, and a context costs something with every call.
             boolean matters = caller.filter(known -> known.isLimited() || RoleTable.needsCaller(method))
                     .isPresent();
+            ServerCallHandler<Q, A> handler = RecheckedStream.isStream(call)
+                    ? RecheckedStream.handler(next, () -> lostRights(session, isPlain, caller.isPresent()))
+                    : next;
             return matters
-                    ? Contexts.interceptCall(context(caller.get(), attributes), call, headers, next)
-                    : next.startCall(call, headers);
+                    ? Contexts.interceptCall(context(caller.get(), attributes), call, headers, handler)
+                    : handler.startCall(call, headers);
         }
         String refusal = caller.map(PeerIdentity::toString).orElse("a client without a valid certificate")
                 + " may not call " + method;
@@ -75,6 +80,23 @@ final class RoleGuard implements ServerInterceptor {
         refused.add(caller.orElse(null), attributes, method);
         call.close(Status.PERMISSION_DENIED.withDescription(refusal), new Metadata());
         return new ServerCall.Listener<>() {};
+    }
+
+    /** Returns the status that ends a running stream whose connection would no longer be accepted. */
+    private Optional<StatusRuntimeException> lostRights(
+            @Nullable SSLSession session, boolean isPlain, boolean hadCertificate) {
+        if (isPlain && !security.allowsPlain()) {
+            // The client reconnects, with TLS if it has a certificate.
+            return Optional.of(Status.UNAVAILABLE
+                    .withDescription("this system now requires TLS")
+                    .asRuntimeException());
+        }
+        return Optional.ofNullable(hadCertificate ? session : null)
+                .flatMap(TransportSecurity::peer)
+                .filter(security::isRevoked)
+                .map(certificate -> Status.PERMISSION_DENIED
+                        .withDescription("the caller's certificate has been revoked")
+                        .asRuntimeException());
     }
 
     private static Context context(PeerIdentity caller, Attributes attributes) {

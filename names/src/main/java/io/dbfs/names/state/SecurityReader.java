@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the authority's part of a state. As thread-safe as the state, which the caller closes. */
 public final class SecurityReader {
@@ -73,6 +74,20 @@ public final class SecurityReader {
     public List<Long> revokedSerials() {
         List<Long> serials = new ArrayList<>();
         SecurityTables.REVOKED.scan(state, serials::add);
+        return serials;
+    }
+
+    /** Returns the serial numbers of certificates whose export does not exist. Reads all identities. */
+    public List<Long> serialsWithoutExport() {
+        Set<String> exports = exports().keySet();
+        List<Long> serials = new ArrayList<>();
+        identitiesAfter(ByteString.EMPTY, (key, identity) -> {
+            identity.getCertificatesList().stream()
+                    .filter(certificate ->
+                            !certificate.getExport().isEmpty() && !exports.contains(certificate.getExport()))
+                    .forEach(certificate -> serials.add(certificate.getSerial()));
+            return true;
+        });
         return serials;
     }
 

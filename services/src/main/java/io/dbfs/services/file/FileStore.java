@@ -93,6 +93,23 @@ public final class FileStore {
         }
     }
 
+    /** Fails with EACCES if a user may not read a file. */
+    public void requireReadable(ServiceUser user, FilePath path) {
+        try (References references = new References(fileSystem)) {
+            permissions.require(user, paths.find(user, path, true, references), Permissions.READ);
+        }
+    }
+
+    /** Fails with EACCES if a user may not create or replace a file at a path. */
+    public void requireWritable(ServiceUser user, FilePath path) {
+        try (References references = new References(fileSystem)) {
+            permissions.require(
+                    user,
+                    paths.place(user, path, true, references).directory(),
+                    Permissions.WRITE | Permissions.EXECUTE);
+        }
+    }
+
     private static Attributes regular(FilePath path, Attributes found) {
         if (found.type() == InodeType.DIRECTORY) {
             throw new FsException(Errno.EISDIR, path + " is a directory");

@@ -11,12 +11,12 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Finds the users of names and tokens in the system's list, which it reads again when it is older than ten seconds: a removed user is
+ * Finds the users of names and tokens in the system's list, which it reads again when it is older than five seconds: a removed user is
  * served for that long. Somebody who is not in it may have been added since, so that the list is read again for him; calls that wait for
  * that share one reading. Thread-safe; blocks while the supernode is asked.
  */
 public final class UserDirectory implements AutoCloseable {
-    private static final long AGE_NANOS_MAX = Duration.ofSeconds(10).toNanos();
+    private static final long AGE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
     private final UserSource source;
     private final LongSupplier nanoTime;

@@ -39,6 +39,8 @@ public final class SystemAuthority {
     private final Namespace namespace;
     private final AuthorityKeys keys;
     private final InstantSource clock;
+    private long scannedSecond;
+    private List<Long> serialsWithoutExport = List.of();
 
     public SystemAuthority(Namespace namespace, AuthorityKeys keys, InstantSource clock) {
         this.namespace = namespace;
@@ -111,6 +113,25 @@ public final class SystemAuthority {
     /** Whom to trust now. */
     public CompletableFuture<Trust> trust() {
         return read(SystemAuthority::trust);
+    }
+
+    /**
+     * Returns the trust for storage nodes, which do not know exports. It lists the certificates of a removed export as revoked
+     * until the export is created again, so that their capabilities cannot be used.
+     */
+    public CompletableFuture<Trust> trustForNodes() {
+        return read(security -> trust(security).toBuilder()
+                .addAllRevokedSerials(serialsWithoutExport(security))
+                .build());
+    }
+
+    /** Scans at most once per second, however many nodes ask. */
+    private synchronized List<Long> serialsWithoutExport(SecurityReader security) {
+        if (scannedSecond != now()) {
+            scannedSecond = now();
+            serialsWithoutExport = security.serialsWithoutExport();
+        }
+        return serialsWithoutExport;
     }
 
     private static Trust trust(SecurityReader security) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.audit.AuditLog;
+import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
 import io.dbfs.proto.AllowPlainReply;
@@ -119,12 +120,12 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                 refusal -> LeaveSystemReply.newBuilder().setRefusal(refusal).build());
     }
 
-    /** Not in the audit log: every process asks each minute. */
+    /** Not in the audit log: every process asks regularly. */
     @Override
     public void getTrust(GetTrustRequest request, StreamObserver<GetTrustReply> client) {
+        PeerIdentity caller = Callers.IDENTITY.get();
         NamesReplies.send(
-                authority
-                        .trust()
+                (caller != null && caller.role() == Role.NODE ? authority.trustForNodes() : authority.trust())
                         .thenApply(trust ->
                                 GetTrustReply.newBuilder().setTrust(trust).build()),
                 client,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.client.Await;
 import io.dbfs.common.Errno;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.PeerIdentity;
@@ -14,6 +15,7 @@ import io.dbfs.common.security.TrustedPath;
 import io.dbfs.proto.AllowPlainReply;
 import io.dbfs.proto.AllowPlainRequest;
 import io.dbfs.proto.CertificateInfo;
+import io.dbfs.proto.CreateExportRequest;
 import io.dbfs.proto.CreateTokenReply;
 import io.dbfs.proto.CreateTokenRequest;
 import io.dbfs.proto.GetTrustReply;
@@ -26,6 +28,7 @@ import io.dbfs.proto.ListCertificatesReply;
 import io.dbfs.proto.ListCertificatesRequest;
 import io.dbfs.proto.ListTokensReply;
 import io.dbfs.proto.ListTokensRequest;
+import io.dbfs.proto.RemoveExportRequest;
 import io.dbfs.proto.RenewReply;
 import io.dbfs.proto.RenewRequest;
 import io.dbfs.proto.RevokeCertificateReply;
@@ -109,6 +112,36 @@ class SecurityServiceTest {
         CreateTokenReply token = createToken("node", "supernode");
         assertTrue(join(token, "node", "a", keys).getGroupKey().isEmpty());
         assertEquals(32, join(token, "supernode", "a", keys).getGroupKey().size());
+    }
+
+    @Test
+    void storageNodesRejectTheCertificatesOfARemovedExportUntilItIsCreatedAgain() {
+        CreateExportRequest export = CreateExportRequest.newBuilder()
+                .setName("all")
+                .setPath(ByteString.copyFromUtf8("/"))
+                .build();
+        system.call(ADMIN, export, system.exports::createExport);
+        CreateTokenRequest limited = CreateTokenRequest.newBuilder()
+                .addRoles("mount")
+                .setExport("all")
+                .build();
+        join(system.call(ADMIN, limited, system.service::createToken), "mount", "guest", keys);
+        assertEquals(List.of(), revokedFor(NODE));
+
+        system.call(ADMIN, RemoveExportRequest.newBuilder().setName("all").build(), system.exports::removeExport);
+        Await.until(
+                "nodes reject the certificate",
+                () -> revokedFor(NODE).equals(List.of(list().get(0).getSerial())));
+        assertEquals(List.of(), revokedFor(ADMIN));
+
+        system.call(ADMIN, export, system.exports::createExport);
+        Await.until("nodes accept the certificate", () -> revokedFor(NODE).isEmpty());
+    }
+
+    private List<Long> revokedFor(PeerIdentity caller) {
+        return system.call(caller, GetTrustRequest.getDefaultInstance(), system.service::getTrust)
+                .getTrust()
+                .getRevokedSerialsList();
     }
 
     @Test
