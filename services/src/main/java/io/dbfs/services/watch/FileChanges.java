@@ -114,18 +114,18 @@ final class FileChanges {
     private Optional<FileChange> earlyWrite(Change change) {
         boolean isNamed = change.getParent() != InodeId.TRANSFERS.value();
         return Optional.ofNullable(isNamed ? earlyWrites.remove(change.getInode()) : null)
-                .flatMap(write -> tree.entry(EntryName.of(change))
+                .flatMap(write -> tree.entry(NameInDirectory.of(change))
                         .map(path -> of(write, ChangeType.WRITTEN, path).build()));
     }
 
     private Optional<FileChange> entry(Change change, ChangeType type) {
-        return tree.entry(EntryName.of(change))
+        return tree.entry(NameInDirectory.of(change))
                 .map(path -> of(change, type, path).build());
     }
 
     private Optional<FileChange> moved(Change change) {
-        Optional<FilePath> from = tree.entry(EntryName.removedBy(change));
-        Optional<FilePath> to = tree.entry(EntryName.of(change));
+        Optional<FilePath> from = tree.entry(NameInDirectory.removedBy(change));
+        Optional<FilePath> to = tree.entry(NameInDirectory.of(change));
         if (from.isPresent() && to.isPresent()) {
             return Optional.of(of(change, ChangeType.MOVED, to.get())
                     .setOldPath(from.get().toBytes())
@@ -146,23 +146,23 @@ final class FileChanges {
         if (inode.equals(tree.top())) {
             return List.of(tree.topPath()).iterator();
         }
-        List<EntryName> names = names(inode);
-        tree.load(names.stream().map(EntryName::directory).toList());
+        List<NameInDirectory> names = names(inode);
+        tree.load(names.stream().map(NameInDirectory::directory).toList());
         Iterator<FilePath> current = visible(names);
         if (current.hasNext()) {
             return current;
         }
-        List<EntryName> former = change.getType() == InodeType.DIRECTORY
+        List<NameInDirectory> former = change.getType() == InodeType.DIRECTORY
                 ? tree.history().formerName(inode).stream().toList()
                 : tree.history().formerNames(inode, change.getTimeNanos());
         return Iterators.limit(visible(former), 1);
     }
 
-    private Iterator<FilePath> visible(List<EntryName> names) {
+    private Iterator<FilePath> visible(List<NameInDirectory> names) {
         return names.stream().map(tree::file).flatMap(Optional::stream).iterator();
     }
 
-    private List<EntryName> names(InodeId inode) {
+    private List<NameInDirectory> names(InodeId inode) {
         Place place = places.get(inode);
         if (place == null) {
             return List.of();
@@ -171,7 +171,7 @@ final class FileChanges {
                 && place.inode().linkCount() > 1) {
             return namespace.links(inode);
         }
-        return place.name().map(name -> new EntryName(place.parent(), name)).stream()
+        return place.name().map(name -> new NameInDirectory(place.parent(), name)).stream()
                 .toList();
     }
 

@@ -127,8 +127,9 @@ final class NameHistory implements AutoCloseable {
     }
 
     /** Returns the name of a directory at the position of the watch, if it has been moved or removed since. */
-    Optional<EntryName> formerName(InodeId directory) {
-        return Optional.ofNullable(directories.get(directory)).map(changes -> EntryName.removedBy(changes.getFirst()));
+    Optional<NameInDirectory> formerName(InodeId directory) {
+        return Optional.ofNullable(directories.get(directory))
+                .map(changes -> NameInDirectory.removedBy(changes.getFirst()));
     }
 
     /** Returns the change that removes a directory after the position of the watch. */
@@ -139,11 +140,11 @@ final class NameHistory implements AutoCloseable {
     }
 
     /** Returns names that a file has lost at or after a time, oldest first. */
-    List<EntryName> formerNames(InodeId file, long sinceNanos) {
+    List<NameInDirectory> formerNames(InodeId file, long sinceNanos) {
         return Optional.ofNullable(files.get(file)).stream()
                 .flatMap(Deque::stream)
                 .filter(change -> change.getTimeNanos() >= sinceNanos)
-                .map(EntryName::removedBy)
+                .map(NameInDirectory::removedBy)
                 .toList();
     }
 

@@ -85,8 +85,8 @@ final class NamespaceLog {
     }
 
     /** Returns all current names of a file. */
-    List<EntryName> links(InodeId file) {
-        List<EntryName> names = new ArrayList<>();
+    List<NameInDirectory> links(InodeId file) {
+        List<NameInDirectory> names = new ArrayList<>();
         OwnedPosition after = OwnedPosition.newBuilder().setInode(file.value()).build();
         while (true) {
             GetPlacesRequest request =
@@ -99,7 +99,7 @@ final class NamespaceLog {
             }
             reply.getLinks()
                     .getNamesList()
-                    .forEach(link -> names.add(EntryName.of(link.getDirectory(), link.getName())));
+                    .forEach(link -> names.add(NameInDirectory.of(link.getDirectory(), link.getName())));
             if (!reply.getLinks().hasNext()) {
                 return names;
             }

@@ -49,9 +49,9 @@ final class WatchedTree implements AutoCloseable {
     private final Set<InodeId> stale = new HashSet<>();
 
     /** The names from the watched directory up to the root when the watch began, without symbolic links. */
-    private List<EntryName> topNames = List.of();
+    private List<NameInDirectory> topNames = List.of();
 
-    private record Directory(EntryName name, boolean isListable) {}
+    private record Directory(NameInDirectory name, boolean isListable) {}
 
     /** @throws FsException if the user cannot list the directory */
     WatchedTree(WatchTarget target, NamespaceLog log, Semaphore historyCapacity) {
@@ -77,7 +77,7 @@ final class WatchedTree implements AutoCloseable {
         InodeId inode = new InodeId(change.getInode());
         Directory cached = cache.get(inode);
         if (cached != null && change.getKind() == ChangeKind.RENAMED) {
-            cache.put(inode, new Directory(EntryName.of(change), cached.isListable));
+            cache.put(inode, new Directory(NameInDirectory.of(change), cached.isListable));
         } else if (cached != null
                 && (change.getKind() == ChangeKind.ATTRIBUTES || change.getKind() == ChangeKind.XATTRS)) {
             stale.add(inode);
@@ -169,19 +169,20 @@ final class WatchedTree implements AutoCloseable {
         if (place.inode().type() == InodeType.DIRECTORY
                 && !cache.containsKey(place.inode().inode())) {
             // The root is its own parent, and its name is never used.
-            EntryName name = new EntryName(place.parent(), place.name().orElseGet(() -> Name.of("root")));
+            NameInDirectory name =
+                    new NameInDirectory(place.parent(), place.name().orElseGet(() -> Name.of("root")));
             cache.put(
                     place.inode().inode(), new Directory(name, permissions.allows(target.user(), place.inode(), LIST)));
         }
     }
 
-    private Optional<EntryName> latestName(InodeId directory) {
+    private Optional<NameInDirectory> latestName(InodeId directory) {
         return history.removal(directory)
-                .map(EntryName::removedBy)
+                .map(NameInDirectory::removedBy)
                 .or(() -> Optional.ofNullable(cache.get(directory)).map(Directory::name));
     }
 
-    private Optional<EntryName> nameAtPosition(InodeId directory) {
+    private Optional<NameInDirectory> nameAtPosition(InodeId directory) {
         return history.formerName(directory).or(() -> latestName(directory));
     }
 
@@ -190,7 +191,7 @@ final class WatchedTree implements AutoCloseable {
      *
      * @throws FsException ESPIPE if that cannot be decided
      */
-    Optional<FilePath> entry(EntryName entry) {
+    Optional<FilePath> entry(NameInDirectory entry) {
         if (entry.directory().equals(InodeId.TRANSFERS)) {
             return Optional.empty();
         }
@@ -203,17 +204,18 @@ final class WatchedTree implements AutoCloseable {
     }
 
     /** Returns the path of a file's name, if the user sees it in the tree now or at the position of the watch. */
-    Optional<FilePath> file(EntryName entry) {
+    Optional<FilePath> file(NameInDirectory entry) {
         load(Set.of(entry.directory()));
         return path(entry, this::latestName).or(() -> path(entry, this::nameAtPosition));
     }
 
     /** Returns the names from a directory up to the root; empty if one is not known. */
-    private static Optional<List<EntryName>> ancestry(InodeId directory, Function<InodeId, Optional<EntryName>> names) {
-        List<EntryName> ancestry = new ArrayList<>();
+    private static Optional<List<NameInDirectory>> ancestry(
+            InodeId directory, Function<InodeId, Optional<NameInDirectory>> names) {
+        List<NameInDirectory> ancestry = new ArrayList<>();
         Set<InodeId> seen = new HashSet<>();
         for (InodeId current = directory; !current.equals(InodeId.ROOT); ) {
-            Optional<EntryName> name = names.apply(current);
+            Optional<NameInDirectory> name = names.apply(current);
             if (name.isEmpty() || !seen.add(current)) {
                 return Optional.empty();
             }
@@ -223,9 +225,9 @@ final class WatchedTree implements AutoCloseable {
         return Optional.of(ancestry);
     }
 
-    private Optional<FilePath> path(EntryName entry, Function<InodeId, Optional<EntryName>> names) {
+    private Optional<FilePath> path(NameInDirectory entry, Function<InodeId, Optional<NameInDirectory>> names) {
         return ancestry(entry.directory(), names).flatMap(above -> {
-            List<EntryName> all = new ArrayList<>(List.of(entry));
+            List<NameInDirectory> all = new ArrayList<>(List.of(entry));
             all.addAll(above);
             int depth = depthBelowTop(all);
             if (depth == 0 || !isVisible(all)) {
@@ -240,7 +242,7 @@ final class WatchedTree implements AutoCloseable {
     }
 
     /** Counts the names below the watched directory, or below another directory that had its path at the time. */
-    private int depthBelowTop(List<EntryName> ancestry) {
+    private int depthBelowTop(List<NameInDirectory> ancestry) {
         for (int i = 0; i < ancestry.size(); i++) {
             if (ancestry.get(i).directory().equals(top)) {
                 return i + 1;
@@ -259,11 +261,11 @@ final class WatchedTree implements AutoCloseable {
     }
 
     /** Checks the directories from the top down, so that a gap reveals nothing about a hidden subtree. */
-    private boolean isVisible(List<EntryName> ancestry) {
+    private boolean isVisible(List<NameInDirectory> ancestry) {
         Set<InodeId> checkedByResolver = new HashSet<>(Set.of(top));
         topNames.forEach(name -> checkedByResolver.add(name.directory()));
         List<InodeId> directories = new ArrayList<>(ancestry.stream()
-                .map(EntryName::directory)
+                .map(NameInDirectory::directory)
                 .takeWhile(directory -> !checkedByResolver.contains(directory))
                 .toList());
         Collections.reverse(directories);
