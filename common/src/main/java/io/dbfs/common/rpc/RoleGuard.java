@@ -1,5 +1,6 @@
 package io.dbfs.common.rpc;
 
+import io.dbfs.common.Errno;
 import io.dbfs.common.security.CallerAttributes;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.Certificates;
@@ -96,7 +97,14 @@ final class RoleGuard implements ServerInterceptor {
                 .filter(security::isRevoked)
                 .map(certificate -> Status.PERMISSION_DENIED
                         .withDescription("the caller's certificate has been revoked")
-                        .asRuntimeException());
+                        .asRuntimeException(accessDenied()));
+    }
+
+    /** Clients of the file services read the reason from this trailer. */
+    private static Metadata accessDenied() {
+        Metadata trailers = new Metadata();
+        trailers.put(Metadata.Key.of("dbfs-reason", Metadata.ASCII_STRING_MARSHALLER), Errno.EACCES.name());
+        return trailers;
     }
 
     private static Context context(PeerIdentity caller, Attributes attributes) {
