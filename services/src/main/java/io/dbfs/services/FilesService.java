@@ -16,17 +16,20 @@ import io.dbfs.files.ListRequest;
 import io.dbfs.files.ListTransfersReply;
 import io.dbfs.files.ListTransfersRequest;
 import io.dbfs.files.MakeDirectoryRequest;
+import io.dbfs.files.MakeLinkRequest;
 import io.dbfs.files.QueuePlace;
 import io.dbfs.files.ResumeTransferRequest;
 import io.dbfs.files.SearchReply;
 import io.dbfs.files.SearchRequest;
 import io.dbfs.files.StatRequest;
 import io.dbfs.files.Transfer;
+import io.dbfs.files.TransferDigest;
 import io.dbfs.files.TransferRequest;
 import io.dbfs.files.UpdateRequest;
 import io.dbfs.files.UploadMessage;
 import io.dbfs.files.WatchReply;
 import io.dbfs.files.WatchRequest;
+import io.dbfs.services.file.CopiedAttributes;
 import io.dbfs.services.file.FileEntry;
 import io.dbfs.services.file.FilePages;
 import io.dbfs.services.file.FileStore;
@@ -38,8 +41,10 @@ import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
 import io.dbfs.services.watch.WatchCall;
 import io.dbfs.services.watch.WatchTarget;
+import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -72,7 +77,10 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     public void stat(StatRequest request, StreamObserver<FileInfo> client) {
         reply(
                 client,
-                () -> Messages.of(files().stat(user(), FilePath.parse(request.getPath()), !request.getNoFollow())));
+                () -> Messages.of(files().stat(
+                                user(),
+                                FilePath.parse(request.getPath(), request.getParent()),
+                                !request.getNoFollow())));
     }
 
     @Override
@@ -80,17 +88,24 @@ final class FilesService extends FilesGrpc.FilesImplBase {
         try {
             ServiceUser user = user();
             AccessChecks.repeat(() -> files().visiblePaths(user, FilePath.parse(request.getPath())));
-            stream(client, () -> new ListingSource(listing(user, request))).admit();
+            stream(client, () -> new ListingSource(listing(user, request), request.getSinglePart()))
+                    .admit();
         } catch (RuntimeException e) {
             client.onError(Failures.of(e));
         }
     }
 
     private FilePages listing(ServiceUser user, ListRequest request) {
-        FilePath path = FilePath.parse(request.getPath());
+        FilePath path = FilePath.parse(request.getPath(), request.getParent());
+        if (request.getAfter() < 0 || (request.getAfter() > 0 && (request.getRecursive() || request.hasOwner()))) {
+            throw new FsException(
+                    Errno.EINVAL,
+                    "after: " + Long.toUnsignedString(request.getAfter())
+                            + " (expected: a cursor, without recursive and owner)");
+        }
         return request.hasOwner()
                 ? OwnedFiles.below(files(), user, path, request.getOwner())
-                : new Listing(files(), user, path, request.getRecursive());
+                : new Listing(files(), user, path, request.getRecursive(), request.getAfter());
     }
 
     @Override
@@ -106,7 +121,9 @@ final class FilesService extends FilesGrpc.FilesImplBase {
             ReplyStream<DownloadMessage> stream = stream(
                     client,
                     () -> new DownloadSource(
-                            files().download(user, FilePath.parse(request.getPath())), request, messageBytes));
+                            files().download(user, FilePath.parse(request.getPath(), request.getParent())),
+                            request,
+                            messageBytes));
             Admission.Place place =
                     queue.admission().enter(user.uid(), wallNanos.getAsLong(), () -> queue.serve(stream));
             stream.atEnd(() -> {
@@ -164,7 +181,23 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     public void makeDirectory(MakeDirectoryRequest request, StreamObserver<FileInfo> client) {
         reply(
                 client,
-                () -> Messages.of(backend.get().uploads().makeDirectory(user(), FilePath.parse(request.getPath()))));
+                () -> Messages.of(backend.get()
+                        .uploads()
+                        .makeDirectory(
+                                user(),
+                                FilePath.parse(request.getPath(), request.getParent()),
+                                request.hasMode()
+                                        ? OptionalInt.of(Messages.mode(request.getMode()))
+                                        : OptionalInt.empty())));
+    }
+
+    @Override
+    public void makeLink(MakeLinkRequest request, StreamObserver<FileInfo> client) {
+        reply(
+                client,
+                () -> Messages.of(backend.get()
+                        .uploads()
+                        .makeLink(user(), Messages.of(request.getDestination()), request.getTarget())));
     }
 
     @Override
@@ -174,16 +207,34 @@ final class FilesService extends FilesGrpc.FilesImplBase {
                 () -> DeleteReply.newBuilder()
                         .setDeleted(backend.get()
                                 .removal()
-                                .delete(user(), FilePath.parse(request.getPath()), request.getRecursive()))
+                                .delete(
+                                        user(),
+                                        FilePath.parse(request.getPath()),
+                                        request.getRecursive(),
+                                        Context.current()::isCancelled))
                         .build());
     }
 
     @Override
     public void update(UpdateRequest request, StreamObserver<FileInfo> client) {
-        reply(client, () -> Messages.of(update(user(), FilePath.parse(request.getPath()), request)));
+        reply(
+                client,
+                () -> Messages.of(update(user(), FilePath.parse(request.getPath(), request.getParent()), request)));
     }
 
     private FileEntry update(ServiceUser user, FilePath path, UpdateRequest request) {
+        if (!request.hasPreserved()) {
+            return change(user, path, request);
+        }
+        if (request.hasRename()) {
+            throw new FsException(Errno.EINVAL, "preserved cannot be combined with rename");
+        }
+        CopiedAttributes source = Messages.of(request.getPreserved());
+        change(user, path, request);
+        return files().preserve(user, path, source);
+    }
+
+    private FileEntry change(ServiceUser user, FilePath path, UpdateRequest request) {
         return switch (request.getChangeCase()) {
             case WRITE ->
                 files().write(
@@ -216,6 +267,11 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     @Override
     public void transferStatus(TransferRequest request, StreamObserver<Transfer> client) {
         reply(client, () -> describe(backend.get().transfers().find(user(), request.getId())));
+    }
+
+    @Override
+    public void digestTransfer(TransferRequest request, StreamObserver<TransferDigest> client) {
+        reply(client, () -> backend.get().transfers().digest(user(), request.getId(), Context.current()::isCancelled));
     }
 
     private Transfer describe(TransferState transfer) {

@@ -8,14 +8,25 @@ import java.util.List;
 import java.util.Optional;
 
 /** The messages of a listing. */
-record ListingSource(FilePages listing) implements ReplyStream.Source<ListPart> {
+final class ListingSource implements ReplyStream.Source<ListPart> {
+    private final FilePages listing;
+    private final boolean singlePart;
+    private boolean begun;
+
+    ListingSource(FilePages listing, boolean singlePart) {
+        this.listing = listing;
+        this.singlePart = singlePart;
+    }
+
     @Override
     public Optional<ListPart> next() {
-        List<FileEntry> page = listing.next();
+        List<FileEntry> page = singlePart && begun ? List.of() : listing.next();
+        begun = true;
         return page.isEmpty()
                 ? Optional.empty()
                 : Optional.of(ListPart.newBuilder()
                         .addAllEntries(page.stream().map(Messages::of).toList())
+                        .setMore(singlePart && !listing.isComplete())
                         .build());
     }
 

@@ -97,7 +97,15 @@ final class DownloadCacheTest {
 
     private static void upload(Uploads uploads, FilePath path) {
         Destination destination = new Destination(
-                path, true, false, OptionalInt.empty(), OptionalLong.empty(), OptionalLong.empty(), Optional.empty());
+                path,
+                true,
+                false,
+                OptionalInt.empty(),
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty());
         try (Upload upload = uploads.begin(ServiceUser.ROOT, destination)) {
             upload.write(ByteString.copyFrom(new byte[BYTES]));
             upload.complete();

@@ -122,7 +122,9 @@ final class StreamingTest {
                     OptionalInt.empty(),
                     OptionalLong.of(1),
                     OptionalLong.of(BYTES.length),
-                    Optional.of(GatewaySystem.sha256(BYTES)));
+                    Optional.of(GatewaySystem.sha256(BYTES)),
+                    false,
+                    Optional.empty());
             try (Upload upload = new Uploads(files).begin(ServiceUser.ROOT, destination)) {
                 upload.write(ByteString.copyFrom(BYTES));
                 assertEquals(0, replicas());

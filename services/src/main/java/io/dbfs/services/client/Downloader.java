@@ -1,6 +1,5 @@
 package io.dbfs.services.client;
 
-import com.google.protobuf.ByteString;
 import io.dbfs.files.DownloadMessage;
 import io.dbfs.files.DownloadRequest;
 import io.dbfs.files.FileInfo;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Receives one file, from another gateway from where it stands when one is lost. Used by one thread. */
 final class Downloader {
     private final Gateways gateways;
-    private final ByteString path;
+    private final FileLocation file;
     private final Range range;
     private final OutputStream target;
     private final TransferProgress progress;
@@ -26,9 +25,9 @@ final class Downloader {
     /** @param length may be more than there is */
     record Range(long offset, long length) {}
 
-    Downloader(Gateways gateways, ByteString path, Range range, OutputStream target, TransferProgress progress) {
+    Downloader(Gateways gateways, FileLocation file, Range range, OutputStream target, TransferProgress progress) {
         this.gateways = gateways;
-        this.path = path;
+        this.file = file;
         this.range = range;
         this.target = target;
         this.progress = progress;
@@ -56,7 +55,8 @@ final class Downloader {
 
     private void receive(String gateway) throws IOException {
         DownloadRequest request = DownloadRequest.newBuilder()
-                .setPath(path)
+                .setPath(file.path())
+                .setParent(file.parent())
                 .setOffset(range.offset + received)
                 .setLength(range.length - received)
                 .build();

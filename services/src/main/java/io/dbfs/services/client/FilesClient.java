@@ -10,6 +10,7 @@ import io.dbfs.files.ListPart;
 import io.dbfs.files.ListRequest;
 import io.dbfs.files.ListTransfersRequest;
 import io.dbfs.files.MakeDirectoryRequest;
+import io.dbfs.files.MakeLinkRequest;
 import io.dbfs.files.SearchRequest;
 import io.dbfs.files.StatRequest;
 import io.dbfs.files.Transfer;
@@ -26,6 +27,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -66,8 +68,16 @@ public final class FilesClient implements AutoCloseable {
 
     /** Describes a file or directory; a symbolic link is followed if {@code follows}. */
     public FileInfo stat(ByteString path, boolean follows) {
-        StatRequest request =
-                StatRequest.newBuilder().setPath(path).setNoFollow(!follows).build();
+        return stat(new FileLocation(path, 0), follows);
+    }
+
+    /** Describes the file at a location. */
+    public FileInfo stat(FileLocation file, boolean follows) {
+        StatRequest request = StatRequest.newBuilder()
+                .setPath(file.path())
+                .setParent(file.parent())
+                .setNoFollow(!follows)
+                .build();
         return gateways.call(stub -> stub.stat(request));
     }
 
@@ -83,6 +93,31 @@ public final class FilesClient implements AutoCloseable {
      */
     public void listOwned(ByteString path, int uid, Consumer<FileInfo> entries) {
         list(ListRequest.newBuilder().setPath(path).setOwner(uid).build(), entries);
+    }
+
+    /**
+     * Returns the next entries of a directory. A gateway before 0.3.0 returns all of them at once, without cursors.
+     *
+     * @param after the cursor of the last entry that the caller has processed, or 0
+     */
+    public ListPart listPage(FileLocation directory, long after) {
+        ListRequest request = ListRequest.newBuilder()
+                .setPath(directory.path())
+                .setParent(directory.parent())
+                .setAfter(after)
+                .setSinglePart(true)
+                .build();
+        ListPart.Builder page = gateways.attempt(stub -> {
+            ListPart.Builder parts = ListPart.newBuilder();
+            stub.list(request).forEachRemaining(parts::mergeFrom);
+            return parts;
+        });
+        if (after != 0 && page.getEntriesCount() > 0 && page.getEntries(0).getCursor() == 0) {
+            throw Status.ABORTED
+                    .withDescription("the listing cannot be continued on a gateway older than 0.3.0")
+                    .asRuntimeException();
+        }
+        return page.build();
     }
 
     private void list(ListRequest request, Consumer<FileInfo> entries) {
@@ -116,6 +151,25 @@ public final class FilesClient implements AutoCloseable {
         MakeDirectoryRequest request =
                 MakeDirectoryRequest.newBuilder().setPath(path).build();
         return gateways.call(stub -> stub.makeDirectory(request));
+    }
+
+    /** Creates a directory with a mode; succeeds if there is one. A gateway before 0.3.0 uses the mode 0755. */
+    public FileInfo makeDirectory(FileLocation directory, int mode) {
+        MakeDirectoryRequest request = MakeDirectoryRequest.newBuilder()
+                .setPath(directory.path())
+                .setParent(directory.parent())
+                .setMode(mode)
+                .build();
+        return gateways.call(stub -> stub.makeDirectory(request));
+    }
+
+    /** Creates a symbolic link. A gateway before 0.3.0 refuses it as UNIMPLEMENTED. */
+    public FileInfo makeLink(Destination destination, ByteString target) {
+        MakeLinkRequest request = MakeLinkRequest.newBuilder()
+                .setDestination(destination)
+                .setTarget(target)
+                .build();
+        return gateways.call(stub -> stub.makeLink(request));
     }
 
     /** Deletes a file, an empty directory or, with {@code recursive}, a tree; returns the number of names. */
@@ -189,6 +243,17 @@ public final class FilesClient implements AutoCloseable {
         return new Uploader(gateways, source, transfer(transferId), "", progress).run();
     }
 
+    /**
+     * Continues a transfer as {@link #resume} does, if a digest proves that the bytes it has received are a prefix of the source.
+     *
+     * @return empty if they are not, or if the gateway is too old to compute the digest; the transfer then remains incomplete
+     */
+    public Optional<FileInfo> resumeVerified(UploadSource source, String transferId, TransferProgress progress)
+            throws IOException {
+        Uploader uploader = new Uploader(gateways, source, transfer(transferId), "", progress);
+        return uploader.takeOverAndVerify() ? Optional.of(uploader.run()) : Optional.empty();
+    }
+
     /** Begins an upload whose parts {@link #sendPart} sends, also from another program. */
     public Transfer beginTransfer(Destination destination) {
         BeginTransferRequest request =
@@ -228,7 +293,22 @@ public final class FilesClient implements AutoCloseable {
      */
     public FileInfo download(ByteString path, long offset, OutputStream target, TransferProgress progress)
             throws IOException {
-        return new Downloader(gateways, path, new Downloader.Range(offset, Long.MAX_VALUE), target, progress).run();
+        return new Downloader(
+                        gateways,
+                        new FileLocation(path, 0),
+                        new Downloader.Range(offset, Long.MAX_VALUE),
+                        target,
+                        progress)
+                .run();
+    }
+
+    /**
+     * Downloads the whole file at a location; returns its description.
+     *
+     * @throws IOException if the target cannot be written
+     */
+    public FileInfo download(FileLocation file, OutputStream target, TransferProgress progress) throws IOException {
+        return new Downloader(gateways, file, new Downloader.Range(0, Long.MAX_VALUE), target, progress).run();
     }
 
     /**
@@ -237,7 +317,9 @@ public final class FilesClient implements AutoCloseable {
      * @throws IOException if the target cannot be written
      */
     public FileInfo read(ByteString path, long offset, long length, OutputStream target) throws IOException {
-        return new Downloader(gateways, path, new Downloader.Range(offset, length), target, copied -> {}).run();
+        return new Downloader(
+                        gateways, new FileLocation(path, 0), new Downloader.Range(offset, length), target, copied -> {})
+                .run();
     }
 
     @Override

@@ -1,15 +1,20 @@
 package io.dbfs.services.client;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.files.Destination;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.ResumeTransferRequest;
 import io.dbfs.files.StatRequest;
 import io.dbfs.files.Transfer;
+import io.dbfs.files.TransferDigest;
 import io.dbfs.files.TransferRequest;
 import io.dbfs.files.UploadHeader;
+import io.dbfs.services.file.Digests;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -105,6 +110,39 @@ final class Uploader {
         }
     }
 
+    /** Takes the transfer over, so that its bytes no longer change, and returns whether they are a prefix of the source. */
+    boolean takeOverAndVerify() throws IOException {
+        while (true) {
+            String gateway = gateways.address();
+            try {
+                resume(gateway);
+                // The call has no deadline, because the gateway reads all bytes of the transfer.
+                TransferDigest stored = gateways.stream(gateway)
+                        .digestTransfer(TransferRequest.newBuilder()
+                                .setId(transfer.getId())
+                                .build());
+                return stored.getSize() == transfer.getCommittedBytes()
+                        && stored.getSha256().equals(digestOfSource(stored.getSize()));
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                    return false;
+                }
+                prepareNext(gateway, e);
+            }
+        }
+    }
+
+    private ByteString digestOfSource(long bytes) throws IOException {
+        MessageDigest digest = Digests.sha256();
+        byte[] buffer = new byte[gateways.messageBytes()];
+        try (InputStream input = source.open(0)) {
+            for (long left = bytes; left > 0; left -= buffer.length) {
+                digest.update(buffer, 0, input.readNBytes(buffer, 0, (int) Math.min(left, buffer.length)));
+            }
+        }
+        return ByteString.copyFrom(digest.digest());
+    }
+
     private void resume(String gateway) {
         ResumeTransferRequest request = ResumeTransferRequest.newBuilder()
                 .setId(transfer.getId())
@@ -164,6 +202,7 @@ final class Uploader {
     private FileInfo completed(StatusRuntimeException failure) {
         StatRequest request = StatRequest.newBuilder()
                 .setPath(transfer.getDestination().getPath())
+                .setParent(transfer.getDestination().getParent())
                 .build();
         FileInfo found = gateways.call(stub -> stub.stat(request));
         if (found.getInode() != transfer.getInode()) {

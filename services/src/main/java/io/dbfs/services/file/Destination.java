@@ -15,7 +15,10 @@ import java.util.OptionalLong;
  * @param mtimeNanos absent: when the upload completes
  * @param sizeBytes absent: any
  * @param sha256 empty: not checked
+ * @param keepsAttributes whether the mode and owner of a replaced file are kept
+ * @param preserved the mode and owner of the source
  */
+// Not grouped: one component for each field of the message.
 public record Destination(
         FilePath path,
         boolean replaces,
@@ -23,4 +26,6 @@ public record Destination(
         OptionalInt mode,
         OptionalLong mtimeNanos,
         OptionalLong sizeBytes,
-        Optional<ByteString> sha256) {}
+        Optional<ByteString> sha256,
+        boolean keepsAttributes,
+        Optional<CopiedAttributes> preserved) {}

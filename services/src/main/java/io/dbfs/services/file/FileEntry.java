@@ -10,9 +10,15 @@ import java.util.Map;
  *
  * @param target of a symbolic link; otherwise empty
  * @param tags without their prefix; empty in listings
+ * @param cursor the position after this entry in a listing of one directory; otherwise 0
  */
-public record FileEntry(FilePath path, Attributes attributes, ByteString target, Map<String, ByteString> tags) {
+public record FileEntry(
+        FilePath path, Attributes attributes, ByteString target, Map<String, ByteString> tags, long cursor) {
     public FileEntry {
         tags = Map.copyOf(tags);
+    }
+
+    public FileEntry(FilePath path, Attributes attributes, ByteString target, Map<String, ByteString> tags) {
+        this(path, attributes, target, tags, 0);
     }
 }

@@ -7,6 +7,11 @@ public interface FilePages extends AutoCloseable {
     /** Up to 1,000 entries; empty at the end. */
     List<FileEntry> next();
 
+    /** Whether it is known that the next page is empty. */
+    default boolean isComplete() {
+        return false;
+    }
+
     @Override
     void close();
 }

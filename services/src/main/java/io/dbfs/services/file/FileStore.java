@@ -171,9 +171,19 @@ public final class FileStore {
         try (References references = new References(fileSystem)) {
             Attributes found = paths.find(user, path, true, references);
             Permissions.requireOwner(user, found);
+            if (found.type() == InodeType.SYMLINK) {
+                throw new FsException(Errno.ELOOP, path + " is a symbolic link");
+            }
             AttributeChange change = AttributeChange.NONE.withMode(mode & PERMISSIONS);
             return describe(
                     user, path, fileSystem.setAttributes(user.caller(), found.inode(), Optional.empty(), change));
+        }
+    }
+
+    /** Sets the mode and owner as {@code cp -p} does. */
+    public FileEntry preserve(ServiceUser user, FilePath path, CopiedAttributes source) {
+        try (References references = new References(fileSystem)) {
+            return describe(user, path, source.applyTo(fileSystem, user, paths.find(user, path, true, references)));
         }
     }
 
@@ -192,6 +202,9 @@ public final class FileStore {
     public FileEntry setTags(ServiceUser user, FilePath path, Map<String, ByteString> tags) {
         try (References references = new References(fileSystem)) {
             Attributes found = paths.find(user, path, true, references);
+            if (found.type() == InodeType.SYMLINK) {
+                throw new FsException(Errno.ELOOP, path + " is a symbolic link");
+            }
             permissions.require(user, found, Permissions.WRITE);
             Tags.change(fileSystem, found.inode(), tags);
             return describe(user, path, found);

@@ -6,6 +6,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeType;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileType;
+import io.dbfs.files.Preserved;
 import io.dbfs.services.path.FilePath;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -29,18 +30,32 @@ public final class Messages {
                     Errno.EINVAL,
                     "sha256 of " + message.getSha256().size() + " bytes (expected: " + DIGEST_BYTES + ")");
         }
-        if ((message.getMode() & ~PERMISSIONS) != 0) {
-            throw new FsException(
-                    Errno.EINVAL, "mode: 0" + Integer.toOctalString(message.getMode()) + " (expected: <= 07777)");
-        }
         return new Destination(
-                FilePath.parse(message.getPath()),
+                FilePath.parse(message.getPath(), message.getParent()),
                 !message.getNoReplace(),
                 message.getMakeDirectories(),
-                message.hasMode() ? OptionalInt.of(message.getMode()) : OptionalInt.empty(),
+                message.hasMode() ? OptionalInt.of(mode(message.getMode())) : OptionalInt.empty(),
                 message.hasMtimeNanos() ? OptionalLong.of(message.getMtimeNanos()) : OptionalLong.empty(),
                 message.hasSize() ? OptionalLong.of(message.getSize()) : OptionalLong.empty(),
-                message.getSha256().isEmpty() ? Optional.empty() : Optional.of(message.getSha256()));
+                message.getSha256().isEmpty() ? Optional.empty() : Optional.of(message.getSha256()),
+                message.getKeepAttributes(),
+                message.hasPreserved() ? Optional.of(of(message.getPreserved())) : Optional.empty());
+    }
+
+    /** Returns the attributes to preserve; EINVAL for an invalid mode or id. */
+    public static CopiedAttributes of(Preserved message) {
+        if (message.getUid() == -1 || message.getGid() == -1) {
+            throw new FsException(Errno.EINVAL, "user or group id: 4294967295 (expected: a smaller number)");
+        }
+        return new CopiedAttributes(mode(message.getMode()), message.getUid(), message.getGid());
+    }
+
+    /** Returns the permission bits of a request; EINVAL if other bits are set. */
+    public static int mode(int mode) {
+        if ((mode & ~PERMISSIONS) != 0) {
+            throw new FsException(Errno.EINVAL, "mode: 0" + Integer.toOctalString(mode) + " (expected: <= 07777)");
+        }
+        return mode;
     }
 
     public static io.dbfs.files.Destination of(Destination destination) {
@@ -49,6 +64,17 @@ public final class Messages {
                 .setNoReplace(!destination.replaces())
                 .setMakeDirectories(destination.makesDirectories())
                 .setSha256(destination.sha256().orElse(ByteString.EMPTY));
+        message.setKeepAttributes(destination.keepsAttributes());
+        destination
+                .path()
+                .anchor()
+                .ifPresent(anchor -> message.setParent(anchor.directory().value()));
+        destination
+                .preserved()
+                .ifPresent(source -> message.setPreserved(Preserved.newBuilder()
+                        .setMode(source.mode())
+                        .setUid(source.uid())
+                        .setGid(source.gid())));
         destination.mode().ifPresent(message::setMode);
         destination.mtimeNanos().ifPresent(message::setMtimeNanos);
         destination.sizeBytes().ifPresent(message::setSize);
@@ -69,6 +95,7 @@ public final class Messages {
                 .setCtimeNanos(entry.attributes().ctimeNanos())
                 .setTarget(entry.target())
                 .putAllTags(entry.tags())
+                .setCursor(entry.cursor())
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package io.dbfs.services.file;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -7,14 +8,18 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.files.Transfer;
+import io.dbfs.files.TransferDigest;
 import io.dbfs.services.path.PathWalker.Place;
 import io.dbfs.services.path.References;
 import io.dbfs.services.path.ServiceUser;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Transfers {
     private static final Logger LOG = LoggerFactory.getLogger(Transfers.class);
+    private static final int DIGEST_READ_BYTES = 1 << 20;
 
     private final FileStore store;
     private final FileSystem fileSystem;
@@ -165,6 +171,7 @@ public final class Transfers {
         try (References references = new References(fileSystem)) {
             Place place = uploads.requirePlace(user, transfer.destination(), references);
             try {
+                uploads.copyAttributes(user, transfer.destination(), place, inode);
                 uploads.move(name, place, transfer.destination());
             } catch (FsException e) {
                 if (e.errno() == Errno.ENOENT && names.lookup(name, references).isEmpty()) {
@@ -175,6 +182,30 @@ public final class Transfers {
             }
             files.removeRecord(name, inode);
         }
+    }
+
+    /**
+     * Returns the digest of the bytes that a transfer has received; fails as {@link #find}.
+     *
+     * @param cancelled stops the computation when it returns true
+     */
+    public TransferDigest digest(ServiceUser user, String id, BooleanSupplier cancelled) {
+        MessageDigest digest = Digests.sha256();
+        ByteBuffer buffer = ByteBuffer.allocate(DIGEST_READ_BYTES);
+        long size = 0;
+        try (FileAccess file = FileAccess.toRead(fileSystem, find(user, id).inode())) {
+            for (int read = file.read(0, buffer); read > 0; read = file.read(size, buffer.clear())) {
+                if (cancelled.getAsBoolean()) {
+                    throw new FsException(Errno.ECANCELED, "the client has cancelled the call");
+                }
+                digest.update(buffer.array(), 0, read);
+                size += read;
+            }
+        }
+        return TransferDigest.newBuilder()
+                .setSize(size)
+                .setSha256(ByteString.copyFrom(digest.digest()))
+                .build();
     }
 
     /** The user's transfers; root's are all. */

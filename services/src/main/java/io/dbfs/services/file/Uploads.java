@@ -1,5 +1,8 @@
 package io.dbfs.services.file;
 
+import com.google.protobuf.ByteString;
+import io.dbfs.common.AttributeChange;
+import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
@@ -14,12 +17,17 @@ import io.dbfs.services.path.PathWalker.Place;
 import io.dbfs.services.path.Permissions;
 import io.dbfs.services.path.References;
 import io.dbfs.services.path.ServiceUser;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 
 /** Begins uploads, and gives complete ones their names. Thread-safe. */
 public final class Uploads {
     private static final int DEFAULT_MODE = 0644;
     private static final int DIRECTORY_MODE = 0755;
+    private static final int MKDIR_BITS = 01777;
+    private static final int TARGET_BYTES_MAX = 4095;
 
     private final FileStore files;
     private final FileSystem fileSystem;
@@ -53,10 +61,16 @@ public final class Uploads {
 
     /** The destination, checked: the user may put a file there. */
     Place requirePlace(ServiceUser user, Destination destination, References references) {
-        if (destination.makesDirectories()) {
-            makeDirectories(user, destination.path().parent(), references);
+        return requirePlace(user, destination, true, references);
+    }
+
+    private Place requirePlace(ServiceUser user, Destination destination, boolean follows, References references) {
+        if (destination.makesDirectories()
+                && destination.path().anchor().isEmpty()
+                && !destination.path().isRoot()) {
+            makeDirectories(user, destination.path().parent(), DIRECTORY_MODE, references);
         }
-        Place place = files.paths().place(user, destination.path(), true, references);
+        Place place = files.paths().place(user, destination.path(), follows, references);
         files.permissions().require(user, place.directory(), Permissions.WRITE | Permissions.EXECUTE);
         if (place.entry().isPresent()) {
             Attributes replaced = place.entry().get();
@@ -67,6 +81,9 @@ public final class Uploads {
                 throw new FsException(Errno.EEXIST, destination.path() + " exists");
             }
             files.permissions().requireRemovable(user, place.directory(), replaced);
+            if (destination.keepsAttributes() && replaced.type() == InodeType.REGULAR) {
+                files.permissions().require(user, replaced, Permissions.WRITE);
+            }
         }
         place.requireName();
         return place;
@@ -77,9 +94,9 @@ public final class Uploads {
      *
      * @throws FsException EEXIST if the path leads to something else, EACCES
      */
-    public FileEntry makeDirectory(ServiceUser user, FilePath path) {
+    public FileEntry makeDirectory(ServiceUser user, FilePath path, OptionalInt mode) {
         try (References references = new References(fileSystem)) {
-            makeDirectories(user, path, references);
+            makeDirectories(user, path, mode.orElse(DIRECTORY_MODE) & MKDIR_BITS, references);
         }
         FileEntry made = files.stat(user, path, true);
         if (made.attributes().type() != InodeType.DIRECTORY) {
@@ -88,19 +105,22 @@ public final class Uploads {
         return made;
     }
 
-    private void makeDirectories(ServiceUser user, FilePath path, References references) {
-        if (path.isRoot()) {
-            return;
+    private void makeDirectories(ServiceUser user, FilePath path, int mode, References references) {
+        for (int depth = 1; depth < path.names().size() && path.anchor().isEmpty(); depth++) {
+            makeIfMissing(user, new FilePath(path.names().subList(0, depth)), DIRECTORY_MODE, references);
         }
-        makeDirectories(user, path.parent(), references);
+        makeIfMissing(user, path, mode, references);
+    }
+
+    private void makeIfMissing(ServiceUser user, FilePath path, int mode, References references) {
         Place place = files.paths().place(user, path, true, references);
         if (place.entry().isPresent()) {
             return;
         }
         files.permissions().require(user, place.directory(), Permissions.WRITE | Permissions.EXECUTE);
         try {
-            references.add(fileSystem.makeDirectory(
-                    user.caller(), place.directory().inode(), place.requireName(), DIRECTORY_MODE));
+            references.add(
+                    fileSystem.makeDirectory(user.caller(), place.directory().inode(), place.requireName(), mode));
         } catch (FsException e) {
             // Another upload has made it.
             if (e.errno() != Errno.EEXIST) {
@@ -109,10 +129,53 @@ public final class Uploads {
         }
     }
 
+    /** Creates a symbolic link. An entry that it replaces is removed first. Fails as {@link #begin}. */
+    public FileEntry makeLink(ServiceUser user, Destination destination, ByteString target) {
+        if (target.isEmpty()
+                || target.size() > TARGET_BYTES_MAX
+                || target.toStringUtf8().indexOf(0) >= 0) {
+            throw new FsException(
+                    Errno.EINVAL,
+                    "link target of " + target.size() + " bytes (expected: 1 to " + TARGET_BYTES_MAX
+                            + " bytes other than NUL)");
+        }
+        try (References references = new References(fileSystem)) {
+            Place place = requirePlace(user, destination, false, references);
+            InodeId directory = place.directory().inode();
+            if (place.entry().isPresent()) {
+                fileSystem.unlink(user.caller(), directory, place.requireName());
+            }
+            Attributes link = references.add(
+                    fileSystem.makeSymlink(user.caller(), directory, place.requireName(), target.toByteArray()));
+            if (destination.preserved().isPresent()) {
+                link = destination.preserved().get().applyTo(fileSystem, user, link);
+            }
+            if (destination.mtimeNanos().isPresent()) {
+                TimeChange mtime = TimeChange.to(destination.mtimeNanos().getAsLong());
+                link = fileSystem.setAttributes(
+                        Caller.ROOT, link.inode(), Optional.empty(), AttributeChange.NONE.withMtime(mtime));
+            }
+            return new FileEntry(destination.path(), link, target, Map.of());
+        }
+    }
+
+    /** Gives a complete file the mode and owner of its source or of the file that it replaces, if the destination asks for that. */
+    void copyAttributes(ServiceUser user, Destination destination, Place place, InodeId inode) {
+        Optional<CopiedAttributes> attributes = destination
+                .preserved()
+                .or(() -> place.entry()
+                        .filter(replaced -> destination.keepsAttributes() && replaced.type() == InodeType.REGULAR)
+                        .map(replaced -> CopiedAttributes.ofReplaced(user, replaced)));
+        if (attributes.isPresent()) {
+            attributes.get().applyTo(fileSystem, user, fileSystem.getAttributes(Caller.ROOT, inode, Optional.empty()));
+        }
+    }
+
     /** Names an unnamed file: by a link, or by a rename where it replaces another. */
     private void publish(ServiceUser user, Destination destination, InodeId inode) {
         try (References references = new References(fileSystem)) {
             Place place = requirePlace(user, destination, references);
+            copyAttributes(user, destination, place, inode);
             if (place.entry().isEmpty() && link(inode, place, destination, references)) {
                 return;
             }

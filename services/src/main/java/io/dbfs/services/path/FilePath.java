@@ -3,17 +3,52 @@ package io.dbfs.services.path;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
+import io.dbfs.common.text.ByteText;
+import io.dbfs.common.text.Quoting;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** An absolute path: the names from the root on. Empty: the root itself. */
-public record FilePath(List<Name> names) {
+/**
+ * An absolute path: the names from the root on. Empty: the root itself.
+ *
+ * @param anchor if present, only the last name is looked up, in the anchor's directory
+ */
+public record FilePath(List<Name> names, Optional<Anchor> anchor) {
     /** PATH_MAX without its NUL. */
-    private static final int BYTES_MAX = 4095;
+    public static final int BYTES_MAX = 4095;
 
     public FilePath {
         names = List.copyOf(names);
+    }
+
+    public FilePath(List<Name> names) {
+        this(names, Optional.empty());
+    }
+
+    /**
+     * The directory that holds the last name of a path.
+     *
+     * @param requested the path as the client sent it, which may be only the name
+     */
+    public record Anchor(InodeId directory, ByteString requested) {}
+
+    /** Parses the fields {@code path} and {@code parent} of a request; fails as {@link #parse(ByteString)}. */
+    public static FilePath parse(ByteString path, long parent) {
+        if (parent == 0) {
+            return parse(path);
+        }
+        ByteString slash = ByteString.copyFromUtf8("/");
+        FilePath parsed = parse(path.startsWith(slash) ? path : slash.concat(path));
+        if (parsed.isRoot() || parent < 0) {
+            throw new FsException(
+                    Errno.EINVAL,
+                    "parent: " + Long.toUnsignedString(parent)
+                            + " (expected: an inode, and a path that ends with a name)");
+        }
+        return new FilePath(parsed.names, Optional.of(new Anchor(new InodeId(parent), path)));
     }
 
     /**
@@ -24,7 +59,8 @@ public record FilePath(List<Name> names) {
     public static FilePath parse(ByteString path) {
         if (path.isEmpty() || path.byteAt(0) != '/') {
             throw new FsException(
-                    Errno.EINVAL, "path: '" + path.toStringUtf8() + "' (expected: a path that begins with /)");
+                    Errno.EINVAL,
+                    "path: '" + Quoting.line(ByteText.decode(path)) + "' (expected: a path that begins with /)");
         }
         if (path.size() > BYTES_MAX) {
             throw new FsException(
@@ -72,6 +108,9 @@ public record FilePath(List<Name> names) {
 
     /** The path's bytes. */
     public ByteString toBytes() {
+        if (anchor.isPresent()) {
+            return anchor.get().requested();
+        }
         if (names.isEmpty()) {
             return ByteString.copyFromUtf8("/");
         }
@@ -87,6 +126,6 @@ public record FilePath(List<Name> names) {
     /** For messages. */
     @Override
     public String toString() {
-        return toBytes().toStringUtf8();
+        return Quoting.name(toBytes());
     }
 }

@@ -1,5 +1,8 @@
 package io.dbfs.services.path;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Ticker;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
@@ -9,6 +12,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,12 +24,21 @@ public final class PathWalker {
     /** As in Linux. */
     private static final int SYMLINKS_MAX = 40;
 
+    private static final Duration REACHED_VALID = Duration.ofSeconds(5);
+    private static final int REACHED_MAX = 10_000;
+
     private static final byte SLASH = '/';
     private static final ByteString HERE = ByteString.copyFromUtf8(".");
     private static final ByteString UP = ByteString.copyFromUtf8("..");
 
     private final FileSystem fileSystem;
     private final Permissions permissions;
+    private final Ticker ticker = Ticker.systemTicker();
+    /** When the ancestors of a directory were last found searchable for a user. */
+    private final Cache<Reached, Long> reached = Caffeine.newBuilder()
+            .maximumSize(REACHED_MAX)
+            .expireAfterWrite(REACHED_VALID)
+            .build();
 
     public PathWalker(FileSystem fileSystem, Permissions permissions) {
         this.fileSystem = fileSystem;
@@ -49,6 +62,10 @@ public final class PathWalker {
      * @throws FsException as {@link #find}, but a missing last name is no failure
      */
     public Place place(ServiceUser user, FilePath path, boolean follows, References references) {
+        if (path.anchor().isPresent()) {
+            Attributes directory = reach(user, path.anchor().get().directory(), path, references);
+            return new Place(directory, Optional.of(path.last()), lookup(directory.inode(), path.last(), references));
+        }
         Deque<ByteString> left = new ArrayDeque<>();
         path.names().forEach(name -> left.add(ByteString.copyFrom(name.toBytes())));
         Attributes current = root();
@@ -80,6 +97,42 @@ public final class PathWalker {
         }
         return place;
     }
+
+    /** Returns a directory by its inode. Inodes can be guessed, so the user must be able to reach it from the root. */
+    private Attributes reach(ServiceUser user, InodeId inode, FilePath path, References references) {
+        if (inode.equals(InodeId.TRANSFERS)) {
+            throw missing(path);
+        }
+        Attributes directory = fileSystem.getAttributes(Caller.ROOT, inode, Optional.empty());
+        requireDirectory(user, directory, path);
+        if (!user.isRoot()) {
+            requireAncestors(user, directory, path, references);
+        }
+        return directory;
+    }
+
+    /** Each ancestor costs a request, so the check stops at one that passed it within the last seconds. */
+    private void requireAncestors(ServiceUser user, Attributes directory, FilePath path, References references) {
+        long checkedNanos = ticker.read();
+        List<Reached> checked = new ArrayList<>();
+        for (InodeId inode = directory.inode(); !inode.equals(InodeId.ROOT); ) {
+            Reached key = new Reached(user, inode);
+            Long earlierNanos = reached.getIfPresent(key);
+            if (earlierNanos != null && checkedNanos - earlierNanos < REACHED_VALID.toNanos()) {
+                checkedNanos = earlierNanos;
+                break;
+            }
+            checked.add(key);
+            Attributes parent = references.add(fileSystem.lookupParent(Caller.ROOT, inode));
+            requireDirectory(user, parent, path);
+            inode = parent.inode();
+        }
+        for (Reached key : checked) {
+            reached.put(key, checkedNanos);
+        }
+    }
+
+    private record Reached(ServiceUser user, InodeId directory) {}
 
     private void requireDirectory(ServiceUser user, Attributes inode, FilePath path) {
         if (inode.type() != InodeType.DIRECTORY) {
