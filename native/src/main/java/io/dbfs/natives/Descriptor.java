@@ -57,7 +57,7 @@ final class Descriptor implements AutoCloseable {
 
     private void release() {
         if (holders.decrementAndGet() == 0) {
-            // A failure loses no data: these descriptors are not written to.
+            // A failure loses no data: a writer has already checked for delayed errors.
             SystemCalls.C.close(number);
         }
     }

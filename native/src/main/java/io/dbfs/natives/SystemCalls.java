@@ -1,9 +1,12 @@
 package io.dbfs.natives;
 
+import java.nio.ByteBuffer;
 import jnr.ffi.LastError;
 import jnr.ffi.LibraryLoader;
 import jnr.ffi.Pointer;
 import jnr.ffi.Runtime;
+import jnr.ffi.annotations.In;
+import jnr.ffi.annotations.Out;
 
 /** C library functions. On hot paths addresses are plain longs, which avoids allocations. */
 final class SystemCalls {
@@ -31,6 +34,38 @@ final class SystemCalls {
         int close(int descriptor);
 
         long pread(int descriptor, long address, long length, long offset);
+
+        int openat(int directory, @In byte[] path, int flags, int mode);
+
+        int dup(int descriptor);
+
+        long pread(int descriptor, @Out ByteBuffer target, long length, long offset);
+
+        long write(int descriptor, @In ByteBuffer source, long length);
+
+        long getdents64(int descriptor, @Out byte[] entries, long length);
+
+        int statx(int directory, @In byte[] path, int flags, int mask, @Out byte[] status);
+
+        int fstatfs(int descriptor, @Out long[] status);
+
+        int faccessat(int directory, @In byte[] path, int mode, int flags);
+
+        int mkdirat(int directory, @In byte[] path, int mode);
+
+        int symlinkat(@In byte[] target, int directory, @In byte[] path);
+
+        long readlinkat(int directory, @In byte[] path, @Out byte[] target, long length);
+
+        int renameat(int directory, @In byte[] path, int newDirectory, @In byte[] newPath);
+
+        int unlinkat(int directory, @In byte[] path, int flags);
+
+        int fchownat(int directory, @In byte[] path, int uid, int gid, int flags);
+
+        int chmod(String path, int mode);
+
+        int utimensat(int directory, String path, @In long[] times, int flags);
 
         int setpriority(int which, int who, int nice);
 
