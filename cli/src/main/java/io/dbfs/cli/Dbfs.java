@@ -9,6 +9,7 @@ import io.dbfs.cli.explain.InfoCommand;
 import io.dbfs.cli.explain.WhatIfCommand;
 import io.dbfs.cli.explain.WhyCommand;
 import io.dbfs.cli.export.ExportCommand;
+import io.dbfs.cli.files.FilesCommand;
 import io.dbfs.cli.files.FindCommand;
 import io.dbfs.cli.files.ListCommand;
 import io.dbfs.cli.files.RemoveCommand;
@@ -35,6 +36,8 @@ import io.dbfs.cli.manual.CompletionCommand;
 import io.dbfs.cli.manual.HelpLayout;
 import io.dbfs.cli.manual.ManPagesCommand;
 import io.dbfs.cli.manual.Suggestions;
+import io.dbfs.cli.options.ByteArguments;
+import io.dbfs.cli.options.ByteTextWriter;
 import io.dbfs.cli.options.CliError;
 import io.dbfs.cli.options.CommonOptions;
 import io.dbfs.cli.options.JournalLines;
@@ -49,7 +52,9 @@ import io.dbfs.cli.upgrade.UpgradeCommand;
 import io.dbfs.cli.user.UserCommand;
 import io.dbfs.cli.walk.DuCommand;
 import io.dbfs.common.Version;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.ExitCode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -149,8 +154,13 @@ public final class Dbfs implements Runnable {
     private boolean version;
 
     /** Runs the command and exits with its status. */
-    public static void main(String[] arguments) {
-        System.exit(commandLine().execute(arguments));
+    public static void main(String[] arguments) throws IOException {
+        CommandLine line = commandLine();
+        CommandLine command =
+                arguments.length == 0 ? null : line.getSubcommands().get(arguments[0]);
+        // For these commands, @NAME is a file name and not a file of arguments.
+        line.setExpandAtFiles(command == null || !(command.getCommandSpec().userObject() instanceof FilesCommand));
+        System.exit(line.execute(ByteArguments.restore(arguments)));
     }
 
     /** The picocli command with our error handling. */
@@ -159,7 +169,7 @@ public final class Dbfs implements Runnable {
         CommandLine line = new CommandLine(new Dbfs());
         line.getCommandSpec().version(version());
         HelpLayout.apply(line);
-        line.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+        line.setOut(new PrintWriter(new ByteTextWriter(System.out), true));
         line.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setParameterExceptionHandler(Dbfs::wrongArguments);
@@ -183,7 +193,8 @@ public final class Dbfs implements Runnable {
         String message = wrong instanceof UnmatchedArgumentException unmatched
                 ? unknownWord(unmatched)
                 : String.valueOf(wrong.getMessage()).lines().findFirst().orElse("invalid arguments");
-        command.getErr().println(JournalLines.errorPrefix() + "dbfs: " + message + " (see: " + name + " --help)");
+        command.getErr()
+                .println(JournalLines.errorPrefix() + "dbfs: " + Quoting.line(message) + " (see: " + name + " --help)");
         return ExitCode.USAGE;
     }
 

@@ -9,15 +9,23 @@ import java.util.List;
 import java.util.Set;
 
 /** The user and groups of this process, as gateways expect them: {@code uid:gid[,gid...]}. */
-final class CallerIds {
+public final class CallerIds {
     /** Real, effective, saved, and that of filesystems. */
     private static final int EFFECTIVE = 1;
 
     private CallerIds() {}
 
     /** Those of this process. It reads a file, because loading a native library would take longer than most commands do. */
-    static String ofProcess() throws IOException {
+    public static String ofProcess() throws IOException {
         return of(Files.readAllLines(Path.of("/proc/self/status")));
+    }
+
+    /** Returns the umask of this process. Unlike umask(2), this does not change it. */
+    public static int umask() throws IOException {
+        return Integer.parseInt(
+                values(Files.readAllLines(Path.of("/proc/self/status")), "Umask:")
+                        .get(0),
+                8);
     }
 
     /** The ids in the lines of a {@code /proc/PID/status}; see proc(5). */

@@ -37,7 +37,7 @@ public final class FilePrinter {
     /** Prints a line or table for people; nothing with {@code --json}. */
     void text(Object text) {
         if (!json) {
-            out.println(text.toString().stripTrailing());
+            out.println(text.toString().replaceFirst("\n\\z", ""));
         }
     }
 

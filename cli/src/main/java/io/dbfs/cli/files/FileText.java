@@ -1,13 +1,9 @@
 package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.text.ByteText;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileType;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -18,8 +14,6 @@ public final class FileText {
     private static final int SET_UID = 04000;
     private static final int SET_GID = 02000;
     private static final int STICKY = 01000;
-    /** Of one byte. */
-    private static final int ESCAPED_LENGTH = 4;
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneId.systemDefault());
@@ -50,20 +44,7 @@ public final class FileText {
 
     /** A path as text; bytes that are not UTF-8 are shown as {@code \xff}. */
     public static String path(ByteString path) {
-        if (path.isValidUtf8()) {
-            return path.toStringUtf8();
-        }
-        ByteBuffer bytes = path.asReadOnlyByteBuffer();
-        CharBuffer text = CharBuffer.allocate(path.size() * ESCAPED_LENGTH);
-        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-        for (CoderResult part = decoder.decode(bytes, text, true);
-                part.isError();
-                part = decoder.decode(bytes, text, true)) {
-            for (int i = 0; i < part.length(); i++) {
-                text.put(String.format(Locale.ROOT, "\\x%02x", bytes.get()));
-            }
-        }
-        return text.flip().toString();
+        return ByteText.toUnicode(ByteText.decode(path));
     }
 
     /** Type and permissions, such as {@code drwxr-xr-t}. */

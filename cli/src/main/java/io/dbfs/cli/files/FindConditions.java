@@ -3,6 +3,7 @@ package io.dbfs.cli.files;
 import com.google.protobuf.ByteString;
 import io.dbfs.cli.system.SystemPath;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.common.text.ByteText;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.FileType;
 import io.dbfs.files.SearchOrder;
@@ -95,7 +96,7 @@ final class FindConditions {
     /** Fails for what is no size, time or user. */
     SearchRequest.Builder request(Instant now) throws IOException {
         SearchRequest.Builder request = SearchRequest.newBuilder()
-                .setBelow(FilePath.parse(ByteString.copyFromUtf8(below)).toBytes())
+                .setBelow(FilePath.parse(ByteText.encode(below)).toBytes())
                 .setText(bytes(text))
                 .setName(bytes(name))
                 .setIgnoreCase(ignoresCase)
@@ -126,7 +127,7 @@ final class FindConditions {
     }
 
     private static ByteString bytes(@Nullable String text) {
-        return text == null ? ByteString.EMPTY : ByteString.copyFromUtf8(text);
+        return text == null ? ByteString.EMPTY : ByteText.encode(text);
     }
 
     private SearchOrder order() {
@@ -156,7 +157,7 @@ final class FindConditions {
                 ? SearchedTag.newBuilder().setKey(tag).build()
                 : SearchedTag.newBuilder()
                         .setKey(tag.substring(0, end))
-                        .setValue(ByteString.copyFromUtf8(tag.substring(end + 1)))
+                        .setValue(ByteText.encode(tag.substring(end + 1)))
                         .build();
     }
 

@@ -10,19 +10,20 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code dbfs ls}. */
 @Command(
         name = "ls",
-        description = {"Lists directories.", "Entries are shown with their full paths."},
+        description = {
+            "Lists directories.",
+            "Entries are shown with their full paths, unsorted and including hidden ones."
+        },
         footer = "dbfs ls -l /reports")
 public final class ListCommand extends FilesCommand {
-    @Parameters(
-            paramLabel = "PATH",
-            converter = SystemPath.class,
-            description = "Files or directories. Quote the wildcards `*`, `?` and `[...]`.")
+    @Parameters(paramLabel = "PATH", description = "Files or directories. Quote the wildcards `*`, `?` and `[...]`.")
     private List<String> paths = List.of();
 
     @Option(
@@ -42,23 +43,55 @@ public final class ListCommand extends FilesCommand {
                     + " traversal.")
     private Optional<String> user = Optional.empty();
 
+    @Mixin
+    private GlobOption glob;
+
     @Override
     protected void run(FilesClient client, FilePrinter printer) throws IOException {
         if (paths.isEmpty() && user.isEmpty()) {
             throw CommandFailure.usage("a path is missing, such as /");
         }
         Optional<Integer> owner = user.isEmpty() ? Optional.empty() : Optional.of(UserIds.of("--user", user.get()));
-        for (FilePath path : new RemotePaths(client).expand(paths.isEmpty() ? List.of("/") : paths)) {
-            if (owner.isPresent()) {
-                client.listOwned(path.toBytes(), owner.get(), entry -> print(entry, printer));
-                continue;
+        Outcomes outcomes = new Outcomes(printer.err()::println);
+        for (String operand : paths.isEmpty() ? List.of("/") : paths) {
+            boolean follows = !details || operand.endsWith("/") || SystemPath.endsWithDots(operand);
+            outcomes.attempt(() -> new RemotePaths(client)
+                    .expand(
+                            glob.pattern(operand),
+                            path -> outcomes.attempt(() -> {
+                                if (owner.isPresent()) {
+                                    client.listOwned(path.toBytes(), owner.get(), entry -> print(entry, printer));
+                                } else {
+                                    list(client, describe(client, path, follows), printer, outcomes);
+                                }
+                            })));
+        }
+        outcomes.finish("paths could not be listed");
+    }
+
+    /** As in ls(1), a symbolic link is only followed if it leads to a directory. */
+    private static FileInfo describe(FilesClient client, FilePath path, boolean follows) {
+        FileInfo file = client.stat(path.toBytes(), false);
+        return follows && file.getType() == FileType.SYMLINK
+                ? new RemotePaths(client).directory(path).orElse(file)
+                : file;
+    }
+
+    private void list(FilesClient client, FileInfo top, FilePrinter printer, Outcomes outcomes) {
+        if (top.getType() != FileType.DIRECTORY) {
+            outcomes.count(() -> print(top, printer));
+            return;
+        }
+        RemoteTree tree = new RemoteTree(client);
+        tree.enter(new RemoteTree.Found(TreePath.of(top.getPath()), top));
+        Outcomes.Step step = () -> tree.next().ifPresent(entry -> {
+            outcomes.count(() -> print(entry.described(), printer));
+            if (recursive && entry.info().getType() == FileType.DIRECTORY) {
+                tree.enter(entry);
             }
-            FileInfo file = client.stat(path.toBytes(), true);
-            if (file.getType() == FileType.DIRECTORY) {
-                client.list(path.toBytes(), recursive, entry -> print(entry, printer));
-            } else {
-                print(file, printer);
-            }
+        });
+        while (!tree.isDone() && !printer.isBroken()) {
+            outcomes.attempt(step);
         }
     }
 

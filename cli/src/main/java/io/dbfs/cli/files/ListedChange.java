@@ -27,8 +27,8 @@ public record ListedChange(
     public static ListedChange of(FileChange change, @Nullable String cursor) {
         return new ListedChange(
                 change.getType().name().toLowerCase(Locale.ROOT),
-                change.getPath().toStringUtf8(),
-                change.getOldPath().isEmpty() ? null : change.getOldPath().toStringUtf8(),
+                FileText.path(change.getPath()),
+                change.getOldPath().isEmpty() ? null : FileText.path(change.getOldPath()),
                 change.getFileType().name().toLowerCase(Locale.ROOT),
                 change.getInode(),
                 FileText.instant(change.getTimeNanos()).toString(),

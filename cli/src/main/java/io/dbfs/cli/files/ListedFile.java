@@ -42,7 +42,7 @@ public record ListedFile(
                 file.getLinks(),
                 FileText.instant(file.getMtimeNanos()).toString(),
                 FileText.instant(file.getCtimeNanos()).toString(),
-                file.getTarget().isEmpty() ? null : file.getTarget().toStringUtf8(),
+                file.getTarget().isEmpty() ? null : FileText.path(file.getTarget()),
                 tags(file));
     }
 

@@ -25,7 +25,7 @@ public record ListedTransfer(
     public static ListedTransfer of(Transfer transfer) {
         return new ListedTransfer(
                 transfer.getId(),
-                transfer.getDestination().getPath().toStringUtf8(),
+                FileText.path(transfer.getDestination().getPath()),
                 Integer.toUnsignedLong(transfer.getUid()),
                 transfer.getCommittedBytes(),
                 transfer.getDestination().hasSize() ? transfer.getDestination().getSize() : null,

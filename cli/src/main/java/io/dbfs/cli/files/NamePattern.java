@@ -1,6 +1,9 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.common.text.Quoting;
+import io.dbfs.daemon.process.CommandFailure;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * A pattern for names, as in a shell: {@code *}, {@code ?}, {@code [a-z]}, {@code [!a-z]}; a backslash takes away the meaning of the next
@@ -13,7 +16,17 @@ final class NamePattern {
 
     NamePattern(String text) {
         this.text = text;
-        this.expression = Pattern.compile(translate(), Pattern.DOTALL);
+        try {
+            this.expression = Pattern.compile(translate(), Pattern.DOTALL);
+        } catch (PatternSyntaxException e) {
+            throw CommandFailure.usage(
+                    Quoting.name(text) + ": invalid range in the pattern (use --no-glob for a literal name)");
+        }
+    }
+
+    /** Returns the pattern that matches exactly this name or path. */
+    static String escape(String literal) {
+        return literal.replaceAll("[\\\\*?\\[]", "\\\\$0");
     }
 
     /** Whether it matches one name alone, {@link #name}. */
@@ -45,7 +58,9 @@ final class NamePattern {
                 literal = false;
             } else {
                 boolean escapes = letter == '\\' && i + 1 < text.length();
-                regex.append(Pattern.quote(String.valueOf(escapes ? text.charAt(++i) : letter)));
+                int point = text.codePointAt(escapes ? ++i : i);
+                regex.append("\\x{").append(Integer.toHexString(point)).append('}');
+                i += Character.charCount(point) - 1;
             }
         }
         return regex.toString();

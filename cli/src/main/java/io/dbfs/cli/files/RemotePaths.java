@@ -1,20 +1,31 @@
 package io.dbfs.cli.files;
 
-import com.google.protobuf.ByteString;
+import io.dbfs.cli.system.SystemPath;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.Name;
+import io.dbfs.common.text.ByteText;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileType;
+import io.dbfs.services.client.FileLocation;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.path.FilePath;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Finds paths of the filesystem by patterns of names. */
 public final class RemotePaths {
+    private static final int SYMLINKS_MAX = 40;
+    private static final FilePath ROOT = new FilePath(List.of());
+
     private final FilesClient client;
 
     public RemotePaths(FilesClient client) {
@@ -22,69 +33,149 @@ public final class RemotePaths {
     }
 
     /**
-     * The paths that some patterns match, in their order. One without wildcards is returned even if there is no such file.
+     * Passes on the paths that a pattern matches, as they are found. A pattern without wildcards is passed on even if there is no such file.
      *
-     * @throws CommandFailure if a pattern matches nothing
+     * @throws CommandFailure if the pattern matches nothing
      */
-    public List<FilePath> expand(List<String> patterns) {
-        List<FilePath> found = new ArrayList<>();
-        for (String pattern : patterns) {
-            found.addAll(expand(pattern));
+    public void expand(String pattern, Consumer<FilePath> matches) {
+        List<String> parts = parts(pattern);
+        boolean onlyDirectories = pattern.endsWith("/") || SystemPath.endsWithDots(pattern);
+        if (new Expansion(parts, onlyDirectories, matches).from(ROOT, 0, false) == 0) {
+            throw CommandFailure.failed(Quoting.line(pattern) + ": nothing matches");
         }
-        return found;
     }
 
-    private List<FilePath> expand(String pattern) {
-        // Refuses what is no absolute path.
-        FilePath names = FilePath.parse(ByteString.copyFromUtf8(pattern));
-        List<FilePath> found = List.of(new FilePath(List.of()));
-        boolean literal = true;
-        for (Name name : names.names()) {
-            NamePattern next = new NamePattern(name.toString());
-            literal &= next.isLiteral();
-            found = literal ? List.of(found.get(0).resolve(Name.of(next.name()))) : entries(found, next);
+    /** Returns the path for a text without wildcards, with "." and ".." resolved. */
+    public FilePath resolve(String path) {
+        FilePath resolved = ROOT;
+        for (String part : parts(path)) {
+            resolved = step(resolved, part);
         }
-        if (found.isEmpty()) {
-            throw CommandFailure.failed(pattern + ": nothing matches");
-        }
-        return found;
+        return resolved;
     }
 
-    private List<FilePath> entries(List<FilePath> directories, NamePattern pattern) {
-        List<FilePath> found = new ArrayList<>();
-        for (FilePath directory : directories) {
-            if (pattern.isLiteral()) {
-                FilePath path = directory.resolve(Name.of(pattern.name()));
-                find(path, false).ifPresent(file -> found.add(path));
-            } else if (isDirectory(directory)) {
-                client.list(directory.toBytes(), false, entry -> {
-                    Name name = FilePath.parse(entry.getPath()).last();
-                    if (pattern.matches(name.toString())) {
-                        found.add(directory.resolve(name));
-                    }
-                });
+    private static List<String> parts(String path) {
+        if (!path.startsWith("/")) {
+            throw new FsException(
+                    Errno.EINVAL, "path: '" + Quoting.line(path) + "' (expected: a path that begins with /)");
+        }
+        return split(path);
+    }
+
+    private static List<String> split(String path) {
+        return Arrays.stream(path.split("/"))
+                .filter(part -> !part.isEmpty() && !part.equals("."))
+                .toList();
+    }
+
+    private FilePath step(FilePath directory, String name) {
+        return name.equals("..") ? parent(withoutLinks(directory)) : entry(directory, name);
+    }
+
+    private static FilePath entry(FilePath directory, String name) {
+        return directory.resolve(Name.of(ByteText.encode(name).toByteArray()));
+    }
+
+    private static FilePath parent(FilePath directory) {
+        return directory.isRoot() ? directory : directory.parent();
+    }
+
+    /** Returns the path of a directory without symbolic links, as realpath(3) does. */
+    private FilePath withoutLinks(FilePath directory) {
+        Deque<String> left = new ArrayDeque<>(split(ByteText.decode(directory.toBytes())));
+        FilePath real = ROOT;
+        for (int links = 0; !left.isEmpty(); ) {
+            String name = left.remove();
+            FilePath next = name.equals("..") ? parent(real) : entry(real, name);
+            FileInfo found = client.stat(next.toBytes(), false);
+            if (found.getType() == FileType.DIRECTORY) {
+                real = next;
+            } else if (found.getType() != FileType.SYMLINK) {
+                throw new FsException(Errno.ENOTDIR, next + " is not a directory");
+            } else if (++links > SYMLINKS_MAX) {
+                throw new FsException(Errno.ELOOP, directory + ": more than " + SYMLINKS_MAX + " symbolic links");
+            } else {
+                String target = ByteText.decode(found.getTarget());
+                new ArrayDeque<>(split(target)).descendingIterator().forEachRemaining(left::push);
+                real = target.startsWith("/") ? ROOT : real;
             }
         }
-        return found;
+        return real;
     }
 
-    /** Whether the path leads to a directory. */
-    public boolean isDirectory(FilePath path) {
-        return find(path, true)
-                .filter(file -> file.getType() == FileType.DIRECTORY)
-                .isPresent();
-    }
-
-    private Optional<FileInfo> find(FilePath path, boolean follows) {
+    /** Describes what a path leads to; empty if it leads nowhere. */
+    public Optional<FileInfo> find(FileLocation file, boolean follows) {
         try {
-            return Optional.of(client.stat(path.toBytes(), follows));
+            return Optional.of(client.stat(file, follows));
         } catch (StatusRuntimeException e) {
-            // ENOTDIR: a file on the way has no entries.
+            // FAILED_PRECONDITION is ENOTDIR or ELOOP.
             if (e.getStatus().getCode() == Status.Code.NOT_FOUND
                     || e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
                 return Optional.empty();
             }
             throw e;
+        }
+    }
+
+    /** Describes the directory that a path leads to, if it leads to one. */
+    public Optional<FileInfo> directory(FilePath path) {
+        return find(new FileLocation(path.toBytes(), 0), true).filter(file -> file.getType() == FileType.DIRECTORY);
+    }
+
+    private final class Expansion {
+        private final List<String> parts;
+        private final boolean onlyDirectories;
+        private final Consumer<FilePath> matches;
+
+        Expansion(List<String> parts, boolean onlyDirectories, Consumer<FilePath> matches) {
+            this.parts = parts;
+            this.onlyDirectories = onlyDirectories;
+            this.matches = matches;
+        }
+
+        /** Matches the parts from {@code first} on and returns the number of matches. It recurses once for each part with wildcards. */
+        long from(FilePath start, int first, boolean afterWildcard) {
+            FilePath path = start;
+            for (int at = first; at < parts.size(); at++) {
+                NamePattern pattern = new NamePattern(parts.get(at));
+                if (!pattern.isLiteral()) {
+                    return entries(path, pattern, at + 1);
+                }
+                if (afterWildcard
+                        && pattern.name().equals("..")
+                        && directory(path).isEmpty()) {
+                    return 0;
+                }
+                path = step(path, pattern.name());
+            }
+            if (onlyDirectories && directory(path).isEmpty()) {
+                if (afterWildcard) {
+                    return 0;
+                }
+                // A missing file fails here with ENOENT.
+                FileInfo file = client.stat(path.toBytes(), true);
+                throw new FsException(Errno.ENOTDIR, Quoting.name(file.getPath()) + " is not a directory");
+            }
+            if (afterWildcard
+                    && first < parts.size()
+                    && find(new FileLocation(path.toBytes(), 0), false).isEmpty()) {
+                return 0;
+            }
+            matches.accept(path);
+            return 1;
+        }
+
+        private long entries(FilePath path, NamePattern pattern, int next) {
+            RemoteTree tree = new RemoteTree(client);
+            directory(path).ifPresent(found -> tree.enter(new RemoteTree.Found(TreePath.of(path.toBytes()), found)));
+            long count = 0;
+            while (!tree.isDone()) {
+                Optional<String> name = tree.next()
+                        .map(found -> ByteText.decode(found.path().name()))
+                        .filter(pattern::matches);
+                count += name.isPresent() ? from(entry(path, name.get()), next, true) : 0;
+            }
+            return count;
         }
     }
 }

@@ -1,22 +1,31 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.cli.system.SystemPath;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.text.Quoting;
+import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.files.FileType;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.path.FilePath;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code dbfs rm}. */
 @Command(
         name = "rm",
-        description = {"Deletes files and directories.", "Without -r, a directory must be empty."},
+        description = {
+            "Deletes files and directories.",
+            "Without -r, a directory must be empty. Symbolic links are not followed, and `.`, `..` and"
+                    + " the root are refused. If something cannot be deleted, the rest is deleted and the exit status is 1."
+        },
         footer = "dbfs rm -r /archive/photos")
 public final class RemoveCommand extends FilesCommand {
     @Parameters(
             paramLabel = "PATH",
-            converter = SystemPath.class,
             arity = "1..*",
             description = "Files or directories. Quote the wildcards `*`, `?` and `[...]`.")
     private List<String> paths;
@@ -26,10 +35,34 @@ public final class RemoveCommand extends FilesCommand {
             description = "Delete directories and their contents recursively.")
     private boolean recursive;
 
+    @Mixin
+    private GlobOption glob;
+
     @Override
     protected void run(FilesClient client, FilePrinter printer) {
-        for (FilePath path : new RemotePaths(client).expand(paths)) {
-            printer.deleted(path.toString(), client.delete(path.toBytes(), recursive));
+        Outcomes outcomes = new Outcomes(printer.err()::println);
+        for (String operand : paths) {
+            outcomes.attempt(() -> {
+                if (SystemPath.endsWithDots(operand)) {
+                    throw CommandFailure.failed(
+                            Quoting.name(operand) + ": refusing to remove '.' or '..'; name the directory instead");
+                }
+                new RemotePaths(client)
+                        .expand(
+                                glob.pattern(operand),
+                                path -> outcomes.count(() -> remove(client, path, operand.endsWith("/"), printer)));
+            });
         }
+        outcomes.finish("paths were not removed");
+    }
+
+    private void remove(FilesClient client, FilePath path, boolean mustBeDirectory, FilePrinter printer) {
+        if (path.isRoot()) {
+            throw CommandFailure.failed("refusing to remove the root directory; use '/*' to remove its entries");
+        }
+        if (mustBeDirectory && client.stat(path.toBytes(), false).getType() != FileType.DIRECTORY) {
+            throw new FsException(Errno.ENOTDIR, path + " is a symbolic link; omit the final slash to remove it");
+        }
+        printer.deleted(FileText.path(path.toBytes()), client.delete(path.toBytes(), recursive));
     }
 }

@@ -1,11 +1,11 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.system.LocalPaths;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** Standard input and output in the place of a file: {@code -}. */
 public final class StandardStreams {
@@ -20,7 +20,7 @@ public final class StandardStreams {
 
     /** Opens a file, or standard input, which stays open when the stream is closed. */
     static InputStream open(String file) throws IOException {
-        return isMeant(file) ? input() : Files.newInputStream(Path.of(file));
+        return isMeant(file) ? input() : Files.newInputStream(LocalPaths.of(file));
     }
 
     /** Standard input, which stays open when the stream is closed. */

@@ -3,10 +3,10 @@ package io.dbfs.cli.files;
 import io.dbfs.cli.system.SystemPath;
 import io.dbfs.files.FileInfo;
 import io.dbfs.services.client.FilesClient;
-import io.dbfs.services.path.FilePath;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code dbfs stat}. */
@@ -17,18 +17,28 @@ import picocli.CommandLine.Parameters;
 public final class StatCommand extends FilesCommand {
     @Parameters(
             paramLabel = "PATH",
-            converter = SystemPath.class,
             arity = "1..*",
             description = "Files or directories. Quote the wildcards `*`, `?` and `[...]`.")
     private List<String> paths;
 
+    @Mixin
+    private GlobOption glob;
+
     @Override
     protected void run(FilesClient client, FilePrinter printer) {
-        for (FilePath path : new RemotePaths(client).expand(paths)) {
-            FileInfo file = client.stat(path.toBytes(), false);
-            printer.text(describe(file));
-            printer.file(file);
+        Outcomes outcomes = new Outcomes(printer.err()::println);
+        for (String operand : paths) {
+            outcomes.attempt(() -> new RemotePaths(client)
+                    .expand(
+                            glob.pattern(operand),
+                            path -> outcomes.count(() -> {
+                                FileInfo file = client.stat(
+                                        path.toBytes(), operand.endsWith("/") || SystemPath.endsWithDots(operand));
+                                printer.text(describe(file));
+                                printer.file(file);
+                            })));
         }
+        outcomes.finish("paths were not found");
     }
 
     private static String describe(FileInfo file) {

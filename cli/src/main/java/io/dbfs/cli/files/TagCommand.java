@@ -2,6 +2,7 @@ package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.cli.system.SystemPath;
+import io.dbfs.common.text.ByteText;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.TagChange;
@@ -29,7 +30,7 @@ public final class TagCommand extends FilesCommand {
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) {
-        ByteString file = ByteString.copyFromUtf8(path);
+        ByteString file = ByteText.encode(path);
         FileInfo found = assignments.isEmpty()
                 ? client.stat(file, true)
                 : client.update(UpdateRequest.newBuilder()
@@ -47,7 +48,7 @@ public final class TagCommand extends FilesCommand {
             if (end < 1) {
                 throw CommandFailure.usage("tag: " + assignment + " (expected: NAME=VALUE)");
             }
-            changes.putTags(assignment.substring(0, end), ByteString.copyFromUtf8(assignment.substring(end + 1)));
+            changes.putTags(assignment.substring(0, end), ByteText.encode(assignment.substring(end + 1)));
         }
         return changes.build();
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.dbfs.cli.system.SystemPath;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.common.text.ByteText;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.UpdateRequest;
@@ -99,7 +100,7 @@ public final class UpdateCommand extends FilesCommand {
         if (change.size != null) {
             request.setTruncate(size("--truncate", change.size));
         } else if (change.newPath != null) {
-            request.setRename(ByteString.copyFromUtf8(change.newPath));
+            request.setRename(ByteText.encode(change.newPath));
         } else {
             request.setMode(mode(String.valueOf(change.mode)));
         }
@@ -107,7 +108,7 @@ public final class UpdateCommand extends FilesCommand {
     }
 
     private UpdateRequest.Builder request() {
-        return UpdateRequest.newBuilder().setPath(ByteString.copyFromUtf8(path));
+        return UpdateRequest.newBuilder().setPath(ByteText.encode(path));
     }
 
     private FileInfo send(FilesClient client, String file, BiConsumer<UpdateRequest.Builder, ByteString> change)

@@ -1,7 +1,7 @@
 package io.dbfs.cli.files;
 
-import com.google.protobuf.ByteString;
 import io.dbfs.cli.system.SystemPath;
+import io.dbfs.common.text.ByteText;
 import io.dbfs.files.ChangeType;
 import io.dbfs.files.FileChange;
 import io.dbfs.files.WatchReply;
@@ -54,7 +54,7 @@ public final class WatchCommand extends FilesCommand {
     @Override
     protected void run(FilesClient client, FilePrinter printer) {
         WatchRequest.Builder request = WatchRequest.newBuilder()
-                .setPath(FilePath.parse(ByteString.copyFromUtf8(path)).toBytes());
+                .setPath(FilePath.parse(ByteText.encode(path)).toBytes());
         if (from != null) {
             WatchStart.set(request, from, Instant.now());
         }

@@ -3,6 +3,7 @@ package io.dbfs.cli.options;
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.FsException;
 import io.dbfs.common.config.ConfigException;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.ExitCode;
 import io.dbfs.fuse.MountException;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.InvalidPathException;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -29,11 +31,19 @@ import org.jspecify.annotations.Nullable;
 public record CliError(String line, int exitCode, boolean expected) {
     private static final int CAUSES_MAX = 16;
 
+    public CliError {
+        line = Quoting.line(line);
+    }
+
     /** Converts a failure to its message. */
     public static CliError about(Throwable failure) {
         Throwable thrown = unwrap(failure);
         if (thrown instanceof CommandFailure command) {
             return new CliError(message(command), command.exitCode(), true);
+        }
+        if (thrown instanceof InvalidPathException path) {
+            return new CliError(
+                    Quoting.name(path.getInput()) + ": this local path must be valid UTF-8", ExitCode.USAGE, true);
         }
         if (thrown instanceof ConfigException) {
             return new CliError(message(thrown), ExitCode.USAGE, true);
@@ -98,7 +108,7 @@ public record CliError(String line, int exitCode, boolean expected) {
                 ? "permission denied"
                 : Objects.requireNonNullElse(
                         file.getReason(), file.getClass().getSimpleName().replace("Exception", ""));
-        return file.getFile() + ": " + what;
+        return Quoting.name(String.valueOf(file.getFile())) + ": " + what;
     }
 
     private static Throwable unwrap(Throwable failure) {

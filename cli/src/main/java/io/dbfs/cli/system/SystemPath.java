@@ -1,7 +1,18 @@
 package io.dbfs.cli.system;
 
+import io.dbfs.cli.options.CliError;
+import io.dbfs.common.text.Quoting;
+import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.fuse.mount.MountPoints;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 
 /**
@@ -13,6 +24,8 @@ public final class SystemPath implements ITypeConverter<String> {
     public static final String DESCRIPTION =
             "An absolute path in DBFS, such as /projects, or a path inside a mount on this host.";
 
+    private static final Pattern DOTS = Pattern.compile("(^|/)\\.\\.?/*\\z");
+
     @Override
     public String convert(String text) {
         return fromRoot(text);
@@ -20,9 +33,71 @@ public final class SystemPath implements ITypeConverter<String> {
 
     /** The path from the root of the system; of the export, where the mount is limited to one. */
     public static String fromRoot(String text) {
-        Path local = Path.of(text).toAbsolutePath().normalize();
-        return MountPoints.ofDbfs(local)
-                .map(mountPoint -> "/" + mountPoint.relativize(local) + (text.endsWith("/") ? "/" : ""))
-                .orElse(text);
+        return translate(text, name -> false, UnaryOperator.identity());
+    }
+
+    /**
+     * Translates the operand of a file command. Its leading directories are resolved by the kernel, so that it names the same file as it
+     * does for any other program. A final "/" is kept, and a final "." or ".." becomes "/.".
+     *
+     * @param isLiteral whether a name of the operand is no pattern
+     * @param escape protects the part of the result that was resolved, including the working directory, from being read as a pattern
+     */
+    public static String ofOperand(String text, Predicate<String> isLiteral, UnaryOperator<String> escape) {
+        String translated = translate(text, isLiteral, escape);
+        return endsWithDots(text) && !endsWithDots(translated) ? translated + "/." : translated;
+    }
+
+    /** Whether the last name of a path is "." or "..". */
+    public static boolean endsWithDots(String path) {
+        return DOTS.matcher(path).find();
+    }
+
+    private static String translate(String text, Predicate<String> resolves, UnaryOperator<String> escape) {
+        Path directory = text.startsWith("/") ? Path.of("/") : LocalPaths.workingDirectory();
+        boolean startsOnMount =
+                !text.startsWith("/") && MountPoints.ofDbfs(directory).isPresent();
+        if (text.isEmpty()
+                || (!startsOnMount
+                        && MountPoints.ofDbfs(LocalPaths.of(text).normalize()).isEmpty())) {
+            return text;
+        }
+        List<String> names = Arrays.stream(text.split("/"))
+                .filter(name -> !name.isEmpty() && !name.equals("."))
+                .toList();
+        int lastUp = names.lastIndexOf("..");
+        int directories = endsWithDots(text) ? names.size() : names.size() - 1;
+        int at = 0;
+        for (; at < names.size(); at++) {
+            Path next = LocalPaths.resolve(directory, names.get(at));
+            if (at <= lastUp) {
+                directory = realPath(next, text);
+            } else if (MountPoints.ofDbfs(directory).isEmpty()) {
+                directory = next;
+            } else if (at < directories
+                    && resolves.test(names.get(at))
+                    && Files.exists(next, LinkOption.NOFOLLOW_LINKS)) {
+                directory = realPath(next, text);
+            } else {
+                break;
+            }
+        }
+        Path mountPoint = MountPoints.ofDbfs(directory)
+                .orElseThrow(
+                        () -> CommandFailure.failed(Quoting.name(text) + ": the path leads out of the DBFS mount"));
+        String resolved =
+                LocalPaths.text(directory).substring(LocalPaths.text(mountPoint).length());
+        String path = escape.apply(resolved) + "/" + String.join("/", names.subList(at, names.size()));
+        path = path.replaceFirst("^/*", "/").replaceFirst("(?s)(?<=.)/\\z", "");
+        return text.endsWith("/") && !path.endsWith("/") ? path + "/" : path;
+    }
+
+    private static Path realPath(Path path, String operand) {
+        try {
+            return path.toRealPath();
+        } catch (IOException e) {
+            throw CommandFailure.failed(Quoting.name(operand) + " cannot be resolved: "
+                    + CliError.about(e).line());
+        }
     }
 }

@@ -7,6 +7,7 @@ import io.dbfs.client.connection.GroupCalls;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.Name;
+import io.dbfs.common.text.ByteText;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.Inode;
@@ -40,7 +41,7 @@ public final class SystemTree implements TreeServers {
     public static Inode find(SystemAccess system, String path) {
         return system.supernode(calls -> {
             Inode current = lookup(calls, ROOT, SELF);
-            for (Name name : FilePath.parse(ByteString.copyFromUtf8(path)).names()) {
+            for (Name name : FilePath.parse(ByteText.encode(path)).names()) {
                 try {
                     current = lookup(calls, current.getId(), ByteString.copyFrom(name.toBytes()));
                 } catch (FsException e) {

@@ -3,8 +3,6 @@ package io.dbfs.cli.files.copy;
 import io.dbfs.cli.files.FilePrinter;
 import io.dbfs.common.TimeSource;
 import io.dbfs.daemon.process.CommandFailure;
-import java.io.IOException;
-import java.util.List;
 import picocli.CommandLine.Option;
 
 /** How files are copied in either direction. */
@@ -28,7 +26,7 @@ final class CopyOptions {
 
     @Option(
             names = {"-p", "--preserve"},
-            description = "Preserve permissions and modification times.")
+            description = "Preserve modes, modification times and, if permitted, owners, as `cp -p` does.")
     private boolean preserves;
 
     boolean keepsExisting() {
@@ -46,17 +44,11 @@ final class CopyOptions {
         }
     }
 
-    /** Copies files in parallel, and shows the progress on a terminal. */
-    void run(List<Copy> copies, FilePrinter printer) throws IOException {
+    /** Starts the workers of a command, which show the progress on a terminal. */
+    ParallelCopies start(FilePrinter printer) {
         if (jobs < 1 || jobs > JOBS_MAX) {
             throw CommandFailure.usage("--jobs: " + jobs + " (expected: 1 to " + JOBS_MAX + ")");
         }
-        if (copies.isEmpty()) {
-            return;
-        }
-        long bytes = copies.stream().mapToLong(Copy::sizeBytes).sum();
-        try (CopyProgress progress = CopyProgress.start(copies.size(), bytes, printer.err(), TimeSource.SYSTEM)) {
-            new ParallelCopies(copies, printer, progress).run(Math.min(jobs, copies.size()));
-        }
+        return new ParallelCopies(jobs, printer, CopyProgress.start(printer.err(), TimeSource.SYSTEM));
     }
 }

@@ -12,12 +12,15 @@ final class CopyProgress implements AutoCloseable {
     private static final long INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
     private static final Duration WINDOW = Duration.ofSeconds(5);
 
-    private final int files;
-    private final long bytes;
+    private long files;
+    private long bytes;
+    /** Whether more files may be found, so that the time left is unknown. */
+    private boolean scanning;
+
     private final TerminalLine line;
     private final TimeSource time;
     private final RateWindow rate;
-    private int filesDone;
+    private long filesDone;
     /** Requests before one of these files' in a gateway's queue; -1: bytes have moved since. */
     private int ahead = -1;
 
@@ -33,8 +36,20 @@ final class CopyProgress implements AutoCloseable {
     }
 
     /** Prints to {@code err} if standard error is a terminal. */
-    static CopyProgress start(int files, long bytes, PrintWriter err, TimeSource time) {
-        return new CopyProgress(files, bytes, TerminalLine.onStandardError(err), time);
+    static CopyProgress start(PrintWriter err, TimeSource time) {
+        return new CopyProgress(0, 0, TerminalLine.onStandardError(err), time);
+    }
+
+    /** Adds a file that the scan has found to the totals. */
+    synchronized void expect(long sizeBytes) {
+        files++;
+        bytes += sizeBytes;
+        scanning = true;
+    }
+
+    /** Marks the totals as final. */
+    synchronized void scanned() {
+        scanning = false;
     }
 
     /** More bytes were copied; negative if some must be copied again. */
@@ -65,10 +80,11 @@ final class CopyProgress implements AutoCloseable {
     }
 
     private String text() {
-        String done = filesDone + " of " + files + " files, " + Quantities.describeBytes(bytesDone) + ", ";
+        String done = filesDone + " of " + files + (scanning ? "+" : "") + " files, "
+                + Quantities.describeBytes(bytesDone) + ", ";
         return ahead >= 0
                 ? done + rate.describe(0) + ", queued behind " + ahead
-                : done + rate.describe(bytes - bytesDone);
+                : done + rate.describe(scanning ? 0 : bytes - bytesDone);
     }
 
     /** Makes room for a message. */

@@ -1,19 +1,20 @@
 package io.dbfs.cli.files.copy;
 
-import com.google.protobuf.ByteString;
 import io.dbfs.cli.files.FilePrinter;
 import io.dbfs.cli.files.FilesCommand;
 import io.dbfs.cli.files.RemotePaths;
 import io.dbfs.cli.files.StandardStreams;
+import io.dbfs.cli.files.TreePath;
 import io.dbfs.cli.system.SystemPath;
 import io.dbfs.common.Name;
+import io.dbfs.common.text.ByteText;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.path.FilePath;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,12 +26,11 @@ import picocli.CommandLine.Parameters;
         description = {
             "Uploads local files.",
             "Each file appears only when all of its data is durable on the required number of nodes (two"
-                    + " by default). If a gateway fails, the upload continues on another one."
+                    + " by default). If a gateway fails, the upload continues on another one.",
+            "Modes and owners follow `cp`. If an entry cannot be copied, the rest is copied and the exit status is 1."
         },
         footer = {"dbfs put today.csv /reports/", "dbfs put -r photos /archive/ --at host1:7500"})
 public final class PutCommand extends FilesCommand {
-    private static final Set<String> CONTENTS = Set.of("", ".", "..");
-
     @Parameters(
             paramLabel = "LOCAL... REMOTE",
             arity = "2..*",
@@ -44,35 +44,53 @@ public final class PutCommand extends FilesCommand {
 
     @Option(
             names = "--resume",
-            description = "Resume interrupted uploads to the same paths if the local files have not changed.")
+            description = "Resume interrupted uploads to the same paths if a digest shows that the data is unchanged.")
     private boolean resumes;
+
+    @Option(
+            names = {"-L", "--dereference"},
+            description = "Follow symbolic links inside directories instead of copying them as links.")
+    private boolean followsLinks;
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) throws IOException {
         List<String> sources = paths.subList(0, paths.size() - 1);
-        String target = SystemPath.fromRoot(paths.get(paths.size() - 1));
-        FilePath remote = FilePath.parse(ByteString.copyFromUtf8(target));
-        boolean into = sources.size() > 1 || target.endsWith("/") || new RemotePaths(client).isDirectory(remote);
-        LocalFiles files = new LocalFiles(client, options, resumes ? client.transfers() : List.of());
-        for (String source : sources) {
-            if (StandardStreams.isMeant(source)) {
-                if (into) {
-                    throw CommandFailure.usage(
-                            target + " is a directory (expected: a file path when uploading standard input)");
-                }
-                files.addInput(remote);
-            } else {
-                Path local = Path.of(source);
-                files.add(local, into ? inside(remote, local) : remote);
-            }
+        String target = SystemPath.ofOperand(paths.get(paths.size() - 1), name -> true, UnaryOperator.identity());
+        RemotePaths remotePaths = new RemotePaths(client);
+        FilePath remote = remotePaths.resolve(target);
+        boolean into = sources.size() > 1
+                || target.endsWith("/")
+                || SystemPath.endsWithDots(target)
+                || remotePaths.directory(remote).isPresent();
+        if (into && sources.stream().anyMatch(StandardStreams::isMeant)) {
+            throw CommandFailure.usage(
+                    Quoting.name(target) + " is a directory (expected: a file path when uploading standard input)");
         }
-        options.run(files.uploads(), printer);
-        files.finishDirectories();
+        InterruptedUploads interrupted = new InterruptedUploads(client, resumes ? client.transfers() : List.of());
+        try (ParallelCopies copies = options.start(printer)) {
+            TreeUpload upload = new TreeUpload(client, options, copies, interrupted, followsLinks);
+            for (String source : sources) {
+                if (StandardStreams.isMeant(source)) {
+                    upload.uploadInput(TreePath.of(remote.toBytes()));
+                } else {
+                    copies.attempt(
+                            Quoting.name(source),
+                            () -> upload.upload(
+                                    source,
+                                    TreePath.of((into ? inside(remote, source) : remote).toBytes()),
+                                    sources.size() > 1));
+                }
+            }
+            copies.finish();
+        }
     }
 
-    /** As for cp, {@code DIR/.} means what is in a directory. */
-    private static FilePath inside(FilePath directory, Path local) {
-        String name = local.getFileName() == null ? "" : local.getFileName().toString();
-        return CONTENTS.contains(name) ? directory : directory.resolve(Name.of(name));
+    /** As for cp, {@code DIR/.} means the entries of a directory. */
+    private static FilePath inside(FilePath directory, String source) {
+        String path = source.replaceFirst("/+\\z", "");
+        return path.isEmpty() || SystemPath.endsWithDots(path)
+                ? directory
+                : directory.resolve(Name.of(ByteText.encode(path.substring(path.lastIndexOf('/') + 1))
+                        .toByteArray()));
     }
 }

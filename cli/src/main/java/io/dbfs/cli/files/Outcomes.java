@@ -1,0 +1,87 @@
+package io.dbfs.cli.files;
+
+import io.dbfs.cli.options.CliError;
+import io.dbfs.common.FsException;
+import io.dbfs.daemon.process.CommandFailure;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the items of a command, and reports those that fail while the command continues with the others. Thread-safe. */
+public final class Outcomes {
+    private final Consumer<String> errors;
+    private long items;
+    private long failures;
+    private int exitCode;
+    /** The failure of the only item so far. If no other item follows, it is the last line of the command. */
+    private @Nullable CliError pending;
+
+    /** Work on one item. */
+    public interface Step {
+        void run() throws IOException;
+    }
+
+    /** @param errors prints a line on standard error */
+    public Outcomes(Consumer<String> errors) {
+        this.errors = errors;
+    }
+
+    /** Runs the work for an item and counts it. */
+    public void count(Step item) {
+        if (attempt(item)) {
+            record(null);
+        }
+    }
+
+    /**
+     * Runs a step that counts as an item only if it fails; returns whether it succeeded.
+     *
+     * @throws StatusRuntimeException if no gateway responds, which ends the command
+     */
+    public boolean attempt(Step step) {
+        try {
+            step.run();
+            return true;
+        } catch (IOException | UncheckedIOException | CommandFailure | FsException e) {
+            record(CliError.about(e));
+        } catch (StatusRuntimeException e) {
+            if (FilesCommand.isUnreachable(e)) {
+                record(null);
+                throw e;
+            }
+            record(CliError.about(e));
+        }
+        return false;
+    }
+
+    private synchronized void record(@Nullable CliError error) {
+        if (pending != null) {
+            errors.accept("dbfs: " + pending.line());
+            pending = null;
+        }
+        items++;
+        if (error != null) {
+            failures++;
+            exitCode = Math.max(exitCode, error.exitCode());
+            if (items == 1) {
+                pending = error;
+            } else {
+                errors.accept("dbfs: " + error.line());
+            }
+        }
+    }
+
+    /**
+     * Ends the command with a failure if an item has failed.
+     *
+     * @param summary completes "1 of 2", for example "files were not copied"
+     */
+    public synchronized void finish(String summary) {
+        if (failures > 0) {
+            throw CommandFailure.of(
+                    exitCode, pending != null ? pending.line() : failures + " of " + items + " " + summary);
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.dbfs.cli.files.copy;
+
+import com.google.protobuf.ByteString;
+import io.dbfs.cli.files.FileText;
+import io.dbfs.cli.files.RemoteTree;
+import io.dbfs.cli.files.TreePath;
+import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.files.FileInfo;
+import io.dbfs.natives.LocalFile;
+import io.dbfs.natives.LocalStatus;
+import io.dbfs.natives.NativeException;
+import io.dbfs.natives.ProcessUser;
+import io.dbfs.services.client.FilesClient;
+import io.dbfs.services.client.TransferProgress;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.UUID;
+
+/** A name in an open local directory that a download creates or replaces. A symbolic link of that name is never followed. */
+record LocalEntry(LocalFile directory, ByteString name, TreePath path) {
+    private static final int ACCESS_BITS = 0777;
+    private static final int SET_ID_BITS = 06000;
+    private static final int PRIVATE = 0600;
+
+    Optional<LocalStatus> find() throws NativeException {
+        return directory.find(name.toByteArray(), false);
+    }
+
+    /** Downloads a file under a temporary name and renames it when it is complete. */
+    Optional<FileInfo> writeFile(
+            FilesClient client, RemoteTree.Found source, CopyOptions options, TransferProgress progress)
+            throws IOException {
+        Optional<LocalStatus> existing = find();
+        if (existing.isPresent() && options.keepsExisting()) {
+            return Optional.empty();
+        }
+        Optional<LocalStatus> overwritten = replaceable(existing).filter(LocalStatus::isRegular);
+        if (overwritten.isPresent()) {
+            directory.requireWritable(name.toByteArray());
+        }
+        byte[] temporary = temporaryName();
+        int mode = options.preserves() || overwritten.isPresent()
+                ? PRIVATE
+                : source.info().getMode() & ACCESS_BITS;
+        LocalFile file = directory.create(temporary, mode);
+        try (file) {
+            FileInfo received;
+            try (OutputStream output = file.output()) {
+                received = client.download(source.path().location(), output, progress);
+            }
+            if (options.preserves()) {
+                preserve(file, received);
+            } else if (overwritten.isPresent()) {
+                // As with write(2), only root keeps the set-id bits.
+                LocalStatus old = overwritten.get();
+                setOwnerAndMode(
+                        file, old.uid(), old.gid(), ProcessUser.id() == 0 ? old.mode() : old.mode() & ~SET_ID_BITS);
+            }
+            directory.rename(temporary, name.toByteArray());
+            return Optional.of(received);
+        } catch (IOException | RuntimeException e) {
+            discard(temporary, e);
+            throw e;
+        }
+    }
+
+    /** Creates a copy of a symbolic link. */
+    void writeLink(FileInfo source, CopyOptions options) throws IOException {
+        Optional<LocalStatus> existing = find();
+        if (existing.isPresent() && options.keepsExisting()) {
+            return;
+        }
+        if (replaceable(existing).isPresent()) {
+            directory.unlink(name.toByteArray());
+        }
+        directory.makeLink(name.toByteArray(), source.getTarget().toByteArray());
+        if (options.preserves()) {
+            try (LocalFile link = directory.openEntry(name.toByteArray())) {
+                if (link.status().isLink()) {
+                    setOwner(link, source.getUid(), source.getGid());
+                    link.setModified(FileText.instant(source.getMtimeNanos()));
+                }
+            }
+        }
+    }
+
+    private Optional<LocalStatus> replaceable(Optional<LocalStatus> existing) {
+        if (existing.isPresent()
+                && !existing.get().isRegular()
+                && !existing.get().isLink()) {
+            throw CommandFailure.failed(
+                    "cannot overwrite " + (existing.get().isDirectory() ? "directory " : "special file ") + path);
+        }
+        return existing;
+    }
+
+    private void discard(byte[] temporary, Exception cause) {
+        try {
+            directory.unlink(temporary);
+        } catch (NativeException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    private static byte[] temporaryName() {
+        return (".dbfs-" + UUID.randomUUID()).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Sets the time, owner and mode as {@code cp -p} does. */
+    static void preserve(LocalFile file, FileInfo source) throws NativeException {
+        file.setModified(FileText.instant(source.getMtimeNanos()));
+        setOwnerAndMode(file, source.getUid(), source.getGid(), source.getMode());
+    }
+
+    private static void setOwnerAndMode(LocalFile file, int uid, int gid, int mode) throws NativeException {
+        file.setMode(setOwner(file, uid, gid) ? mode : mode & ACCESS_BITS);
+    }
+
+    /** Sets the owner and group, or else only the group if that is permitted; returns whether both were set. */
+    private static boolean setOwner(LocalFile file, int uid, int gid) throws NativeException {
+        if (file.trySetOwner(uid, gid)) {
+            return true;
+        }
+        file.trySetOwner(-1, gid);
+        return false;
+    }
+}
