@@ -4,6 +4,7 @@ import io.dbfs.cli.progress.ItemProgress;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemQuery;
 import io.dbfs.cli.walk.SystemTree;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
@@ -50,7 +51,8 @@ public final class FsckCommand implements Runnable {
 
     private static void print(CheckResult result, PrintWriter out) {
         result.inconsistencies()
-                .forEach(one -> out.println(one.path() + ": " + one.problem() + (one.repaired() ? "; deleted" : "")));
+                .forEach(one -> out.println(
+                        Quoting.line(one.path() + ": " + one.problem()) + (one.repaired() ? "; deleted" : "")));
         out.println("checked " + result.names() + " names and the contents of " + result.files() + " files: "
                 + (result.found() == 0 ? "no inconsistencies" : result.found() + " inconsistent"));
     }

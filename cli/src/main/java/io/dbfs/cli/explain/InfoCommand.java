@@ -1,5 +1,6 @@
 package io.dbfs.cli.explain;
 
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.cli.scrub.FileChunks;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemPath;
@@ -46,7 +47,7 @@ public final class InfoCommand implements Runnable {
     }
 
     private static void print(FileDescription file, PrintWriter out) {
-        out.println(file.path() + ": " + file.type() + ", inode " + file.inode());
+        out.println(NameOutput.shown(file.path()) + ": " + file.type() + ", inode " + file.inode());
         out.println("  mode " + file.mode() + ", owner " + file.uid() + ":" + file.gid() + ", "
                 + count(file.links(), "link"));
         out.println("  created " + known(file.created()) + ", attributes changed " + file.changed());

@@ -1,5 +1,6 @@
 package io.dbfs.cli.explain;
 
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemPath;
 import io.dbfs.cli.system.SystemQuery;
@@ -33,8 +34,8 @@ public final class WhyCommand implements Runnable {
     }
 
     private static void print(FileCopyReport report, PrintWriter out) {
-        out.println(report.path() + ": inode " + Long.toUnsignedString(report.inode()) + ", version " + report.version()
-                + ", in cluster " + report.cluster());
+        out.println(NameOutput.shown(report.path()) + ": inode " + Long.toUnsignedString(report.inode()) + ", version "
+                + report.version() + ", in cluster " + report.cluster());
         for (CopyGroup group : report.groups()) {
             out.println("  " + group.chunks() + (group.chunks() == 1 ? " chunk, " : " chunks, ")
                     + Quantities.describeBytes(group.bytes()) + ": "

@@ -1,5 +1,6 @@
 package io.dbfs.cli.export;
 
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.cli.system.AlignedTable;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemQuery;
@@ -39,7 +40,7 @@ public final class ExportListCommand implements Runnable {
             String access = export.readOnly() ? "read" : export.noDelete() ? "write, no delete" : "write";
             table.row(
                     export.name(),
-                    export.path().isEmpty() ? "(removed)" : export.path(),
+                    export.path().isEmpty() ? "(removed)" : NameOutput.shown(export.path()),
                     access,
                     export.squash().equals("none") ? "none" : export.squash() + " to " + export.anonymous(),
                     export.from().isEmpty() ? "everywhere" : String.join(",", export.from()));

@@ -3,6 +3,7 @@ package io.dbfs.cli.files;
 import com.google.gson.FieldNamingPolicy;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.files.FileChange;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.Transfer;
@@ -34,10 +35,11 @@ public final class FilePrinter {
         return err;
     }
 
-    /** Prints a line or table for people; nothing with {@code --json}. */
+    /** Prints text for people, which includes its final newline or NUL; nothing with {@code --json}. */
     void text(Object text) {
         if (!json) {
-            out.println(text.toString().replaceFirst("\n\\z", ""));
+            out.print(text);
+            out.flush();
         }
     }
 
@@ -77,7 +79,7 @@ public final class FilePrinter {
 
     private void object(Record view) {
         if (json) {
-            out.println(GSON.toJson(view));
+            out.println(Quoting.json(GSON.toJson(view)));
         }
     }
 

@@ -1,13 +1,16 @@
 package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileType;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
 
 /** Attributes of files as text, in the form of ls(1). */
 public final class FileText {
@@ -21,7 +24,7 @@ public final class FileText {
     private FileText() {}
 
     /** A line of a long listing. */
-    static String line(FileInfo file) {
+    static String line(FileInfo file, NameOutput names) {
         return String.format(
                 Locale.ROOT,
                 "%s %3d %5s %5s %12d %s %s",
@@ -31,15 +34,22 @@ public final class FileText {
                 Integer.toUnsignedString(file.getGid()),
                 file.getSize(),
                 time(file.getMtimeNanos()),
-                name(file));
+                name(file, names));
     }
 
     /** The path, and where a symbolic link leads. */
-    static String name(FileInfo file) {
-        String path = path(file.getPath());
-        return file.getType() == FileType.SYMLINK
-                ? path + " -> " + file.getTarget().toStringUtf8()
-                : path;
+    static String name(FileInfo file, NameOutput names) {
+        String path = names.name(file.getPath());
+        return file.getType() == FileType.SYMLINK ? path + names.arrow() + names.name(file.getTarget()) : path;
+    }
+
+    /** Returns the tags of a file as NAME=VALUE, sorted by name. */
+    static List<String> tags(FileInfo file, NameOutput names) {
+        return new TreeMap<>(file.getTagsMap())
+                .entrySet().stream()
+                        .map(tag ->
+                                names.name(ByteString.copyFromUtf8(tag.getKey())) + "=" + names.name(tag.getValue()))
+                        .toList();
     }
 
     /** A path as text; bytes that are not UTF-8 are shown as {@code \xff}. */

@@ -1,5 +1,6 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.FileInfo;
 import io.dbfs.services.client.FilesClient;
@@ -27,6 +28,9 @@ public final class FindCommand extends FilesCommand {
 
     @Mixin
     private FindConditions conditions;
+
+    @Mixin
+    private NameOutput names;
 
     @Option(
             names = "--limit",
@@ -61,7 +65,7 @@ public final class FindCommand extends FilesCommand {
 
     private boolean show(FileInfo file, FilePrinter printer) {
         shown++;
-        printer.text(FileText.path(file.getPath()));
+        printer.text(names.entry(names.name(file.getPath())));
         printer.file(file);
         return !printer.isBroken();
     }

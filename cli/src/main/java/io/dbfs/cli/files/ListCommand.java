@@ -1,5 +1,6 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.cli.system.SystemPath;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.FileInfo;
@@ -45,6 +46,9 @@ public final class ListCommand extends FilesCommand {
 
     @Mixin
     private GlobOption glob;
+
+    @Mixin
+    private NameOutput names;
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) throws IOException {
@@ -96,7 +100,7 @@ public final class ListCommand extends FilesCommand {
     }
 
     private void print(FileInfo file, FilePrinter printer) {
-        printer.text(details ? FileText.line(file) : FileText.path(file.getPath()));
+        printer.text(names.entry(details ? FileText.line(file, names) : names.name(file.getPath())));
         printer.file(file);
     }
 }

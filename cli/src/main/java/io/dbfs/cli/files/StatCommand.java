@@ -1,5 +1,6 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.cli.system.SystemPath;
 import io.dbfs.files.FileInfo;
 import io.dbfs.services.client.FilesClient;
@@ -42,6 +43,7 @@ public final class StatCommand extends FilesCommand {
     }
 
     private static String describe(FileInfo file) {
+        NameOutput names = new NameOutput();
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
                 """
@@ -55,7 +57,7 @@ public final class StatCommand extends FilesCommand {
                   modified  %s
                   changed   %s
                 """,
-                FileText.name(file),
+                FileText.name(file, names),
                 file.getType().name().toLowerCase(Locale.ROOT),
                 file.getSize(),
                 FileText.octal(file.getMode()),
@@ -66,12 +68,8 @@ public final class StatCommand extends FilesCommand {
                 file.getInode(),
                 FileText.instant(file.getMtimeNanos()),
                 FileText.instant(file.getCtimeNanos())));
-        ListedFile.tags(file)
-                .forEach((name, value) -> text.append("  tag       ")
-                        .append(name)
-                        .append('=')
-                        .append(value)
-                        .append('\n'));
+        FileText.tags(file, names)
+                .forEach(tag -> text.append("  tag       ").append(tag).append('\n'));
         return text.toString();
     }
 }

@@ -1,6 +1,7 @@
 package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.cli.system.SystemPath;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.daemon.process.CommandFailure;
@@ -10,6 +11,7 @@ import io.dbfs.files.UpdateRequest;
 import io.dbfs.services.client.FilesClient;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code dbfs tag}. */
@@ -28,6 +30,9 @@ public final class TagCommand extends FilesCommand {
             description = "The tags to set. An empty value (NAME=) deletes the tag.")
     private List<String> assignments = List.of();
 
+    @Mixin
+    private NameOutput names;
+
     @Override
     protected void run(FilesClient client, FilePrinter printer) {
         ByteString file = ByteText.encode(path);
@@ -37,7 +42,7 @@ public final class TagCommand extends FilesCommand {
                         .setPath(file)
                         .setTags(changes())
                         .build());
-        ListedFile.tags(found).forEach((name, value) -> printer.text(name + "=" + value));
+        FileText.tags(found, names).forEach(tag -> printer.text(names.entry(tag)));
         printer.file(found);
     }
 

@@ -1,5 +1,6 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.cli.system.AlignedTable;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.files.Transfer;
@@ -41,7 +42,7 @@ public final class TransfersCommand extends FilesCommand {
                     FileText.time(transfer.getBegunNanos()),
                     FileText.time(transfer.getExpiresNanos()),
                     transfer.hasWaiting() ? String.valueOf(transfer.getWaiting().getAhead()) : "-",
-                    transfer.getDestination().getPath().toStringUtf8());
+                    NameOutput.shown(transfer.getDestination().getPath()));
             printer.transfer(transfer);
         }
         if (!transfers.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.cli.system.SystemPath;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.files.ChangeType;
@@ -14,6 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -51,6 +53,9 @@ public final class WatchCommand extends FilesCommand {
     @Option(names = "--no-follow", description = "Exit after printing the changes made so far.")
     private boolean ends;
 
+    @Mixin
+    private NameOutput names;
+
     @Override
     protected void run(FilesClient client, FilePrinter printer) {
         WatchRequest.Builder request = WatchRequest.newBuilder()
@@ -64,16 +69,16 @@ public final class WatchCommand extends FilesCommand {
         });
     }
 
-    private static void print(WatchReply reply, FilePrinter printer) {
+    private void print(WatchReply reply, FilePrinter printer) {
         for (int i = 0; i < reply.getChangesCount(); i++) {
             FileChange change = reply.getChanges(i);
             boolean isLast = i + 1 == reply.getChangesCount();
-            printer.text(String.format(
+            printer.text(names.entry(String.format(
                     "%s  %-10s  %s%s",
                     TIME.format(FileText.instant(change.getTimeNanos())),
                     change.getType().name().toLowerCase(Locale.ROOT),
-                    change.getType() == ChangeType.MOVED ? change.getOldPath().toStringUtf8() + " -> " : "",
-                    change.getPath().toStringUtf8()));
+                    change.getType() == ChangeType.MOVED ? names.name(change.getOldPath()) + names.arrow() : "",
+                    names.name(change.getPath()))));
             printer.change(change, isLast ? reply.getCursor() : null);
         }
     }

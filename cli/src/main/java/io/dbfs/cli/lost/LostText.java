@@ -2,6 +2,7 @@ package io.dbfs.cli.lost;
 
 import com.google.gson.FieldNamingPolicy;
 import com.google.gson.GsonBuilder;
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.cli.system.AlignedTable;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,7 +37,9 @@ public final class LostText {
     }
 
     private static String paths(List<String> paths) {
-        return paths.isEmpty() ? "(no name: unlinked but still open)" : String.join(", ", paths);
+        return paths.isEmpty()
+                ? "(no name: unlinked but still open)"
+                : paths.stream().map(NameOutput::shown).collect(Collectors.joining(", "));
     }
 
     private static String copies(LostReport.Chunk chunk) {

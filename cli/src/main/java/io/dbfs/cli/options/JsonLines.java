@@ -5,6 +5,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
 import com.google.gson.JsonObject;
 import io.dbfs.common.log.CurrentOperation;
+import io.dbfs.common.text.Quoting;
 import java.nio.charset.StandardCharsets;
 
 /** Writes each log event as one line with a JSON object. */
@@ -39,7 +40,7 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
         if (event.getThrowableProxy() != null) {
             line.addProperty("exception", traces.convert(event));
         }
-        return (line + "\n").getBytes(StandardCharsets.UTF_8);
+        return (Quoting.json(line.toString()) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     @Override

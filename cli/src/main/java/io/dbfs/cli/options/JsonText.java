@@ -4,12 +4,18 @@ import com.google.gson.FieldNamingPolicy;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonSerializer;
+import io.dbfs.common.text.ByteText;
+import io.dbfs.common.text.Quoting;
 
 /** The JSON of commands, made of records: the names of their components are its members. */
 public final class JsonText {
     private static final Gson COMPACT = new GsonBuilder()
             .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
             .serializeNulls()
+            .registerTypeAdapter(String.class, (JsonSerializer<String>)
+                    (text, type, context) -> new JsonPrimitive(ByteText.toUnicode(text)))
             .create();
 
     private JsonText() {}
@@ -21,12 +27,12 @@ public final class JsonText {
 
     /** A record, or a list of them. */
     public static String of(Object view) {
-        return new GsonBuilder()
+        return Quoting.json(new GsonBuilder()
                 .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
                 .disableHtmlEscaping()
                 .serializeNulls()
                 .setPrettyPrinting()
                 .create()
-                .toJson(view);
+                .toJson(view));
     }
 }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class Logs {
     private static final String OURS = "io.dbfs";
     private static final String PATTERN =
-            "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{20} - %operation%msg%n";
+            "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{20} - %operation%msg%n%ex";
     private static final String FILE_SIZE = "16MB";
     private static final int OLD_FILES = 3;
 

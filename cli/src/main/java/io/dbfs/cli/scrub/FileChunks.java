@@ -2,6 +2,7 @@ package io.dbfs.cli.scrub;
 
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.walk.SystemTree;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ClusterStatus;
@@ -41,14 +42,15 @@ public record FileChunks(
     public static FileChunks of(SystemAccess system, String path) {
         Inode inode = SystemTree.find(system, path);
         if (inode.getType() != InodeType.REGULAR) {
-            throw CommandFailure.failed(path + ": not a regular file; it is stored entirely in the supernode");
+            throw CommandFailure.failed(
+                    Quoting.name(path) + ": not a regular file; it is stored entirely in the supernode");
         }
         List<ClusterStatus> clusters = system.ledStatus().getClustersList();
         ClusterStatus home = clusters.stream()
                 .filter(candidate -> candidate.getClusterId() == inode.getHomeCluster())
                 .findFirst()
-                .orElseThrow(() -> CommandFailure.failed(
-                        path + ": its cluster " + inode.getHomeCluster() + " is not known, or not selected"));
+                .orElseThrow(() -> CommandFailure.failed(Quoting.name(path) + ": its cluster " + inode.getHomeCluster()
+                        + " is not known, or not selected"));
         Optional<ClusterStatus> partner = clusters.stream()
                 .filter(candidate -> candidate.getName().equals(home.getPair().getPartner()))
                 .findFirst();

@@ -3,9 +3,11 @@ package io.dbfs.cli.scrub;
 import io.dbfs.cli.options.CommonOptions;
 import io.dbfs.cli.options.JsonText;
 import io.dbfs.cli.options.Logs;
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemOptions;
 import io.dbfs.cli.system.SystemPath;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.CommandFailure;
 import java.io.PrintWriter;
 import java.util.List;
@@ -79,7 +81,7 @@ public final class ScrubCommand implements Runnable {
 
     private static void print(String path, FileChunks file, List<CopyCheck> checks, PrintWriter out) {
         int chunks = file.chunks().size();
-        out.println(path + ": " + chunks + (chunks == 1 ? " chunk" : " chunks")
+        out.println(NameOutput.shown(path) + ": " + chunks + (chunks == 1 ? " chunk" : " chunks")
                 + (file.inlineBytes() > 0
                         ? ", plus inline data in the metadata, which is verified on every read"
                         : ""));
@@ -89,13 +91,13 @@ public final class ScrubCommand implements Runnable {
     private static void requireGood(String path, List<CopyCheck> checks) {
         int bad = checks.stream().mapToInt(CopyCheck::bad).sum();
         if (bad > 0) {
-            throw CommandFailure.failed(path + ": " + bad + (bad == 1 ? " replica is" : " replicas are")
+            throw CommandFailure.failed(Quoting.name(path) + ": " + bad + (bad == 1 ? " replica is" : " replicas are")
                     + " damaged or missing, and will be repaired from the other replicas; run the command again to"
                     + " confirm");
         }
         if (checks.stream().anyMatch(check -> !check.unverified().isEmpty())) {
-            throw CommandFailure.failed(
-                    path + ": some replicas were not verified; run the command again when all nodes are running");
+            throw CommandFailure.failed(Quoting.name(path)
+                    + ": some replicas were not verified; run the command again when all nodes are running");
         }
     }
 }

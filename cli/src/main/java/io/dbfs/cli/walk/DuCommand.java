@@ -1,5 +1,6 @@
 package io.dbfs.cli.walk;
 
+import io.dbfs.cli.options.NameOutput;
 import io.dbfs.cli.system.AlignedTable;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemPath;
@@ -7,6 +8,7 @@ import io.dbfs.cli.system.SystemQuery;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.daemon.process.CommandFailure;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,6 +37,9 @@ public final class DuCommand implements Runnable {
             description = "The number of directory levels to list (default: ${DEFAULT-VALUE}).")
     private int depth;
 
+    @Mixin
+    private NameOutput names;
+
     @Override
     public void run() {
         if (depth < 0) {
@@ -43,8 +48,15 @@ public final class DuCommand implements Runnable {
         try (SystemAccess access = query.open()) {
             query.print(
                     UsageWalk.run(access, SystemTree.find(access, path), path, depth, query.err()),
-                    (rows, out) -> out.print(table(rows)));
+                    (rows, out) -> out.print(names.isNullTerminated() ? entries(rows) : table(rows)));
         }
+    }
+
+    /** Returns the size in bytes, a tab and the path of each row, as {@code du -0b} does. */
+    private String entries(List<UsageRow> rows) {
+        return rows.stream()
+                .map(row -> names.entry(row.bytes() + "\t" + row.path()))
+                .collect(Collectors.joining());
     }
 
     private static AlignedTable table(List<UsageRow> rows) {
@@ -54,7 +66,7 @@ public final class DuCommand implements Runnable {
                 Quantities.describeBytes(row.allocatedBytes()),
                 row.files() + row.others(),
                 row.directories(),
-                row.path()));
+                NameOutput.shown(row.path())));
         return table;
     }
 }

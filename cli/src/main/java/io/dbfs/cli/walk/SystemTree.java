@@ -8,6 +8,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.Name;
 import io.dbfs.common.text.ByteText;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.Inode;
@@ -46,7 +47,7 @@ public final class SystemTree implements TreeServers {
                     current = lookup(calls, current.getId(), ByteString.copyFrom(name.toBytes()));
                 } catch (FsException e) {
                     if (e.errno() == Errno.ENOENT || e.errno() == Errno.ENOTDIR) {
-                        throw CommandFailure.failed(path + ": no such file or directory");
+                        throw CommandFailure.failed(Quoting.name(path) + ": no such file or directory");
                     }
                     throw e;
                 }

@@ -1,8 +1,8 @@
 package io.dbfs.cli.walk;
 
-import io.dbfs.cli.files.FileText;
 import io.dbfs.cli.progress.ItemProgress;
 import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.common.text.ByteText;
 import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.DirectoryPart;
 import io.dbfs.proto.Inode;
@@ -102,6 +102,6 @@ public final class UsageWalk implements TreeWalk.Visitor<DirectoryUsage> {
             return directory;
         }
         listed++;
-        return directory.child(FileText.path(subdirectory.getName()));
+        return directory.child(ByteText.decode(subdirectory.getName()));
     }
 }
