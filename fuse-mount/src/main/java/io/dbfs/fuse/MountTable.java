@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 public final class MountTable {
     private static final Path MOUNTINFO = Path.of("/proc/self/mountinfo");
     private static final int DEVICE_FIELD = 2;
+    private static final int ROOT_FIELD = 3;
     private static final int MOUNT_POINT_FIELD = 4;
     /** Options of the mount itself, not of its filesystem. */
     private static final int OPTIONS_FIELD = 5;
@@ -64,6 +65,11 @@ public final class MountTable {
     /** The device number of the filesystem mounted on a directory, "major:minor". */
     public Optional<String> deviceAt(Path directory) {
         return fieldsAt(directory).map(fields -> fields.get(DEVICE_FIELD));
+    }
+
+    /** The directory of its filesystem that a mount shows: "/" unless it is a bind mount of a subdirectory. */
+    public Optional<String> rootAt(Path directory) {
+        return fieldsAt(directory).map(fields -> unescape(fields.get(ROOT_FIELD)));
     }
 
     /** The options of the mount on a directory, such as "ro" and "nosuid"; none if nothing is mounted there. */

@@ -3,6 +3,7 @@ package io.dbfs.cli.system;
 import io.dbfs.cli.options.CliError;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.fuse.MountTable;
 import io.dbfs.fuse.mount.MountPoints;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,8 +86,13 @@ public final class SystemPath implements ITypeConverter<String> {
         Path mountPoint = MountPoints.ofDbfs(directory)
                 .orElseThrow(
                         () -> CommandFailure.failed(Quoting.name(text) + ": the path leads out of the DBFS mount"));
-        String resolved =
-                LocalPaths.text(directory).substring(LocalPaths.text(mountPoint).length());
+        String root = MountTable.read().rootAt(mountPoint).orElse("/");
+        if (root.endsWith("//deleted")) {
+            throw CommandFailure.failed(Quoting.name(text) + ": the mounted directory has been deleted");
+        }
+        String resolved = root
+                + LocalPaths.text(directory)
+                        .substring(LocalPaths.text(mountPoint).length());
         String path = escape.apply(resolved) + "/" + String.join("/", names.subList(at, names.size()));
         path = path.replaceFirst("^/*", "/").replaceFirst("(?s)(?<=.)/\\z", "");
         return text.endsWith("/") && !path.endsWith("/") ? path + "/" : path;
