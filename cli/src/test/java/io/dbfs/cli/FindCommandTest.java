@@ -145,7 +145,7 @@ final class FindCommandTest {
         files.add(bytes("/caf\u00e9/\\"));
         files.add(bytes("/\u00e9").concat(ByteString.copyFrom(new byte[] {(byte) 0xff, 'x', (byte) 0xc3})));
 
-        assertEquals("/a b\n/caf\u00e9/\\\n/\u00e9\\xffx\\xc3\n", find().out());
+        assertEquals("/a b\n/caf\u00e9/\\\n/\u00e9\udcffx\udcc3\n", find().out());
         List<String> lines = find("--json").out().lines().toList();
         assertEquals(3, lines.size());
         assertEquals(

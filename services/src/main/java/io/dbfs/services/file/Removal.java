@@ -35,6 +35,8 @@ public final class Removal {
             Attributes found = place.entry()
                     .orElseThrow(() -> new FsException(Errno.ENOENT, path + ": no such file or directory"));
             Name name = place.requireName();
+            // Unlike rm(1), leave the contents alone if the directory itself may not be removed.
+            files.permissions().requireRemovable(user, place.directory(), found);
             long below = recursive && mayEnter(user, found) ? new Contents(user, path, found).delete(cancelled) : 0;
             try {
                 remove(user, place.directory(), name, found);
