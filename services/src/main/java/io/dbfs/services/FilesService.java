@@ -87,7 +87,8 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     public void list(ListRequest request, StreamObserver<ListPart> client) {
         try {
             ServiceUser user = user();
-            AccessChecks.repeat(() -> files().visiblePaths(user, FilePath.parse(request.getPath())));
+            AccessChecks.repeat(
+                    () -> files().visiblePaths(user, FilePath.parse(request.getPath(), request.getParent())));
             stream(client, () -> new ListingSource(listing(user, request), request.getSinglePart()))
                     .admit();
         } catch (RuntimeException e) {
@@ -117,7 +118,8 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     public void download(DownloadRequest request, StreamObserver<DownloadMessage> client) {
         try {
             ServiceUser user = user();
-            AccessChecks.repeat(() -> files().requireReadable(user, FilePath.parse(request.getPath())));
+            AccessChecks.repeat(
+                    () -> files().requireReadable(user, FilePath.parse(request.getPath(), request.getParent())));
             ReplyStream<DownloadMessage> stream = stream(
                     client,
                     () -> new DownloadSource(
