@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Invalidates attributes and pages in the kernel's cache; {@link NameNotices} does the same for names. Attributes are invalidated
  * at once, so that a file opened after a remote change has its new size. Pages are invalidated from a separate thread, because
  * the kernel needs a lock that a pending request may hold. These notices make changes visible quickly; correctness does not
- * depend on them, because the kernel's cache entries expire. Thread-safe; never blocks, except {@link #awaitAnswered} and {@link #reportingGrowth}.
+ * depend on them, because the kernel's cache entries expire. Thread-safe; never blocks, except where a method says that it waits.
  */
 public final class KernelNotices {
     private static final Logger LOG = LoggerFactory.getLogger(KernelNotices.class);
@@ -35,7 +35,7 @@ public final class KernelNotices {
      */
     private static final Duration WAKE_UP = Duration.ofMillis(100);
 
-    private static final long POLL_NANOS = 50_000;
+    private static final long POLL_NANOS = 200_000;
 
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
@@ -47,6 +47,7 @@ public final class KernelNotices {
     /** The number of notices per inode that have passed the check for a delay, and may not have reached the kernel yet. */
     private final ConcurrentMap<InodeId, Integer> sending = new ConcurrentHashMap<>();
 
+    private final AtomicLong pauses = new AtomicLong();
     private final Executor thread;
     private final Executor urgent;
     private volatile @Nullable KernelCache kernel;
@@ -79,47 +80,72 @@ public final class KernelNotices {
     /**
      * Delays notices about the inode until the kernel has repeated a read and it was {@link #answered}, for {@link #HELD} at
      * most. Used when the kernel must read a page once more without an invalidation in between.
-     */
-    public void hold(InodeId inode) {
-        held.computeIfAbsent(inode, ignored -> {
-            Held hold = new Held();
-            CompletableFuture<Void> unused = hold.end
-                    .completeOnTimeout(null, HELD.toNanos(), TimeUnit.NANOSECONDS)
-                    .whenComplete((done, failure) -> held.remove(inode, hold));
-            return hold;
-        });
-    }
-
-    /** Whether notices about the inode are still delayed by {@link #hold}. */
-    public boolean isHeld(InodeId inode) {
-        return held.containsKey(inode);
-    }
-
-    /**
-     * Called by the thread that is about to reply to the read.
      *
-     * @param shrinks whether the kernel has to learn a smaller size from the reply
+     * @param shrinks whether the kernel has to learn a smaller size from that read
+     * @return see {@link #pause}
      */
-    public void answering(InodeId inode, boolean shrinks) {
-        hold(inode);
-        Held hold = held.get(inode);
-        if (hold != null) {
-            hold.shrinks.compareAndSet(false, shrinks);
-            hold.answering = Thread.currentThread();
-        }
+    public long hold(InodeId inode, boolean shrinks) {
+        return renew(inode, shrinks, null).pause;
     }
 
-    /** Waits until another thread's reply has reached the kernel, for {@link #HELD} at most. */
+    /** As {@link #hold}, called by the thread that is about to reply to the read. */
+    public void answering(InodeId inode, boolean shrinks) {
+        Held unused = renew(inode, shrinks, Thread.currentThread());
+    }
+
+    /** Replaces an earlier hold without a gap, because that one may be about to time out. */
+    private Held renew(InodeId inode, boolean shrinks, @Nullable Thread answering) {
+        Held hold = held.compute(
+                inode,
+                (key, earlier) -> earlier == null || earlier.end.isDone()
+                        ? new Held(pauses.incrementAndGet(), shrinks, answering, null)
+                        : new Held(earlier.pause, shrinks || earlier.shrinks, answering, earlier.end));
+        CompletableFuture<Void> unused = hold.end
+                .completeOnTimeout(null, HELD.toNanos(), TimeUnit.NANOSECONDS)
+                .whenComplete((done, failure) -> {
+                    held.remove(inode, hold);
+                    hold.replied.complete(null);
+                    if (hold.replaced != null) {
+                        hold.replaced.complete(null);
+                    }
+                });
+        return hold;
+    }
+
+    /** Identifies the current period without notices about the inode, which {@link #hold} has begun; 0 if there is none. */
+    public long pause(InodeId inode) {
+        Held hold = held.get(inode);
+        return hold == null || hold.end.isDone() ? 0 : hold.pause;
+    }
+
+    /** Waits until another thread's reply has reached the kernel, for a few milliseconds at most. */
     public void awaitAnswered(InodeId inode) {
         Held hold = held.isEmpty() ? null : held.get(inode);
         if (hold != null && hold.answering != null && !Thread.currentThread().equals(hold.answering)) {
-            hold.end.join();
+            hold.replied.join();
+        }
+    }
+
+    /**
+     * Called before a read is refused. If the kernel has to learn a smaller size, waits for notices that began before the {@link
+     * #hold}. One that is blocked by the pages of this read has had its effect long before {@link #WAKE_UP} has passed.
+     */
+    public void awaitEarlierNotices(InodeId inode) {
+        Held hold = held.get(inode);
+        if (hold != null && hold.shrinks) {
+            awaitSent(inode);
+        }
+    }
+
+    private void awaitSent(InodeId inode) {
+        for (long waited = 0; sending.containsKey(inode) && waited < WAKE_UP.toNanos(); waited += POLL_NANOS) {
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
     /**
      * Called before a larger size is reported. The kernel may ignore this reply because of an earlier notice, and then asks again
-     * before the next read. To make sure that it accepts that second reply, notices are delayed until the file is read, for {@link
+     * before the next read. To make sure that it accepts that second reply, this waits for notices in progress, and delays others until the file is read, for {@link
      * #WAKE_UP} at most.
      */
     public void reportingGrowth(InodeId inode) {
@@ -130,9 +156,7 @@ public final class KernelNotices {
                 inode, (key, running) -> running == null || running.isDone() ? new CompletableFuture<>() : running);
         CompletableFuture<Void> unused = end.completeOnTimeout(null, WAKE_UP.toNanos(), TimeUnit.NANOSECONDS)
                 .whenComplete((done, failure) -> growing.remove(inode, end));
-        while (sending.containsKey(inode) && !end.isDone()) {
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+        awaitSent(inode);
     }
 
     /** Called by the thread that has replied to a read of the file. */
@@ -143,7 +167,8 @@ public final class KernelNotices {
         }
         Held hold = held.isEmpty() ? null : held.get(inode);
         if (hold != null && Thread.currentThread().equals(hold.answering)) {
-            if (hold.shrinks.get()) {
+            hold.replied.complete(null);
+            if (hold.shrinks) {
                 CompletableFuture<Void> unused =
                         hold.end.completeOnTimeout(null, WAKE_UP.toNanos(), TimeUnit.NANOSECONDS);
             } else {
@@ -175,8 +200,20 @@ public final class KernelNotices {
     /** A period without notices about an inode. */
     private static final class Held {
         private final CompletableFuture<Void> end = new CompletableFuture<>();
-        private volatile @Nullable Thread answering;
-        private final AtomicBoolean shrinks = new AtomicBoolean();
+        private final CompletableFuture<Void> replied = new CompletableFuture<>();
+        private final long pause;
+        private final boolean shrinks;
+        private final @Nullable Thread answering;
+
+        /** The end of the hold that this one has replaced, for which notices may be waiting. */
+        private final @Nullable CompletableFuture<Void> replaced;
+
+        Held(long pause, boolean shrinks, @Nullable Thread answering, @Nullable CompletableFuture<Void> replaced) {
+            this.pause = pause;
+            this.shrinks = shrinks;
+            this.answering = answering;
+            this.replaced = replaced;
+        }
     }
 
     /** Invalidates attributes after the identity changed. Completes when the kernel has done so. */

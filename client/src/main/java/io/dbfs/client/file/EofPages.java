@@ -68,13 +68,13 @@ public final class EofPages {
                 return true;
             }
             long nowNanos = nanoTime.getAsLong();
-            boolean admitted = shortReads.admits(read, end, now, kernel.isHeld(inode), nowNanos);
+            boolean shrinks = largestShown > end || ShortReads.isBeyond(read, end);
+            boolean admitted = shortReads.admits(read, end, now, kernel.pause(inode), nowNanos);
             if (admitted) {
-                kernel.answering(inode, largestShown > end || ShortReads.isBeyond(read, end));
+                kernel.answering(inode, shrinks);
                 largestShown = Math.min(largestShown, end);
             } else {
-                shortReads.refuse(read, now, nowNanos);
-                kernel.hold(inode);
+                shortReads.refuse(read, now, kernel.hold(inode, shrinks), nowNanos);
             }
             return admitted;
         }
@@ -100,6 +100,7 @@ public final class EofPages {
         synchronized (lock) {
             boolean grows = size > largestShown;
             largestShown = Math.max(largestShown, size);
+            shortReads.shown(size);
             return grows;
         }
     }

@@ -40,21 +40,22 @@ public final class ShortReads {
      *
      * @param read the part that was not repeated yet
      * @param changes number of remote changes at the refusal
+     * @param pause the period without notices in which it was refused
      * @param nanos time of the refusal
      */
-    private record Refused(Read read, int changes, long nanos) {
+    private record Refused(Read read, int changes, long pause, long nanos) {
         boolean holds(long offset) {
             return read.from <= offset && offset < read.to;
         }
 
         /** Whether this repeats a refused page, as opposed to new read-ahead. */
-        boolean isReread(Read again, long nowNanos) {
-            return again.to - again.from <= PAGE_BYTES && nowNanos - nanos < REREAD_NANOS;
+        boolean isReread(Read again, int nowChanges, long nowNanos) {
+            return again.to - again.from <= PAGE_BYTES && (nowChanges == changes || nowNanos - nanos < REREAD_NANOS);
         }
 
         /** The rest after a part was repeated. The program that waited has its page, so the rest counts as read-ahead. */
         Refused after(long offset) {
-            return new Refused(new Read(offset, read.to), changes, nanos - REREAD_NANOS);
+            return new Refused(new Read(offset, read.to), changes, pause, nanos - REREAD_NANOS);
         }
     }
 
@@ -76,16 +77,15 @@ public final class ShortReads {
      * Whether any other read may end at {@code end}.
      *
      * @param changes number of remote changes
-     * @param undisturbed the kernel received no notice about the file since a read was refused
+     * @param pause the current period without notices about the file; 0 if there is none
      */
-    public boolean admits(Read read, long end, int changes, boolean undisturbed, long nowNanos) {
+    public boolean admits(Read read, long end, int changes, long pause, long nowNanos) {
         if (shownChanges == changes && shownEnd <= end) {
             return true;
         }
         for (int i = 0; i < refused.size(); i++) {
             Refused before = refused.get(i);
-            if (before.holds(read.from)
-                    && (undisturbed || before.changes == changes || before.isReread(read, nowNanos))) {
+            if (before.holds(read.from) && (before.pause == pause || before.isReread(read, changes, nowNanos))) {
                 refused.remove(i);
                 if (read.to < before.read.to) {
                     refused.add(i, before.after(read.to));
@@ -99,12 +99,17 @@ public final class ShortReads {
     }
 
     /** Records a refused read. */
-    public void refuse(Read read, int changes, long nowNanos) {
+    public void refuse(Read read, int changes, long pause, long nowNanos) {
         refused.removeIf(before -> before.changes != changes && nowNanos - before.nanos >= REREAD_NANOS);
         if (refused.size() == REFUSED_MAX) {
             refused.remove(0);
         }
-        refused.add(new Refused(read, changes, nowNanos));
+        refused.add(new Refused(read, changes, pause, nowNanos));
+    }
+
+    /** Records a size that is being reported to the kernel. */
+    public void shown(long size) {
+        shownEnd = Math.max(shownEnd, size);
     }
 
     /** Records that a local program has extended the file, and that the kernel knows the new size. */

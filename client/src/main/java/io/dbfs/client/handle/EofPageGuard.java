@@ -97,6 +97,7 @@ public final class EofPageGuard {
         kernel.awaitAnswered(inode);
         boolean admitted = file.eofPages().admitsShortRead(read, end, contested, remoteChanges, kernel);
         if (!admitted) {
+            kernel.awaitEarlierNotices(inode);
             throw new FsException(Errno.EIO, "the kernel may assume that " + inode + " is longer than " + end);
         }
     }

@@ -2,6 +2,7 @@ package io.dbfs.client.coherence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.RecordingKernel;
@@ -37,12 +38,12 @@ final class KernelNoticesTest {
         assertTrue(before.isDone());
         kernel.notices.clear();
 
-        notices.hold(FILE);
+        assertNotEquals(0, notices.hold(FILE, false));
         CompletableFuture<Void> during = notices.contents(FILE);
         runWaiting();
         CompletableFuture<Void> other = notices.contents(DIRECTORY);
         boolean told = during.isDone() || kernel.notices.contains(FILE.toString());
-        assertFalse(notices.isHeld(FILE) && told, "as long as it is held, which is not for long on a slow machine");
+        assertFalse(notices.pause(FILE) != 0 && told, "as long as it is held, which is not for long on a slow machine");
         assertTrue(other.isDone());
         notices.answering(FILE, false);
         notices.answered(FILE);
@@ -50,12 +51,12 @@ final class KernelNoticesTest {
         runWaiting();
         assertTrue(kernel.notices.contains(FILE.toString()), kernel.notices::toString);
         assertTrue(kernel.notices.contains(FILE + "@0"), kernel.notices::toString);
-        assertFalse(notices.isHeld(FILE));
+        assertEquals(0, notices.pause(FILE));
     }
 
     @Test
     void aReadThatIsNotAskedForAgainHoldsNoticesUpForAMomentOnly() throws Exception {
-        notices.hold(FILE);
+        assertNotEquals(0, notices.hold(FILE, false));
         notices.contents(FILE).get(1, TimeUnit.MINUTES);
         assertEquals(FILE.toString(), kernel.notices.get(0));
     }

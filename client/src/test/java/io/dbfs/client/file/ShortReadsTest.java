@@ -12,6 +12,7 @@ final class ShortReadsTest {
 
     private final ShortReads reads = new ShortReads();
     private long nanos;
+    private long pause = 1;
 
     @Test
     void theLastPageOfAFileThatOthersLeaveAloneIsShort() {
@@ -77,6 +78,20 @@ final class ShortReadsTest {
     }
 
     @Test
+    void readAheadThatMayHaveMetANoticeIsRefusedAgain() {
+        assertFalse(admits(WHOLE, 0, 1, false, false));
+        assertFalse(admits(new Read(PAGE, 8 * PAGE), 0, 1, false, false));
+    }
+
+    @Test
+    void aSizeThatWasReportedSinceMayBeReadTooFarAgain() {
+        assertFalse(admits(WHOLE, 0, 1, false, false));
+        assertTrue(admits(WHOLE, 0, 1, false, true));
+        reads.shown(WHOLE.to());
+        assertFalse(admits(WHOLE, 0, 1, false, false));
+    }
+
+    @Test
     void refusalsAreBounded() {
         for (int i = 0; i <= ShortReads.REFUSED_MAX; i++) {
             assertFalse(admits(new Read((long) i * PAGE, (i + 1L) * PAGE), 0, 1, false, true));
@@ -85,10 +100,11 @@ final class ShortReadsTest {
     }
 
     private boolean admits(Read read, long end, int changes, boolean contested, boolean undisturbed) {
-        if (ShortReads.isOrdinary(read, end, contested) || reads.admits(read, end, changes, undisturbed, nanos)) {
+        pause += undisturbed ? 0 : 1;
+        if (ShortReads.isOrdinary(read, end, contested) || reads.admits(read, end, changes, pause, nanos)) {
             return true;
         }
-        reads.refuse(read, changes, nanos);
+        reads.refuse(read, changes, pause, nanos);
         return false;
     }
 }
