@@ -50,7 +50,7 @@ final class SharedRewriteTest {
         readWhileRewritten(pair, 100_000, 200, false);
     }
 
-    /** docs/limits.md: one of some ten thousand of these reads still fails. */
+    /** docs/limits.md: on an overloaded host, one in several hundred thousand of these reads still fails. */
     @Test
     @Tag("long")
     void aHundredThousandReadsOfFilesHeldOpenSeeOldBytesOrNewBytesOrAShorterFile(Pair pair) throws Exception {
