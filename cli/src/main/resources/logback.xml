@@ -18,7 +18,6 @@
   <!-- These do the same for a node that is stopping or leaving. -->
   <logger name="com.alipay.sofa.jraft.core.Replicator" level="OFF"/>
   <logger name="com.alipay.sofa.jraft.core.ReplicatorGroupImpl" level="OFF"/>
-  <logger name="com.alipay.sofa.jraft.storage.snapshot.remote.RemoteFileCopier" level="OFF"/>
   <!-- gRPC tries to enable keep-alive on unix sockets, which do not support it. -->
   <logger name="io.grpc.netty.shaded.io.netty.bootstrap" level="ERROR"/>
   <!-- A host without a network card is not an error. -->

@@ -212,6 +212,7 @@ public final class JRaftGroups implements AutoCloseable {
             StorageCheck.requireContinued(config.directory(), first);
             throw new IOException("replica " + name + " cannot be started; see the log");
         }
+        ElectionTimer.start(node);
         return new JRaftGroup(config, node, replica, store, leadership, clock, times);
     }
 

@@ -67,7 +67,11 @@ public final class PeerClient implements RpcClient {
         this.learners = learners;
     }
 
-    private record Key(Endpoint endpoint, PeerLane lane) {}
+    private record Key(Endpoint endpoint, PeerLane lane) {
+        Key {
+            endpoint = SnapshotSources.unescaped(endpoint);
+        }
+    }
 
     @Override
     public boolean init(RpcOptions options) {

@@ -3,6 +3,7 @@ package io.dbfs.raft.jraft.peer;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
@@ -52,7 +53,11 @@ final class PeerService implements WireService {
             if (call != PeerCall.APPEND_ENTRIES && frame.body().length > WAITING_BYTES_MAX) {
                 throw new IOException(call + " of " + frame.body().length + " bytes");
             }
-            handle(call, frame.requestTo(call), new PeerAnswer(connection, frame.id(), call));
+            Message request = frame.requestTo(call);
+            handle(
+                    call,
+                    request instanceof InstallSnapshotRequest snapshot ? SnapshotSources.escaped(snapshot) : request,
+                    new PeerAnswer(connection, frame.id(), call));
         };
     }
 
