@@ -18,6 +18,7 @@ jvm_flags() {
     # Initializing Netty's flight recorder events takes a third of a second of CPU time at each start.
     -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false
   )
+  choose_tmpdir
   # Newer JVMs warn about RocksDB, jnr and protobuf without these flags, which older JVMs do not support.
   if ((java_release >= 24)); then
     jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
@@ -45,6 +46,33 @@ jvm_flags() {
   fi
   # shellcheck disable=SC2206 # words are meant to be split
   jvm+=(${DBFS_JAVA_OPTS:-})
+}
+
+# choose_tmpdir: adds another temporary directory to the array jvm if /tmp is mounted noexec. RocksDB, Netty and jnr load native
+# libraries from there.
+choose_tmpdir() {
+  local directory
+  is_noexec /tmp || return 0
+  for directory in "${TMPDIR:-}" /var/tmp "${STATE_DIRECTORY:-}" /var/cache/dbfs "${HOME:-}"; do
+    if [[ -d $directory && -w $directory ]] && ! is_noexec "$directory"; then
+      jvm+=(-Djava.io.tmpdir="$directory")
+      return
+    fi
+  done
+  [[ ${DBFS_JAVA_OPTS:-} == *java.io.tmpdir=* ]] ||
+    die "/tmp is mounted noexec, so native libraries cannot be loaded; set TMPDIR to a writable directory that allows programs"
+}
+
+# is_noexec DIRECTORY: reads the mount table, and so starts no process.
+is_noexec() {
+  local point options longest='' result=1
+  while read -r _ point _ options _; do
+    if [[ $1/ == "${point%/}"/* && ${#point} -ge ${#longest} ]]; then
+      longest=$point
+      [[ ,$options, == *,noexec,* ]] && result=0 || result=1
+    fi
+  done </proc/self/mounts
+  return "$result"
 }
 
 # size_buffers ROLE [ARGUMENT...]: raises the memory limits in the array jvm by what buffers and caches may have beyond their defaults. At the

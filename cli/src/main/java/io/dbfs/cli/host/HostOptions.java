@@ -1,6 +1,7 @@
 package io.dbfs.cli.host;
 
 import io.dbfs.common.host.HostName;
+import io.dbfs.common.rpc.HostPort;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.User;
@@ -66,6 +67,10 @@ final class HostOptions {
         if (port < 1 || port > PORT_MAX) {
             throw CommandFailure.usage("--port: " + port + " (expected: 1 to " + PORT_MAX + ")");
         }
+        if (address != null && !isHost(address)) {
+            throw CommandFailure.usage("--address: " + address
+                    + " (expected: an IP address, or a host name of letters, digits, '.' and '-')");
+        }
         if (!User.isRoot()) {
             throw CommandFailure.failed("only root can set up a host");
         }
@@ -75,6 +80,11 @@ final class HostOptions {
                 port,
                 config.toAbsolutePath().normalize(),
                 data.toAbsolutePath().normalize());
+    }
+
+    private boolean isHost(String text) {
+        String host = text.replaceFirst("^\\[(.*)]$", "$1");
+        return !host.isEmpty() && new HostPort(host, port).hasValidHost();
     }
 
     boolean starts() {

@@ -21,6 +21,7 @@ public final class Addresses {
         return TYPE.parse(text)
                 .filter(addresses -> addresses.stream().map(HostPort::parse).anyMatch(HostPort::hasValidHost))
                 .orElseThrow(() -> CommandFailure.usage(
-                        argument + ": " + text + " (expected: HOST:PORT[,HOST:PORT...] with ports from 1 to 65535)"));
+                        argument + ": " + text + " (expected: HOST:PORT[,HOST:PORT...] with ports from 1 to 65535"
+                                + (text.contains("_") ? ", and no '_' in host names" : "") + ")"));
     }
 }

@@ -9,11 +9,14 @@ import java.util.Optional;
  * @param raft endpoint of the wire protocol: Raft replication, frequent calls and bulk data
  */
 public record ServerAddress(String api, String raft) {
-    /** Without a Raft port, it is the API port plus one: {@code host:7400}, {@code host:7400/7500}. */
+    /**
+     * Without a Raft port, it is the API port plus one: {@code host:7400}, {@code host:7400/7500}. Neither gRPC nor TLS accepts an
+     * underscore in a host name.
+     */
     public static Optional<ServerAddress> parse(String text) {
         int slash = text.indexOf('/');
         String api = slash < 0 ? text : text.substring(0, slash);
-        if (!SettingType.isHostPort(api)) {
+        if (!SettingType.isHostPort(api) || api.indexOf('_') >= 0) {
             return Optional.empty();
         }
         int colon = api.lastIndexOf(':');

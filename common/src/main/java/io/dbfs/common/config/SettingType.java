@@ -139,7 +139,7 @@ public final class SettingType<T> {
     /** The address of a replicated server: {@code host:port}, or {@code host:port/raftport}. */
     public static SettingType<ServerAddress> server() {
         return new SettingType<>(
-                "host:port of the API, or host:port/raftport if the Raft port is not the next port",
+                "host:port of the API, or host:port/raftport if the Raft port is not the next port; the host must not contain '_'",
                 false,
                 ServerAddress::parse);
     }
