@@ -182,7 +182,7 @@ public final class LeaseCommands {
         }
         ApplyContext at = state.at();
         long nanos = Math.min(decided.getTimeNanos(), at.timeNanos() + AHEAD_NANOS_MAX);
-        Transaction own = new Transaction(state, new ApplyContext(at.index(), at.position(), nanos, at.level()));
+        Transaction own = new Transaction(state, at.with(at.position(), nanos));
         NameOutcome outcome = JournalRules.decide(own, decided, journal.getNextInode(), journal.getId());
         if (outcome.hasRefusal() || JournalRules.digest(outcome) != decided.getDigest()) {
             return false;
@@ -329,7 +329,8 @@ public final class LeaseCommands {
         if (!LeaseTable.isRevoked(journal)) {
             names.leases().heldBy(journal.getId()).forEach(this::release);
             NamesTransaction transaction = new NamesTransaction(state, 0);
-            journal.setRevokedNanos(Math.max(1, transaction.now()));
+            journal.setRevokedNanos(Math.max(1, transaction.now()))
+                    .setRevokedElapsedNanos(state.at().elapsedNanos());
             transaction.namespace().setJournals(transaction.namespace().getJournals() - 1);
             transaction.flush();
         }
@@ -368,9 +369,11 @@ public final class LeaseCommands {
 
     private JournalReply finish(NamesTransaction transaction, int newJournals) {
         NamespaceRecord.Builder namespace = transaction.namespace();
+        long earlierNanos =
+                state.at().isFromWrongClock(namespace.getJournalTimeNanos()) ? 0 : namespace.getJournalTimeNanos();
         namespace
                 .setJournals(namespace.getJournals() + newJournals)
-                .setJournalTimeNanos(Math.max(namespace.getJournalTimeNanos(), latestNanos));
+                .setJournalTimeNanos(Math.max(earlierNanos, latestNanos));
         transaction.flush();
         return JournalReply.newBuilder()
                 .setJournal(journal)

@@ -35,6 +35,7 @@ import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.StampedNameOperation;
 import io.dbfs.proto.UnlinkOperation;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -55,18 +56,28 @@ final class NamesFixture implements AutoCloseable {
     private int uid = 1000;
     private int gid = 100;
     private long now;
+    private Duration clockAhead = Duration.ZERO;
 
     NamesFixture() {
         this(FeatureLevel.NEWEST);
     }
 
     NamesFixture(int featureLevel) {
-        group = new LocalGroup(machine, store, () -> Instant.ofEpochSecond(0, store.appliedIndex() + 1), featureLevel);
+        group = new LocalGroup(
+                machine,
+                store,
+                () -> Instant.ofEpochSecond(0, store.appliedIndex() + 1).plus(clockAhead),
+                featureLevel);
         // The first command creates the root directory.
         apply(
                 NamesCommand.newBuilder().setConfirmReleased(ConfirmReleasedCommand.getDefaultInstance()),
                 NameOutcome.class);
         now = store.appliedIndex();
+    }
+
+    /** Makes the leader's clock wrong, or right again. */
+    void setClockAhead(Duration ahead) {
+        clockAhead = ahead;
     }
 
     /** Finalizes an upgrade. */

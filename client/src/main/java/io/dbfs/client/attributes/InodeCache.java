@@ -150,8 +150,8 @@ public final class InodeCache implements ContentsCache {
         if ((stamp < loss) != (old.stamp() < loss)) {
             return stamp < loss;
         }
-        long before = old.identity().ctimeNanos();
-        return before > received.ctimeNanos() || (before == received.ctimeNanos() && old.stamp() > stamp);
+        int age = received.compareAge(old.identity());
+        return age < 0 || (age == 0 && old.stamp() > stamp);
     }
 
     /** Caches what the home cluster returned to a request made at {@code stamp}. Ignored when the inode is not cached. */

@@ -36,6 +36,7 @@ final class RemovedInode {
                 nanos(change.atime(), last.atimeNanos(), nowNanos),
                 nanos(change.mtime(), last.mtimeNanos(), nowNanos),
                 Math.max(nowNanos, last.ctimeNanos()),
+                last.ctimeSteps(),
                 last.birthNanos(),
                 last.homeCluster(),
                 last.hasXattrs(),

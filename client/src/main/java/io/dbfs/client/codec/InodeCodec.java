@@ -28,6 +28,7 @@ public final class InodeCodec {
                 inode.getAtimeNanos(),
                 inode.getMtimeNanos(),
                 inode.getCtimeNanos(),
+                inode.getCtimeSteps(),
                 inode.getBirthNanos(),
                 home == 0 ? null : new ClusterId(home),
                 inode.getHasXattrs(),

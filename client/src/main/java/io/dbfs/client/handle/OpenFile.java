@@ -66,7 +66,7 @@ public final class OpenFile {
 
     public void update(Identity received) {
         // An outdated identity has the later ctime if its change was lost with a directory lease.
-        if (identityOutdated || received.ctimeNanos() >= identity.ctimeNanos()) {
+        if (identityOutdated || received.compareAge(identity) >= 0) {
             identity = received;
             identityOutdated = false;
             // An unnamed file can be linked later.

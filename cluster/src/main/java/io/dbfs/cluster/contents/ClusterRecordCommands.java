@@ -44,7 +44,7 @@ final class ClusterRecordCommands {
                 .setRestored(true);
     }
 
-    /** @param now time of the command, in nanoseconds since the epoch */
+    /** @param now the log's elapsed time */
     static void voidBelow(ContentsState state, VoidChunks command, long now) {
         if (state.cluster().getRestored()) {
             state.cluster().setRestored(false).setVoidAfterNanos(now + UNKNOWN_KEPT_NANOS);

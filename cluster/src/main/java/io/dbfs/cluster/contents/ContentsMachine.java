@@ -103,7 +103,7 @@ public final class ContentsMachine implements StateMachine {
             }
             case FORM_CLUSTER -> ClusterRecordCommands.form(state, command.getFormCluster());
             case SET_SPREAD -> ClusterRecordCommands.setSpread(state, command.getSetSpread());
-            case VOID_CHUNKS -> ClusterRecordCommands.voidBelow(state, command.getVoidChunks(), at.timeNanos());
+            case VOID_CHUNKS -> ClusterRecordCommands.voidBelow(state, command.getVoidChunks(), at.elapsedNanos());
             case SET_NODE_STATE -> NodeCommands.setState(state, command.getSetNodeState());
             case SET_MAINTENANCE -> NodeCommands.setMaintenance(state, command.getSetMaintenance());
             case SET_ZONE -> NodeCommands.setZone(state, command.getSetZone());

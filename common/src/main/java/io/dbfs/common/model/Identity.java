@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param atimeNanos of a regular file, the initial one, valid until the first write
  * @param mtimeNanos as {@code atimeNanos}
  * @param ctimeNanos when the identity last changed; a regular file's ctime is the later of this and its contents'
+ * @param ctimeSteps how often its ctime has gone back, because a clock was corrected
  * @param birthNanos creation time; 0 if unknown
  * @param homeCluster of a regular file, the cluster that owns its contents, otherwise null; see {@link #home}
  * @param hasCapability it has the xattr security.capability, which writes, truncation and changes of owner remove
@@ -37,6 +38,7 @@ public record Identity(
         long atimeNanos,
         long mtimeNanos,
         long ctimeNanos,
+        int ctimeSteps,
         long birthNanos,
         @Nullable ClusterId homeCluster,
         boolean hasXattrs,
@@ -58,6 +60,13 @@ public record Identity(
         if (homeCluster != null && type != InodeType.REGULAR) {
             throw new IllegalArgumentException("home cluster of " + inode + ", a " + type + ": " + homeCluster);
         }
+    }
+
+    /** Negative if this is an earlier version of the inode than the other one; 0 if their ctimes do not tell. */
+    public int compareAge(Identity other) {
+        return ctimeSteps != other.ctimeSteps
+                ? Integer.compareUnsigned(ctimeSteps, other.ctimeSteps)
+                : Long.compare(ctimeNanos, other.ctimeNanos);
     }
 
     public boolean isRegular() {
@@ -99,6 +108,7 @@ public record Identity(
                 atimeNanos,
                 mtimeNanos,
                 ctimeNanos,
+                ctimeSteps,
                 birthNanos,
                 homeCluster,
                 hasXattrs,

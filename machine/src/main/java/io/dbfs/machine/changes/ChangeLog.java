@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Writes the change log, in the same commit as the changes themselves. Every replica has the same one: what is deleted is decided by
- * the log's time.
+ * the log's elapsed time.
  */
 public final class ChangeLog {
     /** Three days and 256 MiB, about two million changes. */
@@ -36,13 +36,13 @@ public final class ChangeLog {
     /**
      * Appends what was published to a transaction.
      *
-     * @param previousNanos time of the entry before; 0 if the log begins with this one
+     * @param previousNanos elapsed time of the entry before; 0 if the log begins with this one
      * @param bytes of all changes since the log began
      * @return {@code bytes} with those of this entry
      */
     public static long append(Transaction into, long previousNanos, long bytes) {
         long now = into.at().timeNanos();
-        long minute = now / NANOS_PER_MINUTE;
+        long minute = into.at().elapsedNanos() / NANOS_PER_MINUTE;
         boolean begins = previousNanos == 0;
         if (begins) {
             putLog(into, now);
@@ -67,7 +67,7 @@ public final class ChangeLog {
      */
     public static void restart(Transaction into, long id, long bytes) {
         putLog(into, id);
-        putMinute(into, into.at().timeNanos() / NANOS_PER_MINUTE, bytes);
+        putMinute(into, into.at().elapsedNanos() / NANOS_PER_MINUTE, bytes);
     }
 
     private static void putLog(Transaction into, long id) {
@@ -83,6 +83,7 @@ public final class ChangeLog {
         ChangeMinute begun = ChangeMinute.newBuilder()
                 .setFirstIndex(into.at().index())
                 .setBytesBefore(bytes)
+                .setTimeNanos(hasElapsedTime(into) ? into.at().timeNanos() : 0)
                 .build();
         ChangeTables.MINUTES.put(into, minute, begun);
     }
@@ -105,21 +106,31 @@ public final class ChangeLog {
                 return;
             }
             if (begun.get(i + 1).getBytesBefore() > begun.get(i).getBytesBefore()) {
-                recordDeletion(into, minutes.get(i));
+                recordDeletion(
+                        into,
+                        Math.min(
+                                timeOf(minutes.get(i), begun.get(i)) + NANOS_PER_MINUTE,
+                                timeOf(minutes.get(i + 1), begun.get(i + 1))));
             }
             ChangeTables.MINUTES.delete(into, minutes.get(i));
             ChangeTables.SETS.deleteAll(into, new Place(minutes.get(i), 0), 1);
         }
     }
 
-    private static void recordDeletion(Transaction into, long minute) {
+    /** When a minute began, in nanoseconds since the epoch. */
+    static long timeOf(long minute, ChangeMinute begun) {
+        return begun.getTimeNanos() != 0 ? begun.getTimeNanos() : minute * NANOS_PER_MINUTE;
+    }
+
+    private static boolean hasElapsedTime(Transaction into) {
+        return into.at().level() >= FeatureLevel.RELEASE_0_3;
+    }
+
+    private static void recordDeletion(Transaction into, long beforeNanos) {
         if (into.at().level() >= FeatureLevel.RELEASE_0_3) {
             ChangeLogRecord log = ChangeTables.LOG.get(into).orElseThrow();
             ChangeTables.LOG.put(
-                    into,
-                    log.toBuilder()
-                            .setDeletedBeforeNanos((minute + 1) * NANOS_PER_MINUTE)
-                            .build());
+                    into, log.toBuilder().setDeletedBeforeNanos(beforeNanos).build());
         }
     }
 
@@ -129,10 +140,11 @@ public final class ChangeLog {
 
     /** The first index that a consumer has still to read; deletes expired pins. */
     private static long firstPinned(Transaction into) {
-        long now = into.at().timeNanos();
+        long now = into.at().elapsedNanos();
         long first = Long.MAX_VALUE;
         for (ChangePin pin : ChangeLogReader.pins(into)) {
-            if (pin.getExpiresNanos() <= now) {
+            long expires = pin.getExpiresElapsedNanos() != 0 ? pin.getExpiresElapsedNanos() : pin.getExpiresNanos();
+            if (expires <= now) {
                 ChangeTables.PINS.delete(into, pin.getNameBytes());
             } else {
                 first = Math.min(first, pin.getIndex() + 1);
@@ -146,10 +158,12 @@ public final class ChangeLog {
             ChangeTables.PINS.delete(into, request.getNameBytes());
             return;
         }
+        long lifetime = request.getMinutes() * NANOS_PER_MINUTE;
         ChangePin pin = ChangePin.newBuilder()
                 .setName(request.getName())
                 .setIndex(request.getAfter().getIndex())
-                .setExpiresNanos(into.at().timeNanos() + request.getMinutes() * NANOS_PER_MINUTE)
+                .setExpiresNanos(into.at().timeNanos() + lifetime)
+                .setExpiresElapsedNanos(hasElapsedTime(into) ? into.at().elapsedNanos() + lifetime : 0)
                 .build();
         ChangeTables.PINS.put(into, request.getNameBytes(), pin);
     }

@@ -16,11 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 
 /** Reads the change log as of one view. Used by one thread. */
 public final class ChangeLogReader {
-    private static final long NANOS_PER_MINUTE = TimeUnit.MINUTES.toNanos(1);
 
     private final StateView view;
     private final ChangeLogRecord log;
@@ -82,7 +80,7 @@ public final class ChangeLogReader {
         long keptSince = log.getDeletedBeforeNanos();
         if (keptSince == 0 && first.begun.getBytesBefore() > 0) {
             // A restore or an earlier release has deleted changes without recording their time.
-            keptSince = first.number * NANOS_PER_MINUTE;
+            keptSince = ChangeLog.timeOf(first.number, first.begun);
         }
         if (timeNanos < keptSince) {
             throw new FsException(Errno.ERANGE, "changes since that time have been deleted");
@@ -147,7 +145,14 @@ public final class ChangeLogReader {
     /** The position before the first change at or after a time; the newest one if there is none. */
     public ChangePosition at(long timeNanos) {
         long[] index = {view.index()};
-        Place from = new Place(timeNanos / NANOS_PER_MINUTE, 0);
+        // From the oldest minute on, because times are not in order if a clock was corrected.
+        long[] minute = {0};
+        ChangeTables.MINUTES.scan(view, (number, begun) -> {
+            boolean before = ChangeLog.timeOf(number, begun) < timeNanos;
+            minute[0] = before ? number : minute[0];
+            return before;
+        });
+        Place from = new Place(minute[0], 0);
         ChangeTables.SETS.scan(view, from, 0, (place, set) -> {
             boolean before = lastOf(set).getTimeNanos() < timeNanos;
             if (!before) {

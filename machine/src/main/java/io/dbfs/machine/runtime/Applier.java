@@ -48,8 +48,8 @@ public final class Applier {
      */
     public <R> R apply(long index, LogEntry<R> entry) {
         LogState before = LogState.of(view);
-        long timeNanos = Math.max(entry.timeNanos(), before.timeNanos());
-        Transaction changes = new Transaction(view, new ApplyContext(index, 0, timeNanos, before.level()));
+        ApplyContext at = before.next(index, entry.timeNanos());
+        Transaction changes = new Transaction(view, at);
         CommandProcessor processor = new CommandProcessor(machine, before);
         R result = entry.apply(changes, processor);
         if (!processor.hasDecided()) {
@@ -57,7 +57,8 @@ public final class Applier {
             return result;
         }
         int level = entry instanceof LevelEntry raised ? raised.level() : before.level();
-        new LogState(timeNanos, level, appendToChangeLog(changes, before, level)).store(changes);
+        new LogState(at.timeNanos(), at.elapsedNanos(), level, appendToChangeLog(changes, before, level))
+                .store(changes);
         store.commit(index, changes.mutations());
         featureLevel = level;
         return result;
@@ -67,7 +68,7 @@ public final class Applier {
         if (level == FeatureLevel.FIRST) {
             return 0;
         }
-        long previousNanos = before.level() == FeatureLevel.FIRST ? 0 : before.timeNanos();
+        long previousNanos = before.level() == FeatureLevel.FIRST ? 0 : before.elapsedNanos();
         return ChangeLog.append(changes, previousNanos, before.changeBytes());
     }
 }

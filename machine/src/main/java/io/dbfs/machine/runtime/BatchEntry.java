@@ -88,8 +88,7 @@ public record BatchEntry<O>(long timeNanos, BatchCommand<O> batch) implements Lo
         long nanos = 0;
         for (Item<O> item : batch.items()) {
             nanos = Math.max(nanos, item.timeNanos() == 0 ? at.timeNanos() : item.timeNanos());
-            Transaction own =
-                    new Transaction(changes, new ApplyContext(at.index(), outcomes.size(), nanos, at.level()));
+            Transaction own = new Transaction(changes, at.with(outcomes.size(), nanos));
             Optional<O> outcome = processor.process(own, item.proposal());
             if (item.predicted().isPresent() && !item.predicted().equals(outcome)) {
                 return new BatchCommand.Outcome<>(outcomes, outcome);

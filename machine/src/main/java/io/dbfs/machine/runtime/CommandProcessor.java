@@ -45,7 +45,7 @@ final class CommandProcessor {
     private <O> O decide(Transaction changes, Proposal<O> proposal) {
         O outcome = machine.decide(changes, proposal.command());
         if (!decided) {
-            IdempotencyTable.expireIdleClients(changes, before.timeNanos());
+            IdempotencyTable.expireIdleClients(changes, before.elapsedNanos());
         }
         decided = true;
         return outcome;

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Each client has a low watermark: outcomes below it have expired. It follows the client's acknowledgements, and is at most
  * {@link #OUTCOMES_MAX} below the newest sequence number, which bounds the table and allows outcomes to be deleted by number,
- * without a search. A client without commands for {@link #CLIENT_TTL_MINUTES} of log time is removed.
+ * without a search. A client without commands for {@link #CLIENT_TTL_MINUTES} of elapsed log time is removed.
  */
 final class IdempotencyTable {
     /** Maximum number of outcomes per client. */
@@ -45,7 +45,7 @@ final class IdempotencyTable {
     static void store(Transaction into, Proposal<?> proposal, Optional<ClientRecord> previous, byte[] outcome) {
         long client = proposal.client();
         long sequence = proposal.sequence();
-        long minute = into.at().timeNanos() / NANOS_PER_MINUTE;
+        long minute = into.at().elapsedNanos() / NANOS_PER_MINUTE;
         long requested = Math.max(proposal.acknowledgedBelow(), sequence - OUTCOMES_MAX + 1);
         long oldFloor = previous.map(ClientRecord::floor).orElse(requested);
         long floor = Math.max(oldFloor, requested);
@@ -67,7 +67,7 @@ final class IdempotencyTable {
 
     /** Removes idle clients, at most once a minute. */
     static void expireIdleClients(Transaction into, long previousNanos) {
-        long minute = into.at().timeNanos() / NANOS_PER_MINUTE;
+        long minute = into.at().elapsedNanos() / NANOS_PER_MINUTE;
         if (minute == previousNanos / NANOS_PER_MINUTE) {
             return;
         }

@@ -32,8 +32,8 @@ public record LevelEntry(long timeNanos, int level) implements LogEntry<Integer>
         if (level <= at.level()) {
             return at.level();
         }
-        Transaction raised =
-                new Transaction(changes, new ApplyContext(at.index(), at.position(), at.timeNanos(), level));
+        Transaction raised = new Transaction(
+                changes, new ApplyContext(at.index(), at.position(), at.timeNanos(), at.elapsedNanos(), level));
         processor.upgrade(raised, at.level());
         raised.mergeInto(changes);
         return level;

@@ -23,7 +23,8 @@ public final class RestoredState {
         StateView view = store.live();
         LogState last = LogState.of(view);
         long restoredIndex = index + StateMachine.RESTORE_GAP;
-        Transaction changes = new Transaction(view, new ApplyContext(restoredIndex, 0, last.timeNanos(), last.level()));
+        Transaction changes = new Transaction(
+                view, new ApplyContext(restoredIndex, 0, last.timeNanos(), last.elapsedNanos(), last.level()));
         if (last.level() > FeatureLevel.FIRST) {
             ChangeLog.restart(changes, logId, last.changeBytes());
         }

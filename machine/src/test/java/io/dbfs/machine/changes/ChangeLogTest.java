@@ -105,6 +105,27 @@ final class ChangeLogTest {
     }
 
     @Test
+    void aClockThatJumpsAheadDeletesNothingAndRetentionGoesOnAfterItsCorrection() {
+        retain(ChangeRetention.newBuilder().setMinutes(100).setBytes(1 << 20).build());
+        change();
+        now = now.plus(Duration.ofDays(365));
+        change();
+        now = now.minus(Duration.ofDays(365)).plusSeconds(90);
+        Instant corrected = now;
+        change();
+        assertEquals(List.of(1L, 2L, 3L), after(oldest()));
+        assertEquals(List.of(2L, 3L), after(at(corrected)), "no change since then is missed");
+
+        for (int step = 0; step < 11; step++) {
+            now = now.plus(Duration.ofMinutes(10));
+            idle();
+        }
+        change();
+
+        assertEquals(List.of(4L), after(oldest()));
+    }
+
+    @Test
     void aTimeIsRefusedOnlyIfChangesSinceThenHaveBeenDeleted() {
         retain(TEN_MINUTES);
         change();

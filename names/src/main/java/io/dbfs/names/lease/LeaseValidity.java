@@ -1,52 +1,35 @@
 package io.dbfs.names.lease;
 
+import io.dbfs.common.SuspendDetector;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/**
- * How long a mount may use its leases. The monotonic clock stands still while a host is suspended, so a jump of the wall clock ahead of it
- * ends that time too. A clock that was only set costs one renewal. Not thread-safe.
- */
+/** How long a mount may use its leases. A suspend of its host ends that time too. Not thread-safe. */
 final class LeaseValidity {
-    /** Well below the time between the end of {@link LeaseTimes#HOLD} and a revocation. */
-    private static final long JUMP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
     private final LongSupplier nanoTime;
-    private final LongSupplier wallNanos;
-    private long wallAheadNanos;
+    private final SuspendDetector suspends;
     private long untilNanos;
-    private OptionalLong resumedNanos = OptionalLong.empty();
+    private OptionalLong resumeBeforeRenewal = OptionalLong.empty();
 
     LeaseValidity(LongSupplier nanoTime, LongSupplier wallNanos) {
         this.nanoTime = nanoTime;
-        this.wallNanos = wallNanos;
+        suspends = new SuspendDetector(nanoTime, wallNanos);
         untilNanos = nanoTime.getAsLong();
-        wallAheadNanos = wallNanos.getAsLong() - untilNanos;
     }
 
     /** Not positive: others may have the leases by now. */
     long leftNanos() {
-        long now = nanoTime.getAsLong();
-        noticeSuspend(now);
-        return untilNanos - now;
+        long left = untilNanos - nanoTime.getAsLong();
+        return suspends.lastResume().equals(resumeBeforeRenewal) ? left : Math.min(0, left);
     }
 
     /** A renewal was answered that had first been sent at this time of the monotonic clock. */
     void renewed(long sentNanos) {
-        noticeSuspend(nanoTime.getAsLong());
         long until = sentNanos + LeaseTimes.HOLD.toNanos();
-        if (sentNanos - resumedNanos.orElse(sentNanos) >= 0 && until - untilNanos > 0) {
+        OptionalLong resume = suspends.lastResume();
+        if (sentNanos - resume.orElse(sentNanos) >= 0 && until - untilNanos >= 0) {
             untilNanos = until;
+            resumeBeforeRenewal = resume;
         }
-    }
-
-    private void noticeSuspend(long nowNanos) {
-        long ahead = wallNanos.getAsLong() - nowNanos;
-        if (ahead - wallAheadNanos > JUMP_NANOS) {
-            resumedNanos = OptionalLong.of(nowNanos);
-            untilNanos = nowNanos;
-        }
-        wallAheadNanos = ahead;
     }
 }

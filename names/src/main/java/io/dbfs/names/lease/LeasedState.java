@@ -82,7 +82,7 @@ final class LeasedState implements StateReader {
 
     /** Begins changes at this time. Their position in the log matters only to records that are not kept here. */
     Transaction begin(long timeNanos) {
-        return new Transaction(this, new ApplyContext(1, 0, timeNanos, FeatureLevel.LOCAL_DECISIONS));
+        return new Transaction(this, new ApplyContext(1, 0, timeNanos, FeatureLevel.RELEASE_0_3));
     }
 
     void commit(Transaction changes) {

@@ -1,11 +1,12 @@
 package io.dbfs.names.lease;
 
+import io.dbfs.machine.ApplyContext;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
  * The supernode's time as a mount knows it. That is the mount's wall clock while replies agree with it: writes get their times from
- * there, and a chmod(2) must have a later one than the write before it. Otherwise it is a lower bound. Never goes back. Not thread-safe. */
+ * there, and a chmod(2) must have a later one than the write before it. Otherwise it is a lower bound. Only goes back if that clock is corrected by minutes. Not thread-safe. */
 final class SupernodeClock {
     /** This host's clock may be faster by one part in this many. */
     private static final int DRIFT = 1_000;
@@ -38,7 +39,8 @@ final class SupernodeClock {
             reportedNanos = epochNanos;
             receivedNanos = nanoTime.getAsLong();
         }
-        latestNanos = Math.max(latestNanos, epochNanos);
+        latestNanos =
+                ApplyContext.isClockStep(latestNanos, epochNanos) ? epochNanos : Math.max(latestNanos, epochNanos);
     }
 
     /** The request whose reply was just {@link #reported} had been sent at {@code sentNanos}, by the monotonic clock. */

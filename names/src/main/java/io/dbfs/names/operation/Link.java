@@ -29,7 +29,7 @@ public record Link(LinkOperation request) implements Operation {
             Orphans.adopt(transaction, id);
         }
         Inode.Builder inode = transaction.edit(id);
-        inode.setLinkCount(inode.getLinkCount() + 1).setCtimeNanos(transaction.now());
+        transaction.updateCtime(inode).setLinkCount(inode.getLinkCount() + 1);
         transaction.addEntry(parent, name, inode.build());
         PublishedChanges.named(transaction, parent, name, inode);
         return Result.of(inode);

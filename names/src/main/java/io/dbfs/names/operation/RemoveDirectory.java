@@ -37,7 +37,7 @@ public record RemoveDirectory(RemoveDirectoryOperation request) implements Opera
         if (directory.getSize() != 0) {
             throw new FsException(Errno.ENOTEMPTY);
         }
-        directory.setLinkCount(0).setCtimeNanos(transaction.now());
+        transaction.updateCtime(directory).setLinkCount(0);
         Inode last = directory.build();
         Orphans.abandon(transaction, last, last.getParent());
         return last;

@@ -117,7 +117,7 @@ public record Rename(RenameOperation request, Caller caller) implements Operatio
 
     private static Inode.Builder moveInode(
             NamesTransaction transaction, EntryRecord entry, Inode.Builder parent, Inode.Builder newParent) {
-        Inode.Builder inode = transaction.edit(new InodeId(entry.getInode())).setCtimeNanos(transaction.now());
+        Inode.Builder inode = transaction.updateCtime(transaction.edit(new InodeId(entry.getInode())));
         NameIndex.move(transaction, inode, parent.getId(), entry.getCookie(), newParent.getId());
         if (isDirectory(entry)) {
             inode.setParent(newParent.getId());

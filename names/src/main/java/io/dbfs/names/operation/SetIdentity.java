@@ -39,7 +39,7 @@ public record SetIdentity(SetIdentityOperation request) implements Operation {
             AccessLists.changeMode(transaction, inode, request.getMode() & PERMISSIONS);
         }
         changeTimes(inode, transaction.now());
-        inode.setCtimeNanos(transaction.now());
+        transaction.updateCtime(inode);
         PublishedChanges.attributes(transaction, inode);
         return Result.of(inode);
     }

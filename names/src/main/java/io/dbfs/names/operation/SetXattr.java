@@ -44,7 +44,7 @@ public record SetXattr(SetXattrOperation request) implements Operation {
             NamesTables.XATTRS.delete(transaction.state(), Name.of(id, name));
         }
         Capability.updateFlags(inode, xattrs);
-        inode.setCtimeNanos(transaction.now());
+        transaction.updateCtime(inode);
         PublishedChanges.xattrs(transaction, inode);
         return Result.of(inode);
     }

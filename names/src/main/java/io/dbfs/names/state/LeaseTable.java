@@ -83,14 +83,15 @@ public final class LeaseTable {
         return journal.getRevokedNanos() != 0;
     }
 
-    /** The revoked journals that are too old or too many to be kept, at this time since the epoch. */
+    /** The revoked journals that are too old or too many to be kept, at this elapsed time of the log. */
     public List<JournalState> abandonedJournals(long nowNanos) {
         List<JournalState> newestFirst = journals().stream()
                 .filter(LeaseTable::isRevoked)
-                .sorted(Comparator.comparingLong(JournalState::getRevokedNanos).reversed())
+                .sorted(Comparator.comparingLong(JournalState::getRevokedElapsedNanos)
+                        .reversed())
                 .toList();
         long kept = newestFirst.stream()
-                .filter(journal -> nowNanos - journal.getRevokedNanos() <= REVOKED_RETENTION.toNanos())
+                .filter(journal -> nowNanos - journal.getRevokedElapsedNanos() <= REVOKED_RETENTION.toNanos())
                 .limit(REVOKED_MAX)
                 .count();
         return newestFirst.subList((int) kept, newestFirst.size());

@@ -10,6 +10,7 @@ import io.dbfs.machine.ApplyContext;
 import io.dbfs.machine.StateReader;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.changes.ChangeLogReader;
+import io.dbfs.machine.runtime.LogState;
 import io.dbfs.machine.table.KeySet;
 import io.dbfs.names.state.NamesTables.Name;
 import io.dbfs.names.state.NamesTables.Pair;
@@ -72,6 +73,11 @@ public final class NamesReader {
         return state.get(NamesTables.NAMESPACE)
                 .map(NamesTables.NAMESPACE_CODEC::decode)
                 .orElse(NamespaceRecord.getDefaultInstance());
+    }
+
+    /** The log's elapsed time as of this state; see {@link ApplyContext#elapsedNanos}. */
+    public long elapsedNanos() {
+        return LogState.of(state).elapsedNanos();
     }
 
     /** Of the change log, see {@link ChangeLogReader}. */

@@ -1,5 +1,6 @@
 package io.dbfs.names.state;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -59,8 +60,8 @@ public final class NamesTransaction {
         this.before = names.namespace();
         this.conflicts = new LeaseConflicts(names.leases(), holder -> holder == journal);
         this.reader = before.getJournals() == 0 ? names : names.observed(conflicts);
-        // A mount's time may be ahead of a new leader's, and caches rely on ctimes that never go back.
-        this.now = journal == LeaseTable.NOBODY
+        // A mount's time may be slightly ahead of a new leader's.
+        this.now = journal == LeaseTable.NOBODY && !state.at().isFromWrongClock(before.getJournalTimeNanos())
                 ? Math.max(state.at().timeNanos(), before.getJournalTimeNanos())
                 : state.at().timeNanos();
         this.namespace = before.toBuilder();
@@ -268,7 +269,16 @@ public final class NamesTransaction {
 
     /** Updates a directory's times after a change of its entries. */
     private void touch(Inode.Builder directory) {
-        directory.setMtimeNanos(now()).setCtimeNanos(now());
+        updateCtime(directory).setMtimeNanos(now());
+    }
+
+    /** Sets an inode's ctime to the time of the command, and returns the inode. */
+    @CanIgnoreReturnValue
+    public Inode.Builder updateCtime(Inode.Builder inode) {
+        if (inode.getCtimeNanos() > now && state.at().level() >= FeatureLevel.RELEASE_0_3) {
+            inode.setCtimeSteps(inode.getCtimeSteps() + 1);
+        }
+        return inode.setCtimeNanos(now);
     }
 
     /** The changed inodes, in the order in which they were first changed. */

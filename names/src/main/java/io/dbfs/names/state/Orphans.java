@@ -29,7 +29,7 @@ public final class Orphans {
      */
     public static Inode dropName(NamesTransaction transaction, InodeId id, long directory) {
         Inode.Builder builder = transaction.edit(id);
-        builder.setLinkCount(builder.getLinkCount() - 1).setCtimeNanos(transaction.now());
+        transaction.updateCtime(builder).setLinkCount(builder.getLinkCount() - 1);
         Inode inode = builder.build();
         if (inode.getLinkCount() == 0) {
             abandon(transaction, inode, directory);

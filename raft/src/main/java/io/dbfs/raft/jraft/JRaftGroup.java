@@ -80,7 +80,7 @@ final class JRaftGroup implements ReplicatedGroup {
         this.leadership = leadership;
         this.clock = clock;
         this.quorum = new QuorumWait(node, (StorageFactory) node.getServiceFactory());
-        this.readBarrier = new ReadBarrier(node, config, leadership, quorum, times.nanoTime());
+        this.readBarrier = new ReadBarrier(node, config, leadership, quorum, times.nanoTime(), clock);
         this.times = times;
     }
 

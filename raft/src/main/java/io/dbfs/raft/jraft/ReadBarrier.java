@@ -3,9 +3,13 @@ package io.dbfs.raft.jraft;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
+import com.alipay.sofa.jraft.option.ReadOnlyOption;
+import io.dbfs.common.SuspendDetector;
+import io.dbfs.common.TimeSource;
 import io.dbfs.common.request.RequestWait;
 import io.dbfs.common.request.ServedRequest;
 import io.dbfs.machine.ReplicatedGroup.Leadership;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -16,6 +20,8 @@ import java.util.function.LongSupplier;
  * <p>With leases, JRaft's answer is cached briefly, which saves a switch to its thread: JRaft's lease ends a tenth of the
  * election timeout before another replica can be elected, and the cache uses a fifth of this margin. This also holds for the
  * early election of a leadership transfer: JRaft steps down before it requests one.
+ *
+ * <p>That lease is measured with the monotonic clock. After a suspend of the host, a quorum is asked until it has run out.
  */
 final class ReadBarrier {
     private static final int PROOF_LIFETIME_DIVISOR = 50;
@@ -30,12 +36,21 @@ final class ReadBarrier {
     private final RequestWait quorum;
     private final LongSupplier nanoTime;
     private final long proofLifetimeNanos;
+    private final long leaseNanos;
+    private final SuspendDetector suspends;
 
     /** When, by {@link #nanoTime}, leadership was last confirmed, and its term. */
     private volatile Proof proof = new Proof(0, -1);
 
     ReadBarrier(
-            Node node, GroupConfig config, LeadershipPublisher leadership, RequestWait quorum, LongSupplier nanoTime) {
+            Node node,
+            GroupConfig config,
+            LeadershipPublisher leadership,
+            RequestWait quorum,
+            LongSupplier nanoTime,
+            InstantSource clock) {
+        this.suspends = new SuspendDetector(nanoTime, () -> TimeSource.epochNanos(clock));
+        this.leaseNanos = config.electionTimeout().toNanos();
         this.node = node;
         this.leadership = leadership;
         this.quorum = quorum;
@@ -51,14 +66,17 @@ final class ReadBarrier {
         }
         long term = current.term();
         long now = nanoTime.getAsLong();
+        if (suspends.wasSuspendedSince(now - leaseNanos)) {
+            return prove(now, term, ReadOnlyOption.ReadOnlySafe);
+        }
         Proof last = proof;
         if (last.term == term && now - last.timeNanos < proofLifetimeNanos && node.isLeader(false)) {
             return CompletableFuture.completedFuture(null);
         }
-        return prove(now, term);
+        return prove(now, term, node.getRaftOptions().getReadOnlyOptions());
     }
 
-    private CompletableFuture<Void> prove(long now, long term) {
+    private CompletableFuture<Void> prove(long now, long term, ReadOnlyOption method) {
         CompletableFuture<Boolean> proven = new CompletableFuture<>();
         ReadIndexClosure answer = new ReadIndexClosure(NO_TIMEOUT) {
             @Override
@@ -71,7 +89,7 @@ final class ReadBarrier {
         };
         ServedRequest.waitFor(RequestWait.until(proven, quorum));
         try {
-            node.readIndex(NO_CONTEXT, answer);
+            node.readIndex(method, NO_CONTEXT, answer);
         } catch (IllegalStateException e) {
             // The node is shutting down.
             proven.complete(false);

@@ -20,6 +20,7 @@ import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.memory.BytesMachine;
 import io.dbfs.raft.jraft.peer.FakePeer;
+import io.dbfs.testing.TestPorts;
 import io.grpc.Attributes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -221,6 +222,65 @@ final class JRaftGroupTest {
             replicas.group(leader).removeMember(added).get(60, TimeUnit.SECONDS);
             assertEquals(
                     List.of(new Member(leader, true)), replicas.group(leader).members());
+        }
+    }
+
+    @Test
+    void aLearnerThatWasRestartedAndPromotedCanWinAnElection() throws Exception {
+        try (TestReplicas replicas = replicas(2)) {
+            replicas.propose(append("k", "v"));
+            String leader = replicas.awaitLeader();
+            String behind = otherThan(leader, replicas);
+            String promoted = TestReplicas.freeAddress();
+            replicas.startEmpty(promoted);
+            replicas.group(leader).addMember(new Member(promoted, false)).get(60, TimeUnit.SECONDS);
+            replicas.awaitSameDigest();
+            replicas.stop(promoted);
+            replicas.startEmpty(promoted);
+            replicas.group(leader).addMember(new Member(promoted, true)).get(60, TimeUnit.SECONDS);
+            replicas.propose(append("k", "w"));
+            replicas.awaitSameDigest();
+            replicas.stop(behind);
+            replicas.propose(append("k", "x"));
+
+            replicas.stopWithoutHandover(leader);
+            replicas.start(behind);
+
+            assertEquals(promoted, replicas.awaitLeader());
+        }
+    }
+
+    @Test
+    void aReplicaInstallsASnapshotFromAnIpv6Address() throws Exception {
+        try (TestReplicas replicas = replicas(0)) {
+            String leader = "[::1]:" + TestPorts.next();
+            String added = "[::1]:" + TestPorts.next();
+            replicas.startAs(leader, List.of(new Member(leader, true)));
+            for (int round = 0; round < 3; round++) {
+                replicas.propose(append("k", "v"));
+                replicas.group(leader).snapshot().get(60, TimeUnit.SECONDS);
+            }
+            replicas.startEmpty(added);
+
+            replicas.group(leader).addMember(new Member(added, false)).get(60, TimeUnit.SECONDS);
+
+            replicas.awaitSameDigest();
+            assertTrue(replicas.wasRestored(added));
+        }
+    }
+
+    @Test
+    void aLeaderThatWasSuspendedDoesNotReadUnderItsOldLease() throws Exception {
+        try (TestReplicas replicas = patientReplicas(ReadMode.LEASE)) {
+            replicas.propose(append("k", "v"));
+            String leader = replicas.awaitLeader();
+            replicas.group(leader).readBarrier().get(60, TimeUnit.SECONDS);
+            replicas.addresses().stream().filter(other -> !other.equals(leader)).forEach(replicas::stop);
+
+            replicas.suspended = Duration.ofMinutes(1);
+
+            assertInstanceOf(
+                    NotLeaderException.class, refusal(replicas.group(leader).readBarrier()));
         }
     }
 

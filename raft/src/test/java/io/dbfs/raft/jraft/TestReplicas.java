@@ -12,6 +12,7 @@ import io.dbfs.machine.StateMachine;
 import io.dbfs.machine.StateView;
 import io.dbfs.raft.DurableKvStore;
 import io.dbfs.raft.backup.BackupReader;
+import io.dbfs.raft.jraft.peer.VoteGate;
 import io.dbfs.raft.rocksdb.RocksKvStore;
 import io.dbfs.raft.rocksdb.RocksOptions;
 import io.dbfs.testing.TestPorts;
@@ -21,7 +22,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -39,7 +40,10 @@ public final class TestReplicas implements AutoCloseable {
     static final Duration ELECTION_TIMEOUT = Duration.ofMillis(400);
     private static final long POLL_NANOS = 2_000_000;
 
-    private final JRaftGroups groups = new JRaftGroups(InstantSource.system(), System::nanoTime);
+    /** How far the wall clock is ahead of the monotonic one, as after a suspend. */
+    volatile Duration suspended = Duration.ZERO;
+
+    private final JRaftGroups groups = new JRaftGroups(() -> Instant.now().plus(suspended), System::nanoTime);
     private final Path root;
     private final StateMachine machine;
     private final ReadMode reads;
@@ -93,6 +97,18 @@ public final class TestReplicas implements AutoCloseable {
         WireServer wire = wires.remove(address);
         if (wire != null) {
             wire.close();
+        }
+    }
+
+    /** A leader that is closed asks a follower to take over, which a crashed one cannot. The followers miss that here. */
+    void stopWithoutHandover(String leader) {
+        List<String> others =
+                addresses().stream().filter(other -> !other.equals(leader)).toList();
+        others.forEach(other -> VoteGate.close("test", other));
+        try {
+            stop(leader);
+        } finally {
+            others.forEach(other -> VoteGate.open("test", other));
         }
     }
 
@@ -239,7 +255,7 @@ public final class TestReplicas implements AutoCloseable {
         groups.close();
     }
 
-    private void startAs(String address, List<Member> initialMembers) throws IOException {
+    void startAs(String address, List<Member> initialMembers) throws IOException {
         Path directory = Files.createDirectories(directory(address));
         GroupConfig config = GroupConfig.of("test", address, initialMembers, directory)
                 .withElectionTimeout(electionTimeout)

@@ -250,7 +250,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
             subscribers.invalidateAll(journal.getSession());
             inBackground(LeaseCommand.newBuilder().setRevoke(journal.getId()), "revoking journal " + journal.getId());
         }
-        namespace.readHere(names -> names.leases().abandonedJournals(TimeSource.epochNanos(clock))).stream()
+        namespace.readHere(names -> names.leases().abandonedJournals(names.elapsedNanos())).stream()
                 .findFirst()
                 .ifPresent(journal -> {
                     LOG.info(

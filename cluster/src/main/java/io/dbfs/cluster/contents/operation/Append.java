@@ -36,7 +36,7 @@ public final class Append {
             attributes.setSize(ExtentMap.end(placed));
         }
         attributes.setMtimeNanos(operation.getTimeNanos());
-        Files.touch(attributes, operation.getTimeNanos());
+        Files.touch(state, attributes, operation.getTimeNanos());
         return Files.save(state, file).setAppendedAt(at).build();
     }
 

@@ -77,7 +77,7 @@ public final class Clone {
             Durability.pending(attributes);
         }
         attributes.setMtimeNanos(operation.getTimeNanos());
-        Files.touch(attributes, operation.getTimeNanos());
+        Files.touch(state, attributes, operation.getTimeNanos());
         target.cut(to, to + done);
         for (ExtentRecord piece : pieces) {
             long start = piece.getExtent().getOffset();

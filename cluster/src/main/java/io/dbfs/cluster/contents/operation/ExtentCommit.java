@@ -46,7 +46,7 @@ public final class ExtentCommit {
         if (operation.hasSetAtimeNanos()) {
             attributes.setAtimeNanos(operation.getSetAtimeNanos());
         }
-        Files.touch(attributes, operation.getTimeNanos());
+        Files.touch(state, attributes, operation.getTimeNanos());
         return Files.save(state, file).build();
     }
 

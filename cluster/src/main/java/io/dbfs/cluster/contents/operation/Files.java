@@ -59,9 +59,11 @@ public final class Files {
         attributes.setVersion(attributes.getVersion() + 1).clearMirroredVersion();
     }
 
-    /** Updates ctime, which never goes back; {@code timeNanos} is the client's clock. */
-    static void touch(FileAttributes.Builder attributes, long timeNanos) {
-        attributes.setCtimeNanos(Math.max(attributes.getCtimeNanos(), timeNanos));
+    /** Updates ctime, which only goes back if it was set by a clock that was far ahead; {@code timeNanos} is the client's clock. */
+    static void touch(ContentsState state, FileAttributes.Builder attributes, long timeNanos) {
+        long before = attributes.getCtimeNanos();
+        attributes.setCtimeNanos(
+                state.changes().at().isFromWrongClock(before) ? timeNanos : Math.max(before, timeNanos));
     }
 
     /** Stores the record, publishes the change to the change log, and returns the attributes. */

@@ -25,7 +25,7 @@ public final class SetContents {
             attributes.setMtimeNanos(operation.getTimeNanos());
         }
         setTimes(attributes, operation);
-        Files.touch(attributes, operation.getTimeNanos());
+        Files.touch(state, attributes, operation.getTimeNanos());
         return Files.save(state, file).build();
     }
 

@@ -2,6 +2,7 @@ package io.dbfs.cluster.leader.group;
 
 import com.google.protobuf.MessageLite;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.common.TimeSource;
 import io.dbfs.common.rpc.Refusals;
 import io.dbfs.machine.BatchCommand;
 import io.dbfs.machine.FeatureLevel;
@@ -41,8 +42,10 @@ public final class ContentsGroup {
     /** {@code nanoClock}: monotonic clock, in nanoseconds. */
     public ContentsGroup(ReplicatedGroup group, LongSupplier nanoClock) {
         this.group = group;
-        this.serving =
-                new ServingLease(nanoClock, () -> readNow(ContentsView::cluster).getDuty());
+        this.serving = new ServingLease(
+                nanoClock,
+                TimeSource.SYSTEM::epochNanos,
+                () -> readNow(ContentsView::cluster).getDuty());
         group.addListener(now -> serving.reset());
     }
 

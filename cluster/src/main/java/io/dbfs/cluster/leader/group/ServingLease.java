@@ -1,5 +1,6 @@
 package io.dbfs.cluster.leader.group;
 
+import io.dbfs.common.SuspendDetector;
 import io.dbfs.proto.ClusterDuty;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,20 +19,29 @@ public final class ServingLease {
     private volatile @Nullable ClusterDuty duty;
 
     private volatile long untilNanos;
+
+    /** When the last renewal was requested. */
+    private volatile long renewedNanos;
+
+    private final SuspendDetector suspends;
     /** Counts the calls of {@link #reset}. */
     private final AtomicLong resets = new AtomicLong();
 
     /** {@code recorded}: the duty in the cluster's state; the default instance if it belongs to no pair. */
-    ServingLease(LongSupplier nanoClock, Supplier<ClusterDuty> recorded) {
+    ServingLease(LongSupplier nanoClock, LongSupplier wallNanos, Supplier<ClusterDuty> recorded) {
         this.nanoClock = nanoClock;
         this.recorded = recorded;
+        this.suspends = new SuspendDetector(nanoClock, wallNanos);
         this.untilNanos = nanoClock.getAsLong();
     }
 
     /** Whether clients may be served now. */
     public boolean isValid() {
         ClusterDuty now = duty();
-        return now.getEpoch() == 0 || (now.getServes() && untilNanos - nanoClock.getAsLong() > 0);
+        return now.getEpoch() == 0
+                || (now.getServes()
+                        && !suspends.wasSuspendedSince(renewedNanos)
+                        && untilNanos - nanoClock.getAsLong() > 0);
     }
 
     /** The duty in the cluster's state. */
@@ -65,6 +75,7 @@ public final class ServingLease {
     public void renew(ClusterDuty granted, long askedNanos) {
         if (granted.getEpoch() == duty().getEpoch() && granted.getServes()) {
             untilNanos = askedNanos + TimeUnit.MILLISECONDS.toNanos(granted.getLeaseMillis());
+            renewedNanos = askedNanos;
         }
     }
 }

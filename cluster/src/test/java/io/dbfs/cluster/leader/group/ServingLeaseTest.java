@@ -14,8 +14,9 @@ class ServingLeaseTest {
     private static final long SECOND = 1_000_000_000;
 
     private long nanos;
+    private long suspendedNanos;
     private ClusterDuty recorded = SERVES;
-    private final ServingLease lease = new ServingLease(() -> nanos, () -> recorded);
+    private final ServingLease lease = new ServingLease(() -> nanos, () -> nanos + suspendedNanos, () -> recorded);
 
     @Test
     void aClusterThatIsCutOffStops() {
@@ -25,6 +26,16 @@ class ServingLeaseTest {
         assertTrue(lease.isValid());
         nanos = 10 * SECOND;
         assertFalse(lease.isValid());
+    }
+
+    @Test
+    void aSuspendOfTheHostEndsTheLease() {
+        lease.renew(GRANTED, 0);
+        nanos = SECOND;
+        suspendedNanos = 60 * SECOND;
+        assertFalse(lease.isValid());
+        lease.renew(GRANTED, nanos);
+        assertTrue(lease.isValid());
     }
 
     @Test
