@@ -11,6 +11,7 @@ import io.dbfs.machine.StateMachine;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
+import io.dbfs.machine.runtime.LogState;
 import io.dbfs.machine.runtime.RestoredState;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.FormCluster;
@@ -67,11 +68,20 @@ final class RestoredContentsTest {
     }
 
     @Test
+    void aClockThatJumpsAheadDeletesNoUnknownChunks() {
+        assertEquals(0, voidBelow(500));
+        now = now.plus(Duration.ofDays(365));
+        assertEquals(0, voidBelow(500));
+    }
+
+    @Test
     void unknownChunksAreKeptForAWeek() {
         assertEquals(0, voidBelow(500));
-        now = now.plus(Duration.ofDays(7)).minusSeconds(1);
-        assertEquals(0, voidBelow(500));
-        now = now.plusSeconds(1);
+        Instant end = now.plus(Duration.ofDays(7));
+        while (now.isBefore(end)) {
+            assertEquals(0, voidBelow(500));
+            now = now.plus(LogState.ELAPSED_STEP_MAX);
+        }
         assertEquals(500, voidBelow(500));
     }
 }
