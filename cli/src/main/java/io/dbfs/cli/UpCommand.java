@@ -105,7 +105,8 @@ final class UpCommand implements Runnable {
                     Run.UP, plan.mountPoint(), List.of(system.supernode()), data.toString(), log.toString());
             Metrics metrics = new Metrics();
             system.describe(metrics);
-            SupernodeAddresses unused = MountService.start(plan, run, lifetime, metrics);
+            SupernodeAddresses unused = MountService.start(plan, system.mountSecurity(), run, lifetime, metrics);
+            system.awaitCertificates();
             report(system, run, Duration.between(began, clock.instant()), out);
             SystemdNotifier.ready("serving " + plan.mountPoint());
             Background.released();

@@ -57,11 +57,18 @@ public final class MountService {
      */
     public static SupernodeAddresses start(MountPlan plan, Run run, ShutdownSequence lifetime, Metrics metrics)
             throws IOException {
+        return start(plan, security(plan), run, lifetime, metrics);
+    }
+
+    /** As {@link #start(MountPlan, Run, ShutdownSequence, Metrics)}, with the given protection instead of the plan's. */
+    public static SupernodeAddresses start(
+            MountPlan plan, TransportSecurity protection, Run run, ShutdownSequence lifetime, Metrics metrics)
+            throws IOException {
         Rehearsal.start();
-        lifetime.add("metrics", MetricsEndpoint.start(plan.metrics(), security(plan), metrics));
+        lifetime.add("metrics", MetricsEndpoint.start(plan.metrics(), protection, metrics));
         ProcessMetrics.describe(metrics);
         Metrics own = metrics.with("role", Role.MOUNT.text());
-        TransportSecurity security = security(plan).identified();
+        TransportSecurity security = protection.identified();
         DbfsFileSystem fileSystem = lifetime.add("write-back", connect(plan, security, own));
         if (plan.security().isPresent()) {
             SecurityDirectory host = new SecurityDirectory(plan.security().get());

@@ -27,6 +27,10 @@ final class SystemCalls {
 
         int getegid();
 
+        int getpwuid_r(int uid, Pointer entry, Pointer strings, long length, Pointer found);
+
+        int getgrouplist(Pointer name, int group, int[] groups, int[] count);
+
         int getrusage(int who, Pointer usage);
 
         int open(String path, int flags);

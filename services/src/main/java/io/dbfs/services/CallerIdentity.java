@@ -4,8 +4,12 @@ import com.google.common.base.Suppliers;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.rpc.RecheckedStream;
+import io.dbfs.common.security.CallerAttributes;
 import io.dbfs.common.security.Callers;
+import io.dbfs.common.security.LocalUser;
 import io.dbfs.common.security.PeerIdentity;
+import io.dbfs.natives.NativeException;
+import io.dbfs.natives.UserDatabase;
 import io.dbfs.services.path.ServiceUser;
 import io.dbfs.services.user.UserDirectory;
 import io.grpc.Context;
@@ -27,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * Decides who calls, before a service sees a message: the user of the token that the request shows, or of the caller's certificate.
  * Mounts act for the users of their host, whom the header {@code dbfs-user} names. Where connections are not encrypted it names
  * everybody, and a caller without it is nobody. Asking for a user may block, so that calls have to be served on threads for that.
+ *
+ * <p>In {@code dbfs up}, a caller without credentials is the owner of its socket. The header is ignored unless that is root or the
+ * system's owner.
  */
 public final class CallerIdentity implements ServerInterceptor {
     /** The header of a request with the caller's ids: "uid:gid[,gid...]". */
@@ -54,7 +61,13 @@ public final class CallerIdentity implements ServerInterceptor {
         boolean encrypted = certificate != null || call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null;
         String ids = headers.get(HEADER);
         String authorization = headers.get(AUTHORIZATION);
-        Supplier<ServiceUser> identify = () -> encrypted ? proven(authorization, certificate, ids) : named(ids);
+        LocalUser local = CallerAttributes.localUser(call.getAttributes());
+        Supplier<ServiceUser> identify = () -> {
+            if (local != null && authorization == null) {
+                return local.isPrivileged() && ids != null ? parse(ids) : fromUserDatabase(local);
+            }
+            return encrypted || local != null ? proven(authorization, certificate, ids) : named(ids);
+        };
         Supplier<ServiceUser> caller = Suppliers.memoize(identify::get);
         ServerCallHandler<Q, A> rechecked = RecheckedStream.blockingHandler(next, AccessChecks.of(() -> {
             if (!identify.get().equals(caller.get())) {
@@ -102,6 +115,16 @@ public final class CallerIdentity implements ServerInterceptor {
             case MOUNT -> named(ids);
             case SUPERNODE, NODE, GATEWAY -> throw new FsException(Errno.EACCES, certificate + " has no files");
         };
+    }
+
+    private static ServiceUser fromUserDatabase(LocalUser user) {
+        try {
+            List<Integer> known = UserDatabase.groups(user.uid());
+            List<Integer> groups = known.isEmpty() ? List.of(NOBODY) : known;
+            return new ServiceUser(user.uid(), groups.get(0), new HashSet<>(groups));
+        } catch (NativeException e) {
+            throw new FsException(Errno.EIO, "cannot look up the groups of " + user + ": " + e.getMessage());
+        }
     }
 
     private static String token(String authorization) {

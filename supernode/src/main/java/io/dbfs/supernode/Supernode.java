@@ -2,7 +2,7 @@ package io.dbfs.supernode;
 
 import io.dbfs.common.Caller;
 import io.dbfs.common.metrics.Metrics;
-import io.dbfs.common.security.SystemIdentity;
+import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.common.watch.InvalidationSubscribers;
 import io.dbfs.common.watch.WatchService;
 import io.dbfs.machine.FeatureLevel;
@@ -116,14 +116,14 @@ final class Supernode implements AutoCloseable {
             OwnFigures figures,
             Patience patience,
             Caller rootOwner,
-            SystemIdentity identity,
+            TransportSecurity security,
             Consumer<String> failed,
             LongSupplier nanoTime,
             RandomGenerator random) {
         this.group = group;
         this.disk = figures.disk();
         namespace = new Namespace(group, this::apiAddress, rootOwner);
-        systemId = new SystemIdKeeper(namespace, identity, UUID::randomUUID, failed);
+        systemId = new SystemIdKeeper(namespace, security.system(), UUID::randomUUID, failed);
         rollbacks = new RollbackGuard(namespace);
         membership = new Membership(namespace, group, () -> records(initial.get()), memberQuery, nanoTime);
         promotion = new Promotion(namespace, group, () -> otherRecords(self.get()), memberQuery);
@@ -137,8 +137,7 @@ final class Supernode implements AutoCloseable {
         leases = new SessionLeases(patience.session(), nanoTime);
         profiles = new MountProfiles(nanoTime);
         peers = new SupernodePeers(() -> others(self.get()), memberQuery, InstantSource.system());
-        system = new SystemStatus(
-                namespace, registry, leases, status::list, peers, identity.foreignPeers(), InstantSource.system());
+        system = new SystemStatus(namespace, registry, leases, status::list, peers, security, InstantSource.system());
         health = new HealthMonitor(system::snapshot);
         activity = new SystemActivity(system, leases);
         history = new ActivityHistory(InstantSource.system());

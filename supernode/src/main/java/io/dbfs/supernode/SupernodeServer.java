@@ -330,7 +330,7 @@ public final class SupernodeServer implements AutoCloseable {
                 new OwnFigures(new ProcessProbe(wire.security(), InstantSource.system()), disk, auditLog),
                 patience,
                 rootOwner,
-                wire.security().system(),
+                wire.security(),
                 failed,
                 System::nanoTime,
                 new SplittableRandom());

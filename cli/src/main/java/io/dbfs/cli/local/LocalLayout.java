@@ -6,6 +6,7 @@ import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.config.ServerAddress;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.host.FreePorts;
+import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;
@@ -67,6 +68,11 @@ record LocalLayout(Path data, ServerAddress supernode, List<ServerAddress> nodes
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** The certificates of the servers. */
+    SecurityDirectory security() {
+        return new SecurityDirectory(data.resolve("security"));
     }
 
     /** The supernode's data directory. */

@@ -7,6 +7,8 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.host.FreePorts;
 import io.dbfs.common.metrics.Metrics;
+import io.dbfs.common.security.LocalPeers;
+import io.dbfs.common.security.Role;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.natives.ProcessUser;
 import io.dbfs.services.GatewayConfig;
@@ -17,8 +19,10 @@ import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -33,6 +37,7 @@ public final class LocalSystem implements AutoCloseable {
 
     private final DataDirectory hold;
     private final LocalLayout layout;
+    private final LocalCertificates certificates;
     private final GatewayServices files;
     /** In shutdown order. */
     private final List<AutoCloseable> servers = new ArrayList<>();
@@ -40,8 +45,11 @@ public final class LocalSystem implements AutoCloseable {
     private LocalSystem(DataDirectory hold, LocalLayout layout) {
         this.hold = hold;
         this.layout = layout;
+        this.certificates = new LocalCertificates(
+                layout.security(), layout.supernode().api(), new LocalPeers(ProcessUser.id()), InstantSource.system());
         this.files = new GatewayServices(GatewayConfig.of(
-                layout.supernode().api(), List.of(layout.supernode().api()), "localhost"));
+                        layout.supernode().api(), List.of(layout.supernode().api()), "localhost")
+                .withSecurity(certificates.security(Role.NODE)));
     }
 
     /**
@@ -64,6 +72,7 @@ public final class LocalSystem implements AutoCloseable {
                 system.startServers();
                 return system;
             } catch (IOException | RuntimeException failure) {
+                system.certificates.close();
                 system.closeServers();
                 throw failure;
             }
@@ -98,6 +107,16 @@ public final class LocalSystem implements AutoCloseable {
         return layout.supernode().api();
     }
 
+    /** Protects the connections and the metrics endpoint of a mount in this process. */
+    public TransportSecurity mountSecurity() {
+        return certificates.security(Role.NODE);
+    }
+
+    /** Waits until TLS is usable. If that takes too long, the system still serves its local users, and this logs a warning. */
+    public void awaitCertificates() throws InterruptedException {
+        certificates.await();
+    }
+
     /** Name of its cluster. */
     public String cluster() {
         return LocalLayout.CLUSTER;
@@ -109,15 +128,19 @@ public final class LocalSystem implements AutoCloseable {
     }
 
     private void startServers() throws IOException {
+        certificates.start(!SupernodeServer.hasMetadata(layout.supernodeData()));
         List<Callable<AutoCloseable>> starts = new ArrayList<>();
         for (int index = 0; index < layout.nodes().size(); index++) {
             int node = index;
             starts.add(() -> NodeServer.start(
                     nodeConfig(node),
                     new NodeGuests(files.definitions(), files::running, files::useSupernodes),
-                    TransportSecurity.off()));
+                    certificates.security(Role.NODE)));
         }
-        starts.add(() -> SupernodeServer.start(supernodeConfig()));
+        starts.add(() -> SupernodeServer.start(
+                supernodeConfig(),
+                certificates.security(Role.SUPERNODE),
+                Optional.of(layout.security().of(Role.SUPERNODE))));
         ExecutorService starters = Executors.newFixedThreadPool(starts.size());
         try {
             collect(starters.invokeAll(starts));
@@ -166,6 +189,7 @@ public final class LocalSystem implements AutoCloseable {
     /** Stops the nodes, then the supernode that they report to, and releases the data directory. */
     @Override
     public void close() throws IOException {
+        certificates.close();
         files.endStreams();
         files.close();
         closeServers();

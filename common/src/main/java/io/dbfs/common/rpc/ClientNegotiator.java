@@ -1,5 +1,6 @@
 package io.dbfs.common.rpc;
 
+import io.dbfs.common.security.LocalPeers;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.common.wire.transport.TlsRecord;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
@@ -12,6 +13,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -39,6 +41,12 @@ public final class ClientNegotiator implements ProtocolNegotiator {
 
     /** Has a channel encrypt, if its security does. */
     public static NettyChannelBuilder protect(NettyChannelBuilder channel, TransportSecurity security) {
+        Optional<LocalPeers> local = security.localPeers();
+        if (local.isPresent()) {
+            InternalNettyChannelBuilder.setProtocolNegotiatorFactory(
+                    channel, () -> new LocalClientNegotiator(local.get()));
+            return channel;
+        }
         if (security.client().isEmpty()) {
             return channel.usePlaintext();
         }

@@ -1,9 +1,13 @@
 package io.dbfs.common.rpc;
 
+import io.dbfs.common.security.CallerAttributes;
+import io.dbfs.common.security.LocalUser;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiationEvent;
+import io.grpc.netty.shaded.io.grpc.netty.ProtocolNegotiationEvent;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Holds a connection's negotiation back until it is known whether the peer encrypts. Used by the connection's event loop. */
@@ -27,6 +31,14 @@ abstract class DelayedNegotiation extends ChannelInboundHandlerAdapter {
     /** Whether {@link #negotiate} is still to be called. */
     final boolean isWaiting() {
         return begin != null;
+    }
+
+    /** Makes the owner of the peer's socket known to the calls of the connection. */
+    final void identify(Optional<LocalUser> user) {
+        if (begin instanceof ProtocolNegotiationEvent event) {
+            begin = InternalProtocolNegotiationEvent.withAttributes(
+                    event, CallerAttributes.with(InternalProtocolNegotiationEvent.getAttributes(event), user));
+        }
     }
 
     /** Lets a handler negotiate. */

@@ -4,6 +4,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.security.CallerAttributes;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.Certificates;
+import io.dbfs.common.security.LocalUser;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.RoleTable;
 import io.dbfs.common.security.TransportSecurity;
@@ -57,6 +58,10 @@ final class RoleGuard implements ServerInterceptor {
                 : TransportSecurity.peer(session)
                         .filter(certificate -> !security.isRevoked(certificate))
                         .flatMap(Certificates::identity);
+        LocalUser local = CallerAttributes.localUser(attributes);
+        if (local != null) {
+            return interceptLocal(local, call, headers, next);
+        }
         boolean isPlain = session == null && attributes.get(CallerAttributes.IDENTITY) == null;
         boolean allowed = isPlain
                 ? security.allowsPlain() && RoleTable.allowsPlain(method)
@@ -73,12 +78,34 @@ final class RoleGuard implements ServerInterceptor {
                     ? Contexts.interceptCall(context(caller.get(), attributes), call, headers, handler)
                     : handler.startCall(call, headers);
         }
-        String refusal = caller.map(PeerIdentity::toString).orElse("a client without a valid certificate")
-                + " may not call " + method;
+        String name = caller.map(PeerIdentity::toString).orElse("a client without a valid certificate");
+        return refuse(call, caller, name + " may not call " + method);
+    }
+
+    private <Q, A> ServerCall.Listener<Q> interceptLocal(
+            LocalUser user, ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        String method = call.getMethodDescriptor().getFullMethodName();
+        if (!RoleTable.allows(user, method) && !RoleTable.allowsAnybody(method)) {
+            return refuse(
+                    call,
+                    Optional.empty(),
+                    user + " may not call " + method + " (expected: root, or the user who runs dbfs up)");
+        }
+        // The file services use the local user instead of an identity.
+        boolean needsIdentity = user.isPrivileged() && RoleTable.needsCaller(method) && !RoleTable.allowsTokens(method);
+        return needsIdentity
+                ? Contexts.interceptCall(context(user.identityFor(method), call.getAttributes()), call, headers, next)
+                : next.startCall(call, headers);
+    }
+
+    private <Q, A> ServerCall.Listener<Q> refuse(ServerCall<Q, A> call, Optional<PeerIdentity> caller, String refusal) {
         if (logged.size() < LOGGED_MAX && logged.add(refusal)) {
             LOG.warn("refused: {}", refusal);
         }
-        refused.add(caller.orElse(null), attributes, method);
+        refused.add(
+                caller.orElse(null),
+                call.getAttributes(),
+                call.getMethodDescriptor().getFullMethodName());
         call.close(Status.PERMISSION_DENIED.withDescription(refusal), new Metadata());
         return new ServerCall.Listener<>() {};
     }

@@ -1,5 +1,6 @@
 package io.dbfs.common.rpc;
 
+import io.dbfs.common.security.LocalPeers;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.common.wire.transport.TlsRecord;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
@@ -10,6 +11,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
+import java.util.Optional;
 
 /** Encrypts connections of a gRPC server; a client that does not is served too, as long as that is allowed. Thread-safe. */
 final class ServerNegotiator implements ProtocolNegotiator {
@@ -52,8 +54,16 @@ final class ServerNegotiator implements ProtocolNegotiator {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             if (message instanceof ByteBuf bytes && bytes.isReadable() && isWaiting()) {
-                boolean isPlain = !TlsRecord.begins(bytes.getByte(bytes.readerIndex())) && security.allowsPlain();
-                if (isPlain) {
+                Optional<LocalPeers> local = security.localPeers();
+                boolean isPlain = !TlsRecord.begins(bytes.getByte(bytes.readerIndex()))
+                        && (local.isPresent() || security.allowsPlain());
+                if (local.isPresent()) {
+                    // RoleGuard refuses the calls of a peer that is not identified here and has no credentials.
+                    identify(local.get()
+                            .client(
+                                    context.channel().remoteAddress(),
+                                    context.channel().localAddress()));
+                } else if (isPlain) {
                     Runnable ended =
                             security.plainConnections().add(context.channel().remoteAddress());
                     ChannelFuture unused = context.channel().closeFuture().addListener(closed -> ended.run());

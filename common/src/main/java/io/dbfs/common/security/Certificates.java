@@ -32,7 +32,7 @@ public final class Certificates {
      *
      * @throws IOException if one of them is damaged
      */
-    static List<X509Certificate> decode(List<ByteString> encoded) throws IOException {
+    public static List<X509Certificate> decode(List<ByteString> encoded) throws IOException {
         List<X509Certificate> certificates = new ArrayList<>();
         try {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");

@@ -227,6 +227,11 @@ public final class RoleTable {
         return allows(caller.role(), method) && (!caller.isLimited() || LIMITED.contains(method));
     }
 
+    /** Whether a local user without credentials may call a method. Unprivileged users reach only a gateway's services. */
+    public static boolean allows(LocalUser caller, String method) {
+        return caller.isPrivileged() || !method.startsWith(PACKAGE);
+    }
+
     /** Whether somebody without a certificate may call a method: to get one. */
     public static boolean allowsAnybody(String method) {
         return method.equals(PACKAGE + "Security/Join");

@@ -42,13 +42,14 @@ public final class TransportSecurity {
     private final boolean mayAllowPlain;
     private final PlainConnections plainConnections = new PlainConnections();
     private final @Nullable SystemIdentity system;
+    private final @Nullable LocalPeers localPeers;
 
     private TransportSecurity(
             @Nullable Supplier<Credentials> credentials,
             @Nullable Supplier<SslContext> client,
             @Nullable Supplier<SslContext> server,
             boolean mayAllowPlain) {
-        this(credentials, client, server, mayAllowPlain, null);
+        this(credentials, client, server, mayAllowPlain, null, null);
     }
 
     private TransportSecurity(
@@ -56,7 +57,9 @@ public final class TransportSecurity {
             @Nullable Supplier<SslContext> client,
             @Nullable Supplier<SslContext> server,
             boolean mayAllowPlain,
-            @Nullable SystemIdentity system) {
+            @Nullable SystemIdentity system,
+            @Nullable LocalPeers localPeers) {
+        this.localPeers = localPeers;
         this.system = system;
         this.credentials = credentials;
         this.client = client;
@@ -90,6 +93,29 @@ public final class TransportSecurity {
         return new TransportSecurity(credentials, client::get, server::get, true);
     }
 
+    /**
+     * For the servers of {@code dbfs up}. They accept TLS, and identify a peer without credentials by the owner of its
+     * socket. Their own connections are authenticated in the same way and are not encrypted: only root can read
+     * loopback traffic, and an expired certificate must not stop the system.
+     *
+     * @param tls returns the result of {@link #on}; called only when a peer uses TLS
+     */
+    public static TransportSecurity local(Supplier<TransportSecurity> tls, LocalPeers peers) {
+        return new TransportSecurity(
+                () -> Objects.requireNonNull(tls.get().credentials, "credentials")
+                        .get(),
+                null,
+                () -> tls.get().server().orElseThrow(),
+                false,
+                null,
+                peers);
+    }
+
+    /** Identifies peers without credentials. Present only for {@link #local}. */
+    public Optional<LocalPeers> localPeers() {
+        return Optional.ofNullable(localPeers);
+    }
+
     /** For somebody who has no certificate yet, and asks the supernode of the token's system for one. */
     public static TransportSecurity joining(JoinToken token) throws SSLException {
         return withoutCertificate(new TokenTrustManager(token.authority(), Set.of(Role.SUPERNODE)));
@@ -120,15 +146,17 @@ public final class TransportSecurity {
                 .role();
     }
 
-    /** When this process's certificate expires; empty without TLS. */
+    /** When this process's certificate expires; empty if the process does not depend on one. */
     public Optional<Instant> certificateEnd() {
-        return Optional.ofNullable(credentials)
+        return Optional.ofNullable(localPeers == null ? credentials : null)
                 .map(current -> current.get().chain().get(0).getNotAfter().toInstant());
     }
 
     /** Whether this process may only use a part of the tree; false without TLS. */
     public boolean isLimited() {
-        return credentials != null && credentials.get().identity().isLimited();
+        return localPeers == null
+                && credentials != null
+                && credentials.get().identity().isLimited();
     }
 
     /**
@@ -136,12 +164,12 @@ public final class TransportSecurity {
      * whom to trust.
      */
     public TransportSecurity alwaysEncrypted() {
-        return new TransportSecurity(credentials, client, server, false, system);
+        return new TransportSecurity(credentials, client, server, false, system, localPeers);
     }
 
     /** Returns the same protection for a member of a system. All connections that use the result share the identity. */
     public TransportSecurity withSystem(SystemIdentity identity) {
-        return new TransportSecurity(credentials, client, server, mayAllowPlain, identity);
+        return new TransportSecurity(credentials, client, server, mayAllowPlain, identity, localPeers);
     }
 
     /** Returns this object if it has a system identity, and otherwise a copy with a new one. */

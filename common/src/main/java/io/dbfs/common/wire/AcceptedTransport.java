@@ -1,6 +1,8 @@
 package io.dbfs.common.wire;
 
 import io.dbfs.common.security.Certificates;
+import io.dbfs.common.security.LocalPeers;
+import io.dbfs.common.security.LocalUser;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.RoleTable;
 import io.dbfs.common.security.SystemIdentity;
@@ -24,6 +26,7 @@ final class AcceptedTransport implements WireTransport {
     private final SocketChannel channel;
     private final TransportSecurity security;
     private volatile @Nullable WireTransport actual;
+    private volatile @Nullable LocalUser localUser;
     private volatile boolean released;
     private volatile Runnable plainEnded = () -> {};
 
@@ -44,7 +47,14 @@ final class AcceptedTransport implements WireTransport {
             return count;
         }
         if (!TlsRecord.begins(target.get(start))) {
-            if (security.protectsServer()) {
+            Optional<LocalPeers> local = security.localPeers();
+            if (local.isPresent()) {
+                // The file services need gRPC, so this port has nothing for other users.
+                localUser = local.get()
+                        .client(channel.getRemoteAddress(), channel.getLocalAddress())
+                        .filter(LocalUser::isPrivileged)
+                        .orElseThrow(() -> new IOException("peer is neither root nor the owner of this system"));
+            } else if (security.protectsServer()) {
                 requireAllowed();
                 plainEnded = security.plainConnections().add(channel.getRemoteAddress());
                 if (released) {
@@ -109,6 +119,11 @@ final class AcceptedTransport implements WireTransport {
         return current == null ? Optional.empty() : current.peer();
     }
 
+    @Override
+    public Optional<LocalUser> localUser() {
+        return Optional.ofNullable(localUser);
+    }
+
     /** The system of the server. */
     SystemIdentity system() {
         return security.system();
@@ -135,7 +150,7 @@ final class AcceptedTransport implements WireTransport {
 
     /** @throws IOException if the peer's certificate has been revoked since the connection began, or it needs one now */
     void requireValid() throws IOException {
-        if (security.protectsServer() && !isEncrypted()) {
+        if (security.protectsServer() && !isEncrypted() && localUser == null) {
             requireAllowed();
         }
         Optional<X509Certificate> certificate = peer();

@@ -1,6 +1,8 @@
 package io.dbfs.common.wire;
 
 import io.dbfs.common.security.Certificates;
+import io.dbfs.common.security.LocalPeers;
+import io.dbfs.common.security.LocalUser;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
@@ -102,10 +104,10 @@ public final class WireConnection implements Closeable {
             throws IOException {
         SystemIdentity system = security.identified().system();
         try {
-            return connect(server, kind, security.connect(server), system);
+            return connect(server, kind, security.connect(server), system, security.localPeers());
         } catch (HandshakeEndedException e) {
             if (security.allowsPlain()) {
-                return connect(server, kind, null, system);
+                return connect(server, kind, null, system, Optional.empty());
             }
             throw e;
         }
@@ -121,11 +123,18 @@ public final class WireConnection implements Closeable {
     }
 
     private static WireConnection connect(
-            InetSocketAddress server, WireKind kind, @Nullable SSLEngine engine, SystemIdentity system)
+            InetSocketAddress server,
+            WireKind kind,
+            @Nullable SSLEngine engine,
+            SystemIdentity system,
+            Optional<LocalPeers> local)
             throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
             channel.socket().connect(server, CONNECT_MILLIS);
+            if (local.isPresent()) {
+                local.get().requirePrivilegedServer(channel.getLocalAddress(), channel.getRemoteAddress());
+            }
             WireTransport transport = transport(channel, engine);
             ByteBuffer in =
                     ByteBuffer.allocateDirect(BufferedInput.BUFFER_BYTES).flip();
@@ -383,6 +392,11 @@ public final class WireConnection implements Closeable {
     /** Who the peer is; empty if the connection is not encrypted. At a server it is known once a frame has been received. */
     public Optional<PeerIdentity> peer() {
         return transport.peer().flatMap(Certificates::identity);
+    }
+
+    /** The owner of the peer's socket, if the server has authenticated the peer by it. */
+    public Optional<LocalUser> localUser() {
+        return transport.localUser();
     }
 
     /** As {@link #send(byte[], ByteBuffer...)}, with a payload that writes itself. Not for encrypted connections. */

@@ -72,6 +72,16 @@ public final class AuthorityFiles {
                 directory.resolve(GROUP_KEY), HexFormat.of().formatHex(new GroupKey(key).bytes()) + "\n");
     }
 
+    /** Whether the key that opens the authorities in the replicated state exists. */
+    public boolean hasGroupKey() {
+        return Files.exists(directory.resolve(GROUP_KEY));
+    }
+
+    /** Whether a new authority has yet to be taken into the replicated state. */
+    public boolean isPending() {
+        return Files.exists(directory.resolve(AUTHORITY_KEY));
+    }
+
     Optional<GroupKey> groupKey() throws IOException {
         Path file = directory.resolve(GROUP_KEY);
         if (!Files.exists(file)) {

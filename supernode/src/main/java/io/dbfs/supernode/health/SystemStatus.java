@@ -2,7 +2,7 @@ package io.dbfs.supernode.health;
 
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.SessionId;
-import io.dbfs.common.security.ForeignPeers;
+import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.MountStatus;
@@ -32,7 +32,7 @@ public final class SystemStatus {
     private final SessionLeases leases;
     private final Supplier<List<SupernodeStatus>> supernodes;
     private final SupernodePeers peers;
-    private final ForeignPeers foreignPeers;
+    private final TransportSecurity security;
     private final InstantSource clock;
 
     /** @param supernodes returns all members of the supernode's group, with the leader marked */
@@ -42,9 +42,9 @@ public final class SystemStatus {
             SessionLeases leases,
             Supplier<List<SupernodeStatus>> supernodes,
             SupernodePeers peers,
-            ForeignPeers foreignPeers,
+            TransportSecurity security,
             InstantSource clock) {
-        this.foreignPeers = foreignPeers;
+        this.security = security;
         this.namespace = namespace;
         this.registry = registry;
         this.leases = leases;
@@ -122,7 +122,7 @@ public final class SystemStatus {
                 .addAllSupernodes(supernodes.get())
                 .setFeatureLevel(namespace.featureLevel())
                 .setSystemId(counts.getSystemId())
-                .addAllForeignPeers(foreignPeers.recent())
+                .addAllForeignPeers(security.system().foreignPeers().recent())
                 .setInodes(counts.getInodes())
                 .setOrphans(counts.getOrphans())
                 .setReleasesPending(counts.getReleasesPending())
@@ -144,7 +144,11 @@ public final class SystemStatus {
         return reply.build();
     }
 
-    private static Protection protection(NamesReader names) {
+    private Protection protection(NamesReader names) {
+        // The servers of `dbfs up` authenticate every peer, whatever the replicated state says.
+        if (security.localPeers().isPresent()) {
+            return Protection.PROTECTION_REQUIRED;
+        }
         return names.security()
                 .authorities()
                 .map(record ->

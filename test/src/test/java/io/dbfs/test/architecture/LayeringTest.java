@@ -72,7 +72,7 @@ final class LayeringTest {
             .whereLayer("client")
             .mayOnlyAccessLayers("proto", "common", "native", "names")
             .whereLayer("services")
-            .mayOnlyAccessLayers("proto", "common", "client")
+            .mayOnlyAccessLayers("proto", "common", "native", "client")
             .whereLayer("console")
             .mayOnlyAccessLayers("common")
             .whereLayer("daemon")

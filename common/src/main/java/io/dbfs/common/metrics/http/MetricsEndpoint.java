@@ -10,6 +10,7 @@ import io.dbfs.common.http.HttpListener;
 import io.dbfs.common.metrics.Exposition;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.Certificates;
+import io.dbfs.common.security.LocalPeers;
 import io.dbfs.common.security.RoleTable;
 import io.dbfs.common.security.TransportSecurity;
 import java.io.ByteArrayOutputStream;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 
 /**
  * Serves the metrics of this process to Prometheus, at {@code http://ADDRESS/metrics}, with the TLS of the process if it has
@@ -46,7 +48,11 @@ public final class MetricsEndpoint implements Closeable {
     private final ThreadPoolExecutor threads;
     private final Exposition exposition;
 
-    private MetricsEndpoint(HttpServer server, Metrics metrics) {
+    /** If present, only root and the system's owner are served. */
+    private final Optional<LocalPeers> localPeers;
+
+    private MetricsEndpoint(HttpServer server, Optional<LocalPeers> localPeers, Metrics metrics) {
+        this.localPeers = localPeers;
         this.server = server;
         this.exposition = new Exposition(metrics);
         // A connection beyond the bound is closed, and the thread that accepts them goes on.
@@ -73,9 +79,12 @@ public final class MetricsEndpoint implements Closeable {
      */
     public static MetricsEndpoint start(String address, TransportSecurity security, Metrics metrics)
             throws IOException {
-        HttpServer server =
-                HttpListener.open(SETTING.key(), address, security.httpServer(), HttpListener.Clients.CERTIFIED);
-        MetricsEndpoint endpoint = new MetricsEndpoint(server, metrics);
+        Optional<SSLContext> tls = security.localPeers().isPresent() ? Optional.empty() : security.httpServer();
+        HttpServer server = HttpListener.open(SETTING.key(), address, tls, HttpListener.Clients.CERTIFIED);
+        // An owner who chooses another address than loopback publishes the metrics to the network.
+        boolean isLoopback = server.getAddress().getAddress().isLoopbackAddress();
+        MetricsEndpoint endpoint =
+                new MetricsEndpoint(server, isLoopback ? security.localPeers() : Optional.empty(), metrics);
         server.setExecutor(endpoint.threads);
         server.createContext("/", endpoint::serve);
         server.start();
@@ -103,7 +112,11 @@ public final class MetricsEndpoint implements Closeable {
         }
     }
 
-    private static int refusal(HttpExchange exchange) throws IOException {
+    private int refusal(HttpExchange exchange) throws IOException {
+        if (localPeers.isPresent()
+                && !localPeers.get().isPrivilegedClient(exchange.getRemoteAddress(), exchange.getLocalAddress())) {
+            return FORBIDDEN;
+        }
         if (exchange instanceof HttpsExchange encrypted
                 && !TransportSecurity.peer(encrypted.getSSLSession())
                         .flatMap(Certificates::identity)

@@ -55,7 +55,8 @@ public final class CallService implements WireService {
 
         Calls(WireConnection connection) {
             this.connection = connection;
-            this.caller = CallerAttributes.of(connection.peer(), connection.remoteAddress());
+            this.caller = CallerAttributes.with(
+                    CallerAttributes.of(connection.peer(), connection.remoteAddress()), connection.localUser());
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.dbfs.common.wire.transport;
 
+import io.dbfs.common.security.LocalUser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
@@ -36,6 +37,11 @@ public interface WireTransport {
 
     /** The peer's certificate; empty if the connection is not encrypted. Known once data has been received. */
     Optional<X509Certificate> peer();
+
+    /** The owner of the peer's socket, if the peer was authenticated by it. */
+    default Optional<LocalUser> localUser() {
+        return Optional.empty();
+    }
 
     /** Frees memory after the socket was closed. Other threads may still use the transport, and get an IOException. */
     void release();
