@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param address host:port of its API
  * @param secured whether it has a certificate; null if it does not answer
  * @param plainClients hosts with connections that are not encrypted; none for a server without a certificate, which has no others
+ * @param identifiesLocalUsers whether it also accepts loopback peers by the owner of their socket, as {@code dbfs up} does
  */
-record ServerProtection(String address, @Nullable Boolean secured, List<Client> plainClients) {
+record ServerProtection(
+        String address, @Nullable Boolean secured, List<Client> plainClients, boolean identifiesLocalUsers) {
     ServerProtection {
         plainClients = List.copyOf(plainClients);
     }
@@ -51,14 +53,15 @@ record ServerProtection(String address, @Nullable Boolean secured, List<Client> 
 
     private static ServerProtection of(String address, @Nullable ListPlainClientsReply reply) {
         return reply == null
-                ? new ServerProtection(address, null, List.of())
+                ? new ServerProtection(address, null, List.of(), false)
                 : new ServerProtection(
                         address,
                         reply.getSecured(),
                         reply.getClientsList().stream()
                                 .sorted(Comparator.comparing(PlainClient::getHost))
                                 .map(client -> new Client(client.getHost(), client.getConnections()))
-                                .toList());
+                                .toList(),
+                        reply.getIdentifiesLocalUsers());
     }
 
     /** Whether it would serve and call everybody as before if certificates were required now. */
@@ -73,6 +76,9 @@ record ServerProtection(String address, @Nullable Boolean secured, List<Client> 
         }
         if (!secured) {
             return "has no certificate: run dbfs security enable, then restart it";
+        }
+        if (identifiesLocalUsers) {
+            return "accepts TLS, and identifies other connections by the owner of their socket";
         }
         return plainClients.isEmpty()
                 ? "encrypts all connections"

@@ -36,8 +36,9 @@ final class WireDescription extends WireGrpc.WireImplBase {
 
     @Override
     public void listPlainClients(ListPlainClientsRequest request, StreamObserver<ListPlainClientsReply> observer) {
-        ListPlainClientsReply.Builder clients =
-                ListPlainClientsReply.newBuilder().setSecured(security.protectsServer());
+        ListPlainClientsReply.Builder clients = ListPlainClientsReply.newBuilder()
+                .setSecured(security.protectsServer())
+                .setIdentifiesLocalUsers(security.localPeers().isPresent());
         security.plainConnections()
                 .byHost()
                 .forEach((host, connections) -> clients.addClients(

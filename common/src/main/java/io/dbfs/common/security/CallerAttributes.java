@@ -21,7 +21,10 @@ public final class CallerAttributes {
     public static @Nullable LocalUser localUser(Attributes attributes) {
         SSLSession session = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         LocalUser user = attributes.get(LOCAL_USER);
-        return user != null && (session == null || TransportSecurity.peer(session).isEmpty()) ? user : null;
+        return user != null
+                        && (session == null || TransportSecurity.peer(session).isEmpty())
+                ? user
+                : null;
     }
 
     /** Adds the owner of the peer's socket, if it is known. */
