@@ -71,13 +71,15 @@ final class ReleaseDataTest {
 
     @ParameterizedTest
     @MethodSource("releasesWithoutTls")
-    void dataOfFeatureLevel0IsReadBeforeAndAfterTheUpgradeIsFinalized(String release) throws IOException {
+    void dataOfFeatureLevel0IsReadBeforeAndAfterTheUpgradeIsFinalized(String release) throws Exception {
         ReleaseFixture fixture = unpackAsRoot(release);
         Path identity = fixture.resolve("data/supernode/IDENTITY");
         try (LocalSystem system = LocalSystem.start(fixture.resolve("data"))) {
             try (Mounted mount = fixture.mount(system.supernode(), TransportSecurity.off())) {
                 mount.assertMatches("files");
             }
+            system.awaitCertificates();
+            assertTrue(new SecurityDirectory(fixture.resolve("data/security")).has(Role.NODE), "certificates exist");
             assertTrue(Files.readString(identity).startsWith("format 2\n"), "the old release can still open the data");
 
             Await.until(
@@ -89,6 +91,7 @@ final class ReleaseDataTest {
                     "the format has changed",
                     TIMEOUT,
                     () -> !Files.readString(identity).startsWith("format 2\n"));
+            Await.until("the CA is adopted", TIMEOUT, () -> succeeds("cert", "list", "--supernodes", UP_SUPERNODE));
             assertReadableAndWritable(fixture, "files", UP_SUPERNODE, TransportSecurity.off());
         }
     }
