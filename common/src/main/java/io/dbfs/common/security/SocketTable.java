@@ -1,6 +1,5 @@
 package io.dbfs.common.security;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,6 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.StringTokenizer;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /** Finds the owner of a TCP socket in the kernel's tables, {@code /proc/net/tcp6} and {@code /proc/net/tcp}. Thread-safe. */
@@ -27,12 +27,16 @@ final class SocketTable {
 
     private static final int WORD_DIGITS = 2 * Integer.BYTES;
 
-    private final List<Path> tables;
+    private final List<TableFile> tables;
 
     /** @param hasInode false if no process has the socket open; its uid is then meaningless, and often 0 */
     private record Row(InetSocketAddress local, InetSocketAddress remote, int state, int uid, boolean hasInode) {
         boolean connects(InetSocketAddress from, InetSocketAddress to) {
-            return state == ESTABLISHED && local.equals(from) && remote.equals(to);
+            return state == ESTABLISHED && hasEnds(from, to);
+        }
+
+        boolean hasEnds(InetSocketAddress from, InetSocketAddress to) {
+            return local.equals(from) && remote.equals(to);
         }
 
         boolean listensAt(InetSocketAddress address) {
@@ -41,10 +45,36 @@ final class SocketTable {
         }
     }
 
+    /** Concurrent lookups share one read, so that a burst of connections does not read the table once for each. */
+    private static final class TableFile {
+        private final Path path;
+        private final AtomicLong readsStarted = new AtomicLong();
+        private long lastRead;
+        private String text = "";
+
+        TableFile(Path path) {
+            this.path = path;
+        }
+
+        /** Returns the result of a read that started after this call did. */
+        String current() throws IOException {
+            long earlier = readsStarted.get();
+            synchronized (this) {
+                if (lastRead <= earlier) {
+                    long number = readsStarted.incrementAndGet();
+                    // A kernel without IPv6 has no table for it.
+                    text = Files.exists(path) ? Files.readString(path, StandardCharsets.US_ASCII) : "";
+                    lastRead = number;
+                }
+                return text;
+            }
+        }
+    }
+
     /** @param directory {@code /proc/net} */
     SocketTable(Path directory) {
         // Java uses IPv6 sockets for IPv4 too, so most peers are in the first table.
-        tables = List.of(directory.resolve("tcp6"), directory.resolve("tcp"));
+        tables = List.of(new TableFile(directory.resolve("tcp6")), new TableFile(directory.resolve("tcp")));
     }
 
     /** Returns the owner of the open, established socket that connects {@code client} to {@code server}. */
@@ -69,30 +99,27 @@ final class SocketTable {
 
     /** Returns all sockets with the local port of an established socket, or none if there is no such socket. */
     private List<Row> rowsAround(InetSocketAddress local, InetSocketAddress remote) throws IOException {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            for (Path table : tables) {
+        boolean isClosed = false;
+        for (int attempt = 0; attempt < ATTEMPTS && !isClosed; attempt++) {
+            for (TableFile table : tables) {
                 List<Row> rows = read(table, local.getPort());
                 if (rows.stream().anyMatch(row -> row.connects(local, remote))) {
                     return rows;
                 }
+                isClosed |= rows.stream().anyMatch(row -> row.hasEnds(local, remote));
             }
         }
         return List.of();
     }
 
-    private static List<Row> read(Path table, int localPort) throws IOException {
-        // A kernel without IPv6 has no table for it.
-        if (Files.notExists(table)) {
-            return List.of();
-        }
+    private static List<Row> read(TableFile table, int localPort) throws IOException {
         String port = ":" + HexFormat.of().withUpperCase().toHexDigits((short) localPort) + " ";
+        String text = table.current();
         List<Row> rows = new ArrayList<>();
-        try (BufferedReader lines = Files.newBufferedReader(table, StandardCharsets.US_ASCII)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (line.contains(port)) {
-                    rows.add(parse(line));
-                }
-            }
+        for (int found = text.indexOf(port); found >= 0; ) {
+            int end = text.indexOf('\n', found);
+            rows.add(parse(text.substring(text.lastIndexOf('\n', found) + 1, end)));
+            found = text.indexOf(port, end);
         }
         rows.removeIf(row -> row.local().getPort() != localPort);
         return rows;

@@ -78,7 +78,7 @@ class HostilePeersTest {
             ChunkRead read = new ChunkRead(channels.wire(), new NodeId(node.getNodeId()), node.getAddress(), WITHIN);
             FsException refused =
                     assertThrows(FsException.class, () -> read.read(new ChunkId(1), 0, ByteBuffer.allocate(1)), run);
-            assertEquals(Errno.ENOENT, refused.errno(), run);
+            assertEquals(Errno.ENOENT, refused.errno(), refused + ", " + run);
             long allocated = directBytes() - directBytesBefore;
             assertTrue(allocated < DIRECT_BYTES_MAX, "direct memory: " + allocated + ", " + run);
         } finally {
