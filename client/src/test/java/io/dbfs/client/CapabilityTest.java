@@ -7,6 +7,7 @@ import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.fs.FileSystem.XattrMode;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -11,6 +11,7 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

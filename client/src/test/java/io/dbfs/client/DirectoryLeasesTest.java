@@ -20,6 +20,7 @@ import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.NamespaceChecksGrpc;
 import io.dbfs.proto.StrayReply;
 import io.dbfs.proto.StrayRequest;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

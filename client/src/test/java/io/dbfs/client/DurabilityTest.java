@@ -6,6 +6,7 @@ import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import io.dbfs.client.TestMount.Fd;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.proto.MirrorChange;
 import io.dbfs.proto.PairStatus;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -29,6 +29,7 @@ import io.dbfs.proto.ProfileRequest;
 import io.dbfs.proto.ProfiledOperation;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.SlowOperation;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;

@@ -8,6 +8,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

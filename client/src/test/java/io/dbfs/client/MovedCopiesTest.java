@@ -10,6 +10,7 @@ import io.dbfs.common.ChunkId;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ReportBadReplicaRequest;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.dbfs.client;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;

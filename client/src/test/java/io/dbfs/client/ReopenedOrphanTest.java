@@ -9,6 +9,7 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -10,6 +10,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

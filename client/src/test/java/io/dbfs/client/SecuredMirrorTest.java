@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.proto.MirrorChange;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

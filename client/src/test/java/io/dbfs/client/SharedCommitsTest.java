@@ -3,6 +3,7 @@ package io.dbfs.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.client.TestMount.Fd;
+import io.dbfs.testing.Await;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.stream.IntStream;

@@ -66,6 +66,7 @@ import io.dbfs.proto.SyncChunksRequest;
 import io.dbfs.proto.TestLockRequest;
 import io.dbfs.proto.WaitingTicket;
 import io.dbfs.supernode.SupernodeServer;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

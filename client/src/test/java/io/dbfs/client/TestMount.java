@@ -12,6 +12,7 @@ import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.rpc.RpcCounter;
 import io.dbfs.common.wire.WirePool;
+import io.dbfs.testing.Await;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -27,6 +27,7 @@ import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.proto.SecurityGrpc.SecurityBlockingStub;
 import io.dbfs.proto.StatRequest;
 import io.dbfs.supernode.SupernodeServer;
+import io.dbfs.testing.Await;
 import io.grpc.ClientInterceptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.client.Await;
 import io.dbfs.client.RecordingKernel;
 import io.dbfs.client.TestMount;
 import io.dbfs.client.TestMount.Fd;
@@ -15,6 +14,7 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem.Opened;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.Empty;
-import io.dbfs.client.Await;
 import io.dbfs.cluster.leader.AuditedMembers;
 import io.dbfs.common.audit.AuditLog;
 import io.dbfs.common.rpc.Channels;
@@ -17,6 +16,7 @@ import io.dbfs.supernode.SupernodeConfig;
 import io.dbfs.supernode.SupernodeMember;
 import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.supernode.authority.NewSystem;
+import io.dbfs.testing.Await;
 import io.dbfs.testing.TestPorts;
 import io.grpc.CallOptions;
 import io.grpc.Channel;

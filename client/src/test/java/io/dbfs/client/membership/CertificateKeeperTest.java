@@ -3,7 +3,6 @@ package io.dbfs.client.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.dbfs.client.Await;
 import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.client.connection.RetryPolicy;
 import io.dbfs.client.connection.SystemGroups;
@@ -25,6 +24,7 @@ import io.dbfs.supernode.SupernodeConfig;
 import io.dbfs.supernode.SupernodeMember;
 import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.supernode.authority.NewSystem;
+import io.dbfs.testing.Await;
 import io.dbfs.testing.TestPorts;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.client.Await;
 import io.dbfs.common.Errno;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.PeerIdentity;
@@ -38,6 +37,7 @@ import io.dbfs.proto.RevokeTokenRequest;
 import io.dbfs.proto.RotateAuthorityReply;
 import io.dbfs.proto.RotateAuthorityRequest;
 import io.dbfs.supernode.authority.CertificateAuthority;
+import io.dbfs.testing.Await;
 import io.dbfs.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;

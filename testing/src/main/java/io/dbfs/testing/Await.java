@@ -1,4 +1,4 @@
-package io.dbfs.client;
+package io.dbfs.testing;
 
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
