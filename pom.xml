@@ -46,7 +46,7 @@
     <!-- grpc-java's own protobuf line: the runtime and protoc must be of the same release. -->
     <protobuf.version>3.25.9</protobuf.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <junit.version>5.14.1</junit.version>
+    <junit.version>5.14.5</junit.version>
     <!-- scripts/verify runs these. -->
     <excludedGroups>long,browser</excludedGroups>
     <!-- scripts/test sets a fresh seed and a random order if it runs all tests. -->
@@ -110,7 +110,7 @@
       <dependency><groupId>com.github.oshi</groupId><artifactId>oshi-core</artifactId><version>7.5.0</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
-      <dependency><groupId>com.github.jnr</groupId><artifactId>jnr-ffi</artifactId><version>2.2.16</version></dependency>
+      <dependency><groupId>com.github.jnr</groupId><artifactId>jnr-ffi</artifactId><version>2.2.19</version></dependency>
       <dependency><groupId>com.github.serceman</groupId><artifactId>jnr-fuse</artifactId><version>0.5.8</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>1.87</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>2.10</version></dependency>
@@ -119,12 +119,13 @@
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.50.0</version></dependency>
       <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.6.0-jre</version></dependency>
-      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.18</version></dependency>
-      <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.5.20</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
+      <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.5.38</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>1.5.0</version></dependency>
+      <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>0.30.0</version></dependency>
       <dependency>
         <groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><version>27.0.1</version>
         <exclusions>
@@ -133,7 +134,7 @@
         </exclusions>
       </dependency>
       <!-- Upper bounds of what the libraries above disagree on. -->
-      <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.2</version></dependency>
+      <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.7.1</version></dependency>
       <dependency><groupId>org.codehaus.mojo</groupId><artifactId>animal-sniffer-annotations</artifactId><version>1.27</version></dependency>
     </dependencies>
   </dependencyManagement>
