@@ -6,6 +6,7 @@ import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.rpc.NotLeaderRefusal;
+import io.dbfs.common.rpc.Overload;
 import io.dbfs.common.rpc.TransportFailures;
 import io.grpc.Channel;
 import io.grpc.Status;
@@ -204,6 +205,9 @@ public final class GroupCalls {
     }
 
     private void throwIfPermanent(String method, String leader, StatusRuntimeException failure) {
+        if (Overload.retryMillis(failure).isPresent()) {
+            return;
+        }
         switch (failure.getStatus().getCode()) {
             case INVALID_ARGUMENT, PERMISSION_DENIED, UNAUTHENTICATED, RESOURCE_EXHAUSTED -> {
                 LOG.warn("{} to {} of {} failed: {}", method, leader, group, brief(failure.getStatus()));

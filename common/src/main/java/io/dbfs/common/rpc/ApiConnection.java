@@ -8,6 +8,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundBuffer;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -149,6 +150,42 @@ final class ApiConnection extends ChannelDuplexHandler implements PortMemory.Pee
     @Override
     public long bytes() {
         return isCut ? 0 : calls.stream().mapToLong(ApiCall::bytes).sum();
+    }
+
+    /**
+     * Refuses this client's requests. If all of them are being executed, their memory will soon be free, so other clients'
+     * requests are refused instead. The connection is closed only if unread replies hold most of its memory.
+     */
+    @Override
+    public void shed(String reason) {
+        if (2 * calls.stream().mapToLong(ApiCall::replyBytes).sum() > bytes()) {
+            cut(reason);
+            return;
+        }
+        boolean hasRefused = true;
+        while (hasRefused && connections.memory().bytes() > connections.limits().memoryBytesMax()) {
+            hasRefused = refuseRequest() || connections.refuseAnyRequest();
+        }
+    }
+
+    /** Refuses the largest request that is still arriving. Returns false if there is none. */
+    boolean refuseRequest() {
+        ChannelHandlerContext current = context;
+        return current != null
+                && calls.stream()
+                        .filter(ApiCall::isRefusable)
+                        .max(Comparator.comparingLong(ApiCall::bytes))
+                        .map(call -> call.refuse(current.executor()))
+                        .orElse(false);
+    }
+
+    /** Returns the memory of the largest request that can be refused. */
+    long refusableBytes() {
+        return calls.stream()
+                .filter(ApiCall::isRefusable)
+                .mapToLong(ApiCall::bytes)
+                .max()
+                .orElse(0);
     }
 
     @Override

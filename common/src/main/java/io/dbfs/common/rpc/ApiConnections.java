@@ -3,6 +3,9 @@ package io.dbfs.common.rpc;
 import io.dbfs.common.wire.PortLimits;
 import io.dbfs.common.wire.PortMemory;
 import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
 import io.grpc.ServerStreamTracer;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
@@ -10,6 +13,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.ReflectiveChannelFactory;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import java.net.SocketAddress;
+import java.util.Comparator;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.LongSupplier;
@@ -18,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The client connections of an API port and the memory of their calls. Thread-safe. */
-final class ApiConnections extends ServerStreamTracer.Factory {
+final class ApiConnections extends ServerStreamTracer.Factory implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(ApiConnections.class);
     private final ConcurrentMap<SocketAddress, ApiConnection> connections = new ConcurrentHashMap<>();
     private final PortLimits limits;
@@ -86,6 +90,20 @@ final class ApiConnections extends ServerStreamTracer.Factory {
             LOG.debug("{} connections: the longest idle one is closed", connections.size());
             longest.cut("replaced by a new client");
         }
+    }
+
+    /** Refuses the largest request that is still arriving from any client. Returns false if there is none. */
+    boolean refuseAnyRequest() {
+        return connections.values().stream()
+                .max(Comparator.comparingLong(ApiConnection::refusableBytes))
+                .map(ApiConnection::refuseRequest)
+                .orElse(false);
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        return ApiCall.intercept(call, headers, next);
     }
 
     @Override

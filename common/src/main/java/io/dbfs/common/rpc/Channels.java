@@ -50,6 +50,7 @@ public final class Channels implements AutoCloseable {
         this.security = security.identified();
         system = new SystemHeader(this.security.system());
         wire = new WirePool(new DescribedPorts(this::connected), System::nanoTime, this.security);
+        this.interceptors.add(new DetachedCalls());
         this.interceptors.add(new CallTimer(calls));
         this.interceptors.addAll(List.of(interceptors));
     }

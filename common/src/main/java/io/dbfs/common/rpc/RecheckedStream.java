@@ -1,16 +1,14 @@
 package io.dbfs.common.rpc;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.grpc.Context;
 import io.grpc.Contexts;
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
+import io.grpc.ServerCall.Listener;
 import io.grpc.ServerCallHandler;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * A streaming call that repeats its authorization checks while it runs. When a check fails, the client receives the
  * refusal, no further message passes in either direction, and the service sees a cancelled call. Thread-safe.
  */
-public final class RecheckedStream<Q, A> extends SimpleForwardingServerCall<Q, A> {
+public final class RecheckedStream<Q, A> {
     private static final Logger LOG = LoggerFactory.getLogger(RecheckedStream.class);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final int THREADS = 4;
@@ -41,10 +39,7 @@ public final class RecheckedStream<Q, A> extends SimpleForwardingServerCall<Q, A
 
     private final List<Check> checks = new CopyOnWriteArrayList<>();
 
-    @GuardedBy("this")
-    private boolean closed;
-
-    private volatile boolean refused;
+    private final RefusableCall<Q, A> call;
     private volatile @Nullable Future<?> schedule;
 
     /** Decides whether a caller may continue. */
@@ -55,7 +50,7 @@ public final class RecheckedStream<Q, A> extends SimpleForwardingServerCall<Q, A
     }
 
     private RecheckedStream(ServerCall<Q, A> call, Check check) {
-        super(call);
+        this.call = new RefusableCall<>(call);
         checks.add(check);
     }
 
@@ -95,24 +90,10 @@ public final class RecheckedStream<Q, A> extends SimpleForwardingServerCall<Q, A
     }
 
     private Listener<Q> start(Metadata headers, ServerCallHandler<Q, A> next, ScheduledThreadPoolExecutor timer) {
-        Listener<Q> service = Contexts.interceptCall(Context.current().withValue(CHECKS, checks), this, headers, next);
+        Listener<Q> service = Contexts.interceptCall(Context.current().withValue(CHECKS, checks), call, headers, next);
         schedule = timer.scheduleWithFixedDelay(
                 this::check, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        return new SimpleForwardingServerCallListener<>(service) {
-            @Override
-            public void onMessage(Q message) {
-                if (!refused) {
-                    super.onMessage(message);
-                }
-            }
-
-            @Override
-            public void onHalfClose() {
-                if (!refused) {
-                    super.onHalfClose();
-                }
-            }
-
+        return new SimpleForwardingServerCallListener<>(call.listener(service)) {
             @Override
             public void onCancel() {
                 stopChecking();
@@ -122,11 +103,7 @@ public final class RecheckedStream<Q, A> extends SimpleForwardingServerCall<Q, A
             @Override
             public void onComplete() {
                 stopChecking();
-                if (refused) {
-                    super.onCancel();
-                } else {
-                    super.onComplete();
-                }
+                super.onComplete();
             }
         };
     }
@@ -138,52 +115,13 @@ public final class RecheckedStream<Q, A> extends SimpleForwardingServerCall<Q, A
     private void check() {
         for (Check check : checks) {
             try {
-                check.refusal().ifPresent(this::refuse);
+                check.refusal().ifPresent(call::refuse);
             } catch (RuntimeException e) {
                 LOG.debug(
                         "a check of {} will be repeated: {}",
-                        getMethodDescriptor().getFullMethodName(),
+                        call.getMethodDescriptor().getFullMethodName(),
                         e.toString());
             }
         }
-    }
-
-    private synchronized void refuse(StatusRuntimeException refusal) {
-        if (!closed) {
-            refused = true;
-            close(refusal.getStatus(), Objects.requireNonNullElseGet(refusal.getTrailers(), Metadata::new));
-        }
-    }
-
-    @Override
-    public synchronized void sendHeaders(Metadata headers) {
-        if (!refused) {
-            super.sendHeaders(headers);
-        }
-    }
-
-    @Override
-    public synchronized void sendMessage(A message) {
-        if (!refused) {
-            super.sendMessage(message);
-        }
-    }
-
-    @Override
-    public synchronized void close(Status status, Metadata trailers) {
-        if (!closed) {
-            closed = true;
-            super.close(status, trailers);
-        }
-    }
-
-    @Override
-    public boolean isReady() {
-        return !refused && super.isReady();
-    }
-
-    @Override
-    public boolean isCancelled() {
-        return refused || super.isCancelled();
     }
 }

@@ -199,6 +199,7 @@ public final class RpcServer implements AutoCloseable {
                 .channelFactory(connections::listen)
                 .addStreamTracerFactory(connections)
                 .intercept(new OperationHeader())
+                .intercept(connections)
                 .bossEventLoopGroup(EventLoops.SERVER)
                 .workerEventLoopGroup(EventLoops.SERVER)
                 .executor(handlers)

@@ -28,6 +28,11 @@ public final class PortMemory {
 
         /** Closes the connection; does not block. */
         void cut(String reason);
+
+        /** Frees some of the port's memory, if possible without closing the connection; does not block. */
+        default void shed(String reason) {
+            cut(reason);
+        }
     }
 
     private final long bytesMax;
@@ -108,7 +113,7 @@ public final class PortMemory {
         if (tooMuch && !cutSlowest()) {
             peers.stream()
                     .max(Comparator.comparingLong(Peer::bytes))
-                    .ifPresent(peer -> peer.cut("the port is out of memory, and this peer uses the most"));
+                    .ifPresent(peer -> peer.shed("the port is out of memory, and this peer uses the most"));
         }
     }
 
@@ -125,7 +130,7 @@ public final class PortMemory {
             }
         }
         if (slowest != null) {
-            slowest.cut("the port is out of memory or threads, and this peer is the slowest");
+            slowest.shed("the port is out of memory or threads, and this peer is the slowest");
         }
         return slowest != null;
     }
