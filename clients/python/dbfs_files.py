@@ -371,7 +371,9 @@ class Client:
             try:
                 return call(self._stubs[gateway])
             except grpc.RpcError as failure:
-                if not repeat or not _is_lost(failure) or time.monotonic() > end:
+                # An overloaded gateway has not executed the request.
+                repeatable = _is_lost(failure) if repeat else _retry_seconds(failure) > 0
+                if not repeatable or time.monotonic() > end:
                     raise DbfsError._of(failure) from failure
                 self._turn_from(gateway, _retry_seconds(failure) or _PAUSE_SECONDS)
 

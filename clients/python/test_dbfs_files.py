@@ -151,6 +151,38 @@ class _Found(dbfs_files._grpc.FilesServicer):
         return pb.SearchReply(files=[pb.FileInfo(path=path) for path in paths], next=cursor)
 
 
+class _Overloaded(dbfs_files._grpc.FilesServicer):
+    """Refuses the first update with a retry hint."""
+
+    def __init__(self):
+        self.updates = 0
+
+    def Stat(self, request, context):
+        return dbfs_files._pb.FileInfo()
+
+    def Update(self, request, context):
+        self.updates += 1
+        if self.updates == 1:
+            context.set_trailing_metadata((("dbfs-reason", "EAGAIN"), ("dbfs-retry-millis", "10")))
+            context.abort(grpc.StatusCode.RESOURCE_EXHAUSTED, "busy")
+        return dbfs_files._pb.FileInfo()
+
+
+class OverloadTest(unittest.TestCase):
+    def test_an_append_that_was_refused_with_a_retry_hint_is_repeated(self):
+        gateway = _Overloaded()
+        server = grpc.server(futures.ThreadPoolExecutor(1))
+        dbfs_files._grpc.add_FilesServicer_to_server(gateway, server)
+        port = server.add_insecure_port("127.0.0.1:0")
+        server.start()
+        self.addCleanup(server.stop, None)
+
+        with dbfs_files.Client([f"127.0.0.1:{port}"], "1000:100", timeout=60) as files:
+            files.update("/f", append=b"a")
+
+        self.assertEqual(2, gateway.updates)
+
+
 class SearchTest(unittest.TestCase):
     def setUp(self):
         self.gateway = _Found()

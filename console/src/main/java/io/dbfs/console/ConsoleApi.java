@@ -2,6 +2,8 @@ package io.dbfs.console;
 
 import com.google.gson.JsonObject;
 import com.sun.net.httpserver.HttpExchange;
+import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.FairShares;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -28,6 +30,10 @@ final class ConsoleApi {
     /** About the JSON of the longest listing. */
     private static final int LISTING_BYTES = 8 << 20;
 
+    /** Concurrent requests of users who are not administrators. One user's share exceeds the six connections of a browser. */
+    private static final int USER_REQUESTS_MAX = 16;
+
+    private final FairShares<String> userRequests = new FairShares<>("console requests", USER_REQUESTS_MAX);
     private final ConsoleLogin login;
     private final ConsoleSessions sessions;
     private final SharedPages pages;
@@ -72,12 +78,33 @@ final class ConsoleApi {
         }
         if (aboutSession) {
             logOut(request, session).send(exchange);
-        } else if (name.equals("content")) {
-            content(request, session.account());
+        } else if (session.account().administers()) {
+            dispatch(request, name, session.account());
+        } else {
+            dispatchWithinShare(request, name, session.account());
+        }
+    }
+
+    private void dispatchWithinShare(WebRequest request, String name, ConsoleAccount account) throws IOException {
+        try {
+            userRequests.acquire(account.name());
+        } catch (FsException e) {
+            throw new ConsoleRefusal(WebReply.UNAVAILABLE, String.valueOf(e.getMessage()));
+        }
+        try {
+            dispatch(request, name, account);
+        } finally {
+            userRequests.release(account.name());
+        }
+    }
+
+    private void dispatch(WebRequest request, String name, ConsoleAccount account) throws IOException {
+        if (name.equals("content")) {
+            content(request, account);
         } else {
             ConsolePage page = ConsolePage.named(name)
                     .orElseThrow(() -> new ConsoleRefusal(WebReply.NOT_FOUND, "no such endpoint: /api/" + name));
-            serve(request, page, session.account());
+            serve(request, page, account);
         }
     }
 
@@ -95,7 +122,7 @@ final class ConsoleApi {
             throw unknownMethod(request);
         }
         PageQuery query = new PageQuery(page, request.query());
-        if (request.wantsEvents() && page.isShared()) {
+        if (request.wantsEvents() && page.isShared() && account.administers()) {
             streams.send(request.exchange(), account, query);
         } else if (page == ConsolePage.FILES) {
             memory.serve(request.exchange(), LISTING_BYTES, () -> WebReply.json(account.read(query)));

@@ -2,7 +2,6 @@ package io.dbfs.console;
 
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -11,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Who has logged in. Sessions are in memory alone, so they end with the process. Thread-safe. */
 final class ConsoleSessions implements AutoCloseable {
@@ -18,8 +19,11 @@ final class ConsoleSessions implements AutoCloseable {
     static final Duration IDLE_MAX = Duration.ofMinutes(30);
 
     static final Duration LIFETIME = Duration.ofHours(12);
-    /** With one more, the one that was idle longest ends. */
+    /** The limit for all administrators, and separately for all other users. A further login ends a session of the same kind. */
     static final int SESSIONS_MAX = 20;
+
+    /** The limit for one user token. A further login ends one of that token's sessions. */
+    static final int USER_SESSIONS_MAX = 5;
 
     private static final int SECRET_BYTES = 32;
 
@@ -44,19 +48,35 @@ final class ConsoleSessions implements AutoCloseable {
 
     ConsoleSession begin(ConsoleAccount account) {
         ConsoleSession session = new ConsoleSession(secret(), secret(), account, nanoTime.getAsLong());
-        List<ConsoleSession> surplus = new ArrayList<>();
+        Optional<ConsoleSession> surplus;
         synchronized (this) {
-            if (entries.size() >= SESSIONS_MAX) {
-                long now = session.begunNanos();
-                entries.values().stream()
-                        .max(Comparator.comparingLong(entry -> now - entry.usedNanos))
-                        .ifPresent(idlest -> surplus.add(idlest.session));
-                surplus.forEach(ended -> entries.remove(ended.id()));
-            }
+            surplus = displacedBy(session);
+            surplus.ifPresent(ended -> entries.remove(ended.id()));
             entries.put(session.id(), new Entry(session));
         }
-        surplus.forEach(ended -> ended.account().close());
+        surplus.ifPresent(ended -> ended.account().close());
         return session;
+    }
+
+    /** Returns the session that must end to make room: the longest idle one of the account with the most sessions. */
+    private Optional<ConsoleSession> displacedBy(ConsoleSession added) {
+        ConsoleAccount account = added.account();
+        Map<String, List<Entry>> byName = entries.values().stream()
+                .filter(entry -> entry.session.account().administers() == account.administers())
+                .collect(Collectors.groupingBy(entry -> entry.session.account().name()));
+        List<Entry> own = byName.getOrDefault(account.name(), List.of());
+        Comparator<Entry> idleness = Comparator.comparingLong(entry -> added.begunNanos() - entry.usedNanos);
+        if (!account.administers() && own.size() >= USER_SESSIONS_MAX) {
+            return own.stream().max(idleness).map(entry -> entry.session);
+        }
+        if (byName.values().stream().mapToInt(List::size).sum() < SESSIONS_MAX) {
+            return Optional.empty();
+        }
+        int most = byName.values().stream().mapToInt(List::size).max().orElseThrow();
+        Stream<Entry> candidates = own.size() == most
+                ? own.stream()
+                : byName.values().stream().filter(held -> held.size() == most).flatMap(List::stream);
+        return candidates.max(idleness).map(entry -> entry.session);
     }
 
     private String secret() {

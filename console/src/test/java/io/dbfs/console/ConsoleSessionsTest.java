@@ -55,6 +55,34 @@ final class ConsoleSessionsTest {
     }
 
     @Test
+    void theLoginsOfAUserEndOnlyThatUsersSessions() {
+        ConsoleSession administrator = sessions.begin(account);
+        ConsoleSession other = sessions.begin(new RecordingAccount("", "carol", false));
+        RecordingAccount user = new RecordingAccount("", "bob", false);
+
+        for (int i = 0; i < 100; i++) {
+            nanos.incrementAndGet();
+            sessions.begin(user);
+        }
+
+        assertEquals(100 - ConsoleSessions.USER_SESSIONS_MAX, user.closes.get());
+        assertTrue(sessions.find(administrator.id()).isPresent());
+        assertTrue(sessions.find(other.id()).isPresent());
+    }
+
+    @Test
+    void manyUsersCannotEndAnAdministratorsSession() {
+        ConsoleSession administrator = sessions.begin(account);
+
+        for (int i = 0; i < 100; i++) {
+            nanos.incrementAndGet();
+            sessions.begin(new RecordingAccount("", "user" + i, false));
+        }
+
+        assertTrue(sessions.find(administrator.id()).isPresent());
+    }
+
+    @Test
     void oneLoginTooManyEndsTheIdlestSession() {
         List<ConsoleSession> begun = new ArrayList<>();
         for (int i = 0; i < ConsoleSessions.SESSIONS_MAX; i++) {

@@ -13,15 +13,23 @@ final class RecordingAccount implements ConsoleAccount {
     final AtomicInteger closes = new AtomicInteger();
     final AtomicInteger reads = new AtomicInteger();
     private final String filling;
+    private final String name;
+    private final boolean administers;
     private volatile String content = "";
 
     RecordingAccount(String filling) {
+        this(filling, "alice", true);
+    }
+
+    RecordingAccount(String filling, String name, boolean administers) {
         this.filling = filling;
+        this.name = name;
+        this.administers = administers;
     }
 
     @Override
     public String name() {
-        return "alice";
+        return name;
     }
 
     @Override
@@ -31,7 +39,7 @@ final class RecordingAccount implements ConsoleAccount {
 
     @Override
     public boolean administers() {
-        return true;
+        return administers;
     }
 
     @Override

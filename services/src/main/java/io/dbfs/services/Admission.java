@@ -1,29 +1,32 @@
 package io.dbfs.services;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.common.Errno;
-import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.FairShares;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeSet;
 
 /**
  * Admits uploads and downloads: some at a time, while the others wait. Users take turns, so that one with a thousand files does not keep
- * the others waiting; the requests of a user are admitted oldest first. Thread-safe.
+ * the others waiting; the requests of a user are admitted oldest first. No user can fill the queue, and some of the running slots
+ * are reserved for users who have none. Thread-safe.
  */
 final class Admission {
+    /** One in this many running slots is reserved. */
+    private static final int RESERVED_SHARE = 8;
+
     private final int runningMax;
-    private final int waitingMax;
+    private final FairShares<Integer> waiting;
 
     @GuardedBy("this")
-    private int running;
-
-    @GuardedBy("this")
-    private int waiting;
+    private final Multiset<Integer> running = HashMultiset.create();
 
     @GuardedBy("this")
     private long entered;
@@ -38,7 +41,7 @@ final class Admission {
      */
     Admission(int runningMax, int waitingMax) {
         this.runningMax = runningMax;
-        this.waitingMax = waitingMax;
+        this.waiting = new FairShares<>("queued transfers", waitingMax);
     }
 
     /**
@@ -46,25 +49,28 @@ final class Admission {
      *
      * @param sinceNanos when it was first made: a transfer that comes from another gateway keeps its place
      * @param admitted called once when its turn has come, possibly before this returns; must not block
-     * @throws FsException EAGAIN if too many requests wait
+     * @throws io.dbfs.common.FsException EAGAIN if the user has no place left in the queue
      */
     Place enter(int uid, long sinceNanos, Runnable admitted) {
         Place place;
         synchronized (this) {
             place = new Place(uid, sinceNanos, ++entered, admitted);
-            if (running == runningMax) {
-                if (waiting == waitingMax) {
-                    throw new FsException(Errno.EAGAIN, waiting + " requests are already queued; try again later");
-                }
+            if (!mayRun(uid)) {
+                waiting.acquire(uid);
                 queues.computeIfAbsent(uid, first -> new TreeSet<>(Place.ORDER)).add(place);
-                waiting++;
                 return place;
             }
-            running++;
+            running.add(uid);
             place.runs = true;
         }
         admitted.run();
         return place;
+    }
+
+    @GuardedBy("this")
+    private boolean mayRun(int uid) {
+        int reserved = running.contains(uid) ? runningMax / RESERVED_SHARE : 0;
+        return running.size() < runningMax - reserved;
     }
 
     private void leave(Place place) {
@@ -75,8 +81,10 @@ final class Admission {
             }
             place.left = true;
             if (place.runs) {
-                running--;
-                admitNext(next);
+                running.remove(place.uid);
+                for (OptionalInt user = nextUser(); user.isPresent(); user = nextUser()) {
+                    next.add(admit(user.getAsInt()));
+                }
             } else {
                 remove(place);
             }
@@ -85,13 +93,18 @@ final class Admission {
     }
 
     @GuardedBy("this")
-    private void admitNext(List<Place> next) {
-        if (queues.isEmpty()) {
-            return;
+    private OptionalInt nextUser() {
+        for (int user : queues.keySet()) {
+            if (mayRun(user)) {
+                return OptionalInt.of(user);
+            }
         }
-        Map.Entry<Integer, TreeSet<Place>> turn = queues.entrySet().iterator().next();
-        int user = turn.getKey();
-        TreeSet<Place> queue = turn.getValue();
+        return OptionalInt.empty();
+    }
+
+    @GuardedBy("this")
+    private Place admit(int user) {
+        TreeSet<Place> queue = Objects.requireNonNull(queues.get(user));
         Place first = queue.first();
         remove(first);
         if (!queue.isEmpty()) {
@@ -100,15 +113,15 @@ final class Admission {
             queues.put(user, queue);
         }
         first.runs = true;
-        running++;
-        next.add(first);
+        running.add(user);
+        return first;
     }
 
     @GuardedBy("this")
     private void remove(Place place) {
         TreeSet<Place> queue = queues.get(place.uid);
         if (queue != null && queue.remove(place)) {
-            waiting--;
+            waiting.release(place.uid);
             if (queue.isEmpty()) {
                 queues.remove(place.uid);
             }
@@ -117,12 +130,12 @@ final class Admission {
 
     /** Requests that are served now. */
     synchronized int running() {
-        return running;
+        return running.size();
     }
 
     /** Requests that wait. */
     synchronized int waiting() {
-        return waiting;
+        return waiting.used();
     }
 
     /** Number of waiting requests that are admitted before this one; 0 for the next one, empty if it does not wait. */

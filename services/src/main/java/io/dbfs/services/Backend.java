@@ -38,7 +38,7 @@ record Backend(
                 fileSystem,
                 files,
                 uploads,
-                new Transfers(files, uploads, config.transferLifetime(), wallNanos),
+                new Transfers(files, uploads, config.transferLifetime(), Transfers.PER_USER_MAX, wallNanos),
                 new Removal(files),
                 new ChangeLogs(supernodes, new Channels(config.security()), wallNanos),
                 new FileSearch(

@@ -1,5 +1,6 @@
 package io.dbfs.services;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.files.DownloadMessage;
 import io.dbfs.files.DownloadRequest;
 import io.dbfs.files.FileInfo;
@@ -35,7 +36,7 @@ final class DownloadSource implements ReplyStream.Source<DownloadMessage> {
             begun = true;
         }
         int wanted = (int) Math.min(messageBytes, left);
-        message.setData(file.read(offset, wanted));
+        message.setData(wanted == 0 ? ByteString.EMPTY : file.read(offset, wanted));
         int read = message.getData().size();
         offset += read;
         // Another program has cut the file.

@@ -2,6 +2,7 @@ package io.dbfs.services;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.rpc.Overload;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -11,13 +12,11 @@ import org.slf4j.LoggerFactory;
 /** Maps failures to gRPC statuses, with the POSIX reason as a trailer; files.proto has the list. */
 public final class Failures {
     /** The trailer with the reason, such as ENOENT. */
-    public static final Metadata.Key<String> REASON = Metadata.Key.of("dbfs-reason", Metadata.ASCII_STRING_MARSHALLER);
+    public static final Metadata.Key<String> REASON = Overload.REASON;
 
     /** The trailer of a full queue: when to come back, in milliseconds. */
-    public static final Metadata.Key<String> RETRY_MILLIS =
-            Metadata.Key.of("dbfs-retry-millis", Metadata.ASCII_STRING_MARSHALLER);
+    public static final Metadata.Key<String> RETRY_MILLIS = Overload.RETRY_MILLIS;
 
-    private static final String BUSY_MILLIS = "1000";
     /** Each character can become nine in the header. */
     private static final int MESSAGE_MAX = 500;
 
@@ -35,13 +34,13 @@ public final class Failures {
     }
 
     private static StatusRuntimeException status(Status status, Errno reason, String message) {
-        Metadata trailers = new Metadata();
-        trailers.put(REASON, reason.name());
-        if (reason == Errno.EAGAIN) {
-            trailers.put(RETRY_MILLIS, BUSY_MILLIS);
-        }
         // A message may repeat a path. Clients cannot read longer trailers, and end the whole connection.
         String shortened = message.length() <= MESSAGE_MAX ? message : message.substring(0, MESSAGE_MAX) + "...";
+        if (reason == Errno.EAGAIN) {
+            return Overload.refusal(shortened);
+        }
+        Metadata trailers = new Metadata();
+        trailers.put(REASON, reason.name());
         return status.withDescription(shortened).asRuntimeException(trailers);
     }
 
@@ -52,6 +51,7 @@ public final class Failures {
             case EACCES, EPERM, EROFS -> Status.PERMISSION_DENIED;
             case ENOTDIR, EISDIR, ENOTEMPTY, ELOOP, EXDEV, EBUSY, ESTALE -> Status.FAILED_PRECONDITION;
             case EINVAL, ENAMETOOLONG, E2BIG, ERANGE -> Status.INVALID_ARGUMENT;
+            case ECANCELED -> Status.CANCELLED;
             case ESPIPE -> Status.OUT_OF_RANGE;
             case EBADMSG -> Status.DATA_LOSS;
             case EAGAIN, ENOSPC, EDQUOT, EFBIG -> Status.RESOURCE_EXHAUSTED;

@@ -3,6 +3,7 @@ package io.dbfs.services;
 import com.google.protobuf.MessageLite;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.FairShares;
 import io.dbfs.files.BeginTransferRequest;
 import io.dbfs.files.CancelTransferReply;
 import io.dbfs.files.DeleteReply;
@@ -29,6 +30,7 @@ import io.dbfs.files.UpdateRequest;
 import io.dbfs.files.UploadMessage;
 import io.dbfs.files.WatchReply;
 import io.dbfs.files.WatchRequest;
+import io.dbfs.services.file.Cancellation;
 import io.dbfs.services.file.CopiedAttributes;
 import io.dbfs.services.file.FileEntry;
 import io.dbfs.services.file.FilePages;
@@ -36,6 +38,7 @@ import io.dbfs.services.file.FileStore;
 import io.dbfs.services.file.Listing;
 import io.dbfs.services.file.Messages;
 import io.dbfs.services.file.OwnedFiles;
+import io.dbfs.services.file.RequestFields;
 import io.dbfs.services.file.TransferState;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
@@ -51,6 +54,10 @@ import java.util.function.Supplier;
 
 /** Serves files over gRPC. Methods block, on the threads of the server's executor. */
 final class FilesService extends FilesGrpc.FilesImplBase {
+    /** Calls that can occupy a thread for minutes: half of the gateway's threads. */
+    private static final int LONG_CALLS_MAX = 32;
+
+    private final FairShares<Integer> longCalls = new FairShares<>("recursive deletions and digests", LONG_CALLS_MAX);
     private final Supplier<Backend> backend;
     private final int messageBytes;
     private final Executor threads;
@@ -111,12 +118,13 @@ final class FilesService extends FilesGrpc.FilesImplBase {
 
     @Override
     public StreamObserver<UploadMessage> upload(StreamObserver<FileInfo> client) {
-        return new UploadStream(backend, queue, (ServerCallStreamObserver<FileInfo>) client, threads);
+        return new UploadStream(backend, queue, (ServerCallStreamObserver<FileInfo>) client, threadsOfCall());
     }
 
     @Override
     public void download(DownloadRequest request, StreamObserver<DownloadMessage> client) {
         try {
+            RequestFields.check(request);
             ServiceUser user = user();
             AccessChecks.repeat(
                     () -> files().requireReadable(user, FilePath.parse(request.getPath(), request.getParent())));
@@ -174,7 +182,7 @@ final class FilesService extends FilesGrpc.FilesImplBase {
 
     private <A extends MessageLite> ReplyStream<A> stream(
             StreamObserver<A> client, Supplier<ReplyStream.Source<A>> source) {
-        ReplyStream<A> stream = new ReplyStream<>(source, (ServerCallStreamObserver<A>) client, threads);
+        ReplyStream<A> stream = new ReplyStream<>(source, (ServerCallStreamObserver<A>) client, threadsOfCall());
         stream.prepare();
         return stream;
     }
@@ -204,17 +212,16 @@ final class FilesService extends FilesGrpc.FilesImplBase {
 
     @Override
     public void delete(DeleteRequest request, StreamObserver<DeleteReply> client) {
-        reply(
-                client,
-                () -> DeleteReply.newBuilder()
-                        .setDeleted(backend.get()
-                                .removal()
-                                .delete(
-                                        user(),
-                                        FilePath.parse(request.getPath()),
-                                        request.getRecursive(),
-                                        Context.current()::isCancelled))
-                        .build());
+        Supplier<DeleteReply> deletion = () -> DeleteReply.newBuilder()
+                .setDeleted(backend.get()
+                        .removal()
+                        .delete(
+                                user(),
+                                FilePath.parse(request.getPath()),
+                                request.getRecursive(),
+                                Context.current()::isCancelled))
+                .build();
+        reply(client, request.getRecursive() ? () -> longCall(deletion) : deletion);
     }
 
     @Override
@@ -225,6 +232,7 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     }
 
     private FileEntry update(ServiceUser user, FilePath path, UpdateRequest request) {
+        RequestFields.check(request);
         if (!request.hasPreserved()) {
             return change(user, path, request);
         }
@@ -273,7 +281,17 @@ final class FilesService extends FilesGrpc.FilesImplBase {
 
     @Override
     public void digestTransfer(TransferRequest request, StreamObserver<TransferDigest> client) {
-        reply(client, () -> backend.get().transfers().digest(user(), request.getId(), Context.current()::isCancelled));
+        reply(client, () -> longCall(() -> backend.get().transfers().digest(user(), request.getId())));
+    }
+
+    private <A> A longCall(Supplier<A> work) {
+        int uid = user().uid();
+        longCalls.acquire(uid);
+        try {
+            return work.get();
+        } finally {
+            longCalls.release(uid);
+        }
     }
 
     private Transfer describe(TransferState transfer) {
@@ -302,6 +320,11 @@ final class FilesService extends FilesGrpc.FilesImplBase {
         });
     }
 
+    /** Returns an executor whose tasks notice the {@link Cancellation} of the current call. */
+    private Executor threadsOfCall() {
+        return Context.current().fixedContextExecutor(threads);
+    }
+
     private FileStore files() {
         return backend.get().files();
     }
@@ -312,6 +335,8 @@ final class FilesService extends FilesGrpc.FilesImplBase {
 
     private static <A> void reply(StreamObserver<A> client, Supplier<A> answer) {
         try {
+            // The call may have waited for a thread.
+            Cancellation.check();
             A reply = answer.get();
             client.onNext(reply);
             client.onCompleted();

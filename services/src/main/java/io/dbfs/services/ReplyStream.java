@@ -1,10 +1,12 @@
 package io.dbfs.services;
 
 import com.google.protobuf.MessageLite;
+import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <p>At most one thread sends at a time, and only that one closes the source; the lock is held for the state alone.
  */
 final class ReplyStream<A extends MessageLite> implements SlowClients.Served {
+    /** After this many messages other calls get the thread, so that long replies cannot occupy all threads. */
+    private static final int TURN_MESSAGES = 8;
+
     private final Supplier<Source<A>> sources;
     private final ServerCallStreamObserver<A> client;
     private final Executor threads;
@@ -127,7 +132,11 @@ final class ReplyStream<A extends MessageLite> implements SlowClients.Served {
 
     private void send() {
         try {
-            while (goesOn()) {
+            for (int sent = 0; goesOn(); sent++) {
+                if (sent == TURN_MESSAGES) {
+                    continueLater();
+                    return;
+                }
                 Optional<A> message = source().next();
                 if (message.isEmpty()) {
                     end();
@@ -143,6 +152,14 @@ final class ReplyStream<A extends MessageLite> implements SlowClients.Served {
         } catch (Error e) {
             end();
             throw e;
+        }
+    }
+
+    private void continueLater() {
+        try {
+            threads.execute(this::send);
+        } catch (RejectedExecutionException e) {
+            throw new FsException(Errno.ENOTCONN, "the gateway is stopping");
         }
     }
 

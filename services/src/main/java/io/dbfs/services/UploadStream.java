@@ -8,6 +8,7 @@ import io.dbfs.files.UploadHeader;
 import io.dbfs.files.UploadMessage;
 import io.dbfs.services.file.FileEntry;
 import io.dbfs.services.file.Messages;
+import io.dbfs.services.file.RequestFields;
 import io.dbfs.services.file.Upload;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
@@ -86,6 +87,7 @@ final class UploadStream implements StreamObserver<UploadMessage>, SlowClients.S
         if (first.getPartial() && first.getTransferId().isEmpty()) {
             throw new FsException(Errno.EINVAL, "partial without transfer_id");
         }
+        RequestFields.check(first);
         header = first;
         ServiceUser user = CallerIdentity.current();
         Backend connected = backend.get();

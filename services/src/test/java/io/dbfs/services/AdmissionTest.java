@@ -72,11 +72,37 @@ final class AdmissionTest {
     }
 
     @Test
+    void oneUserCannotFillTheQueue() {
+        Admission admission = new Admission(1, 4);
+        enter(admission, 1, "a1", "a2", "a3");
+
+        assertEquals(
+                Errno.EAGAIN,
+                assertThrows(FsException.class, () -> enter(admission, 1, "a4")).errno());
+        enter(admission, 2, "b1");
+        serveAll();
+        assertEquals(List.of("a1", "a2", "b1", "a3"), admitted);
+    }
+
+    @Test
+    void aUserWithoutARunningRequestDoesNotWaitForOneWithMany() {
+        Admission admission = new Admission(8, 100);
+        enter(admission, 1, "a1", "a2", "a3", "a4", "a5", "a6", "a7", "a8");
+        enter(admission, 2, "b1");
+        assertEquals(List.of("a1", "a2", "a3", "a4", "a5", "a6", "a7", "b1"), admitted);
+
+        place("b1").close();
+        assertEquals(1, admission.waiting());
+        place("a1").close();
+        assertEquals(0, admission.waiting());
+    }
+
+    @Test
     void everyRequestIsAdmittedOnceAndInBounds() {
         long seed = Seeds.ofRun();
         System.out.println("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
-        Admission admission = new Admission(3, 50);
+        Admission admission = new Admission(3, 100);
         int entered = 0;
         Set<String> everAdmitted = new HashSet<>();
         for (int step = 0; step < 10_000; step++) {

@@ -125,7 +125,7 @@ final class GatewayLimitsTest extends GatewaySystem {
 
     @Test
     void manyUploadsAtOnceTakeTheirTurns() throws IOException {
-        gateway = newGateway(3, 500);
+        gateway = newGateway(3, 600);
         byte[] bytes = random(50_000);
         FilesGrpc.FilesStub stub = FilesGrpc.newStub(as(ALICE).getChannel());
         List<CompletableFuture<FileInfo>> replies = new ArrayList<>();

@@ -37,7 +37,8 @@ final class GatewayMemoryTest extends GatewaySystem {
         for (int i = 0; i < UNREAD; i++) {
             alice.download(DownloadRequest.newBuilder().setPath(bytes("/large")).build(), new Unread());
         }
-        awaitRequests(RUNNING, UNREAD - RUNNING);
+        // Two slots are reserved for other users.
+        awaitRequests(RUNNING - 2, UNREAD - RUNNING + 2);
         FilesGrpc.FilesBlockingStub slow = FilesGrpc.newBlockingStub(channel())
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers(ALICE)));
         List<OpenUpload> slowUploads = new ArrayList<>();
@@ -46,6 +47,8 @@ final class GatewayMemoryTest extends GatewaySystem {
             upload.send(new byte[1]);
             slowUploads.add(upload);
         }
+        OpenUpload held = OpenUpload.begin(as(BOB), destination("/held"));
+        awaitRequests(RUNNING - 1, UNREAD + SLOW - RUNNING + 2);
         List<OpenUpload> fast = new ArrayList<>();
         FilesGrpc.FilesBlockingStub bob = as(BOB);
         for (int i = 0; i < FAST; i++) {
@@ -54,10 +57,11 @@ final class GatewayMemoryTest extends GatewaySystem {
             upload.call().onCompleted();
             fast.add(upload);
         }
-        awaitRequests(RUNNING, UNREAD + SLOW + FAST - RUNNING);
+        awaitRequests(RUNNING - 1, UNREAD + SLOW + FAST - RUNNING + 2);
 
         assertBounded();
         bad.shutdownNow();
+        held.complete();
         for (OpenUpload upload : slowUploads) {
             upload.call().onCompleted();
         }

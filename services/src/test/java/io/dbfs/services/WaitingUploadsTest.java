@@ -31,7 +31,7 @@ final class WaitingUploadsTest extends GatewaySystem {
 
     @Test
     void theyKeepTheirBytesUntilTheirTurnComes() throws Exception {
-        gateway = newGateway(1, UPLOADS, Duration.ofHours(1));
+        gateway = newGateway(1, 2 * UPLOADS, Duration.ofHours(1));
         OpenUpload first = OpenUpload.begin(as(BOB), destination("/first"));
         awaitRequests(1, 0);
         ExecutorService threads = Executors.newCachedThreadPool();

@@ -157,15 +157,16 @@ final class WatchTest extends GatewaySystem {
     }
 
     @Test
-    void aGatewayHasRoomForSomeClientsAndSendsOthersOn() {
+    void oneUserCannotTakeAllWatchesOfAGateway() {
         FilesGrpc.FilesBlockingStub alice = as(ALICE);
         WatchRequest.Builder root = WatchRequest.newBuilder().setPath(bytes("/"));
         List<Watcher> watchers = new ArrayList<>();
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < 100; i++) {
             watchers.add(new Watcher(alice, root));
         }
 
         assertFails(Status.Code.RESOURCE_EXHAUSTED, "EAGAIN", () -> new Watcher(alice, root));
+        watchers.add(new Watcher(as(BOB), root));
         watchers.forEach(Watcher::close);
     }
 

@@ -1,5 +1,6 @@
 package io.dbfs.services.client;
 
+import io.dbfs.common.rpc.Overload;
 import io.dbfs.services.Failures;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -36,7 +37,7 @@ final class Attempts {
      * @throws StatusRuntimeException the failure, if there are to be no more
      */
     void failed(String gateway, StatusRuntimeException failure) {
-        OptionalLong retryMillis = retryMillis(failure);
+        OptionalLong retryMillis = Overload.retryMillis(failure);
         if (retryMillis.isEmpty()) {
             repeated(failure);
         } else if (++refusals > REFUSALS_MAX) {
@@ -58,16 +59,9 @@ final class Attempts {
         Status.Code code = failure.getStatus().getCode();
         return code == Status.Code.UNAVAILABLE
                 || code == Status.Code.DEADLINE_EXCEEDED
-                || retryMillis(failure).isPresent()
+                || Overload.retryMillis(failure).isPresent()
                 // Calls of an interrupted thread are cancelled here.
                 || (code == Status.Code.CANCELLED && !Thread.currentThread().isInterrupted());
-    }
-
-    /** When to come back to a gateway that has too many requests; empty for other failures. */
-    static OptionalLong retryMillis(StatusRuntimeException failure) {
-        Metadata trailers = failure.getTrailers();
-        String millis = trailers == null ? null : trailers.get(Failures.RETRY_MILLIS);
-        return millis == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(millis));
     }
 
     /** The POSIX reason, such as EBUSY; empty if no server has given one. */

@@ -2,6 +2,7 @@ package io.dbfs.services.client;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.rpc.ClientNegotiator;
+import io.dbfs.common.rpc.Overload;
 import io.dbfs.common.rpc.channel.ReconnectingChannel;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FilesGrpc;
@@ -18,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** Connections to gateways. A call goes to the one that answered last, and on to the others while none answers. Thread-safe. */
 final class Gateways implements AutoCloseable {
@@ -57,9 +59,11 @@ final class Gateways implements AutoCloseable {
         return attempt(stub -> call.apply(withDeadline(stub)));
     }
 
-    /** Calls the gateway that answered last. */
+    /** Makes a call that must not be executed twice. It is repeated only if an overloaded gateway has refused it. */
     <R> R callOnce(Function<FilesGrpc.FilesBlockingStub, R> call) {
-        return callAt(address(), call);
+        return attempt(
+                stub -> call.apply(withDeadline(stub)),
+                failure -> Overload.retryMillis(failure).isPresent());
     }
 
     /** Calls this gateway. */
@@ -93,16 +97,20 @@ final class Gateways implements AutoCloseable {
 
     /** As {@link #call}, without a deadline for the call: its messages may take long. */
     <R> R attempt(Function<FilesGrpc.FilesBlockingStub, R> call) {
+        return attempt(call, Attempts::isLost);
+    }
+
+    private <R> R attempt(Function<FilesGrpc.FilesBlockingStub, R> call, Predicate<StatusRuntimeException> repeatable) {
         long end = nanoTime.getAsLong() + timeout.toNanos();
         while (true) {
             String address = address();
             try {
                 return call.apply(FilesGrpc.newBlockingStub(channel(address)));
             } catch (StatusRuntimeException e) {
-                if (!Attempts.isLost(e) || nanoTime.getAsLong() - end > 0) {
+                if (!repeatable.test(e) || nanoTime.getAsLong() - end > 0) {
                     throw e;
                 }
-                turnFrom(address, PAUSE_MILLIS);
+                turnFrom(address, Overload.retryMillis(e).orElse(PAUSE_MILLIS));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.dbfs.services.client;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.rpc.Overload;
 import io.dbfs.files.Destination;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.ResumeTransferRequest;
@@ -158,7 +159,7 @@ final class Uploader {
     }
 
     private void prepareNext(String gateway, StatusRuntimeException failure) {
-        if (Attempts.retryMillis(failure).isPresent()) {
+        if (Overload.retryMillis(failure).isPresent()) {
             // It stays where it is if there is no other gateway.
             attempts.failed(gateway, failure);
             return;

@@ -84,6 +84,7 @@ public final class Listing implements FilePages {
     public List<FileEntry> next() {
         List<FileEntry> page = new ArrayList<>();
         for (long bytes = 0; !complete && page.size() < PAGE_ENTRIES && bytes < PAGE_BYTES; ) {
+            Cancellation.check();
             Optional<TreeCursor.Child> child = tree.next();
             if (child.isPresent()) {
                 FileEntry entry = visit(child.get());

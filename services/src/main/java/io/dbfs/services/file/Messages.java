@@ -30,6 +30,7 @@ public final class Messages {
                     Errno.EINVAL,
                     "sha256 of " + message.getSha256().size() + " bytes (expected: " + DIGEST_BYTES + ")");
         }
+        RequestFields.requireWithinFile("size", message.getSize(), 0);
         return new Destination(
                 FilePath.parse(message.getPath(), message.getParent()),
                 !message.getNoReplace(),

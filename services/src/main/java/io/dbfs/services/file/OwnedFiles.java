@@ -60,6 +60,7 @@ public final class OwnedFiles implements FilePages {
     }
 
     private void read() {
+        Cancellation.check();
         Page read = index.list(owner, next);
         page = read.names();
         next = read.next();

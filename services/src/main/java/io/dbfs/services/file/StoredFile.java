@@ -59,6 +59,7 @@ final class StoredFile extends FileAccess {
         try {
             ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
             for (long at = 0; stored.read(piece, at) > 0; piece.clear()) {
+                Cancellation.check();
                 int bytes = piece.flip().remaining();
                 super.write(from + at, piece);
                 at += bytes;
@@ -97,6 +98,7 @@ final class StoredFile extends FileAccess {
         from = offset;
         ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
         for (long at = offset; super.read(at, piece) > 0; piece.clear()) {
+            Cancellation.check();
             int bytes = piece.flip().remaining();
             store(at, piece);
             at += bytes;

@@ -172,6 +172,7 @@ final class TransferFiles {
     private static void copyRest(FileAccess old, FileAccess copy, long bytes) {
         ByteBuffer buffer = ByteBuffer.allocate(COPY_BYTES);
         for (long at = copy.attributes().sizeBytes(); at < bytes; at += buffer.limit()) {
+            Cancellation.check();
             buffer.clear().limit((int) Math.min(COPY_BYTES, bytes - at));
             if (old.read(at, buffer) < buffer.limit()) {
                 throw new FsException(Errno.EIO, "the transfer's file is shorter than it was");

@@ -1,16 +1,21 @@
 package io.dbfs.services.file;
 
 import io.dbfs.common.Attributes;
+import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
+import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.References;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /**
@@ -33,6 +38,19 @@ final class TransferNames {
         Map<String, Name> last = new HashMap<>();
         Listing.names(files.fileSystem(), InodeId.TRANSFERS).forEach(name -> last.merge(id(name), name, LAST));
         return last.values();
+    }
+
+    /** Returns the number of transfers whose files belong to a user. */
+    int countOf(int uid) {
+        Attributes directory = files.fileSystem().getAttributes(Caller.ROOT, InodeId.TRANSFERS, Optional.empty());
+        TreeCursor entries = new TreeCursor(files, new FilePath(List.of()), directory, 0);
+        Set<String> ids = new HashSet<>();
+        for (Optional<TreeCursor.Child> next = entries.next(); next.isPresent(); next = entries.next()) {
+            if (next.get().attributes().uid() == uid) {
+                ids.add(id(next.get().name()));
+            }
+        }
+        return ids.size();
     }
 
     /** The last name of a transfer; ENOENT if there is none. */

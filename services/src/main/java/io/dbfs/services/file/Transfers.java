@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * leads to, with what it is to be as an attribute: replicated as every file is, and the same for every gateway. Thread-safe.
  */
 public final class Transfers {
+    /** The unfinished transfers that one user may have in the whole system. */
+    public static final int PER_USER_MAX = 1000;
+
     private static final Logger LOG = LoggerFactory.getLogger(Transfers.class);
     private static final int DIGEST_READ_BYTES = 1 << 20;
 
@@ -38,24 +40,28 @@ public final class Transfers {
     private final TransferNames names;
     private final TransferFiles files;
     private final Duration lifetime;
+    private final int perUserMax;
     private final LongSupplier wallNanos;
 
     /**
      * @param lifetime how long a transfer is kept after its last part
+     * @param perUserMax the unfinished transfers that one user may have
      * @param wallNanos nanoseconds since the epoch
      */
-    public Transfers(FileStore files, Uploads uploads, Duration lifetime, LongSupplier wallNanos) {
+    public Transfers(FileStore files, Uploads uploads, Duration lifetime, int perUserMax, LongSupplier wallNanos) {
         this.store = files;
         this.fileSystem = files.fileSystem();
         this.uploads = uploads;
         this.names = new TransferNames(files);
         this.files = new TransferFiles(fileSystem, uploads);
         this.lifetime = lifetime;
+        this.perUserMax = perUserMax;
         this.wallNanos = wallNanos;
     }
 
-    /** Begins a transfer without bytes; fails as {@link Uploads#begin}. */
+    /** Begins a transfer without bytes; fails as {@link Uploads#begin}, or with EDQUOT if the user has too many. */
     public TransferState begin(ServiceUser user, Destination destination) {
+        requireRoom(user);
         Name id = Name.of(UUID.randomUUID().toString());
         Transfer record = Transfer.newBuilder()
                 .setId(id.toString())
@@ -67,6 +73,16 @@ public final class Transfers {
                 References references = new References(fileSystem)) {
             files.add(id, file, record, references);
             return state(record, file.attributes());
+        }
+    }
+
+    /** Concurrent calls can exceed the limit by their number. Owners are looked up only if the system has many transfers. */
+    private void requireRoom(ServiceUser user) {
+        if (names.all().size() >= perUserMax && names.countOf(user.uid()) >= perUserMax) {
+            throw new FsException(
+                    Errno.EDQUOT,
+                    "this user has " + perUserMax
+                            + " unfinished transfers, which is the limit; complete or cancel some (see: dbfs transfers)");
         }
     }
 
@@ -184,20 +200,14 @@ public final class Transfers {
         }
     }
 
-    /**
-     * Returns the digest of the bytes that a transfer has received; fails as {@link #find}.
-     *
-     * @param cancelled stops the computation when it returns true
-     */
-    public TransferDigest digest(ServiceUser user, String id, BooleanSupplier cancelled) {
+    /** Returns the digest of the bytes that a transfer has received; fails as {@link #find}. */
+    public TransferDigest digest(ServiceUser user, String id) {
         MessageDigest digest = Digests.sha256();
         ByteBuffer buffer = ByteBuffer.allocate(DIGEST_READ_BYTES);
         long size = 0;
         try (FileAccess file = FileAccess.toRead(fileSystem, find(user, id).inode())) {
             for (int read = file.read(0, buffer); read > 0; read = file.read(size, buffer.clear())) {
-                if (cancelled.getAsBoolean()) {
-                    throw new FsException(Errno.ECANCELED, "the client has cancelled the call");
-                }
+                Cancellation.check();
                 digest.update(buffer.array(), 0, read);
                 size += read;
             }
@@ -212,6 +222,7 @@ public final class Transfers {
     public List<TransferState> list(ServiceUser user) {
         List<TransferState> found = new ArrayList<>();
         for (Name name : names.all()) {
+            Cancellation.check();
             try (References references = new References(fileSystem)) {
                 found.add(state(user, name.toString(), name, references));
             } catch (FsException e) {

@@ -42,6 +42,7 @@ public final class Upload implements AutoCloseable {
     private void digestReceived(MessageDigest all, long received) {
         ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(READ_BYTES, Math.max(1, received)));
         for (long offset = 0; offset < received; ) {
+            Cancellation.check();
             buffer.clear().limit((int) Math.min(buffer.capacity(), received - offset));
             int read = file.read(offset, buffer);
             if (read == 0) {

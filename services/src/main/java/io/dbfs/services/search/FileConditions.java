@@ -18,6 +18,7 @@ import java.util.List;
 final class FileConditions {
     private static final int GLOB_BYTES_MAX = 1024;
     private static final int TAGS_MAX = 16;
+    private static final int TYPES_MAX = 16;
     /** Of an xattr's name, without "user.tag.". */
     private static final int TAG_KEY_BYTES_MAX = 255 - 9;
     /** Of an xattr. */
@@ -34,6 +35,9 @@ final class FileConditions {
         requireRanges(request);
         if (request.getTagsCount() > TAGS_MAX) {
             throw invalid("tags: " + request.getTagsCount() + " (expected: <= " + TAGS_MAX + ")");
+        }
+        if (request.getTypesCount() > TYPES_MAX) {
+            throw invalid("types: " + request.getTypesCount() + " (expected: <= " + TYPES_MAX + ")");
         }
         FindQuery.Builder query = FindQuery.newBuilder()
                 .setText(ofName("text", request.getText(), Name.MAX_BYTES))

@@ -2,9 +2,8 @@ package io.dbfs.services.search;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Attributes;
-import io.dbfs.common.Errno;
-import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.concurrent.FairShares;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.SearchReply;
@@ -12,6 +11,7 @@ import io.dbfs.files.SearchRequest;
 import io.dbfs.proto.FindReply;
 import io.dbfs.proto.FindRequest;
 import io.dbfs.proto.Viewer;
+import io.dbfs.services.file.Cancellation;
 import io.dbfs.services.file.FileStore;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.PathWalker;
@@ -20,7 +20,6 @@ import io.dbfs.services.path.ServiceUser;
 import io.dbfs.services.path.VisiblePaths;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
 /** Finds files by name, owner, size, time or tags, as far as the caller could find them by walking. Thread-safe; blocks. */
@@ -38,7 +37,7 @@ public final class FileSearch implements AutoCloseable {
     private final SearchClient index;
     private final Permissions permissions;
     private final PathWalker walker;
-    private final Semaphore places = new Semaphore(RUNNING_MAX);
+    private final FairShares<Integer> running = new FairShares<>("searches on this gateway", RUNNING_MAX);
 
     /** @param index is closed with this */
     public FileSearch(FileSystem fileSystem, FileStore files, SearchClient index) {
@@ -52,7 +51,7 @@ public final class FileSearch implements AutoCloseable {
     /**
      * One reply, as files.proto describes it.
      *
-     * @throws FsException EINVAL if the request makes no sense; as opendir(3) for the directory; EAGAIN if too many search here, or the
+     * @throws io.dbfs.common.FsException EINVAL if the request makes no sense; as opendir(3) for the directory; EAGAIN if too many search here, or the
      *     index is being built; ETIMEDOUT if no supernode answers in time, or the search takes too long
      */
     public SearchReply find(ServiceUser user, SearchRequest request) {
@@ -61,10 +60,7 @@ public final class FileSearch implements AutoCloseable {
                 .setQuery(FileConditions.of(request))
                 .setOrder(FileConditions.order(request.getOrder()))
                 .setDescending(request.getDescending());
-        if (!places.tryAcquire()) {
-            throw new FsException(
-                    Errno.EAGAIN, RUNNING_MAX + " searches are already running on this gateway; try another one");
-        }
+        running.acquire(user.uid());
         try {
             VisiblePaths paths = files.visiblePaths(
                     user, request.getBelow().isEmpty() ? new FilePath(List.of()) : FilePath.parse(request.getBelow()));
@@ -76,7 +72,7 @@ public final class FileSearch implements AutoCloseable {
                     inode -> request.getTagsCount() == 0 || permissions.allows(user, inode, Permissions.READ);
             return find(user, request, search.build(), limit, new FoundFiles(fileSystem, walker, paths, condition));
         } finally {
-            places.release();
+            running.release(user.uid());
         }
     }
 
@@ -96,6 +92,7 @@ public final class FileSearch implements AutoCloseable {
                 request.getCursor().isEmpty() ? ByteString.EMPTY : FileSearchCursor.parse(search, request.getCursor());
         List<FileInfo> found = new ArrayList<>();
         for (int pages = 0; pages < PAGES_MAX && found.size() * 2 < limit; pages++) {
+            Cancellation.check();
             FindRequest.Builder page = search.toBuilder()
                     .setLimit(limit - found.size())
                     .setAfter(position)

@@ -7,10 +7,12 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.changes.GroupLogs;
 import io.dbfs.common.changes.LogFollower;
 import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.common.concurrent.FairShares;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.proto.FollowRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -37,7 +39,9 @@ public final class ChangeLogs implements AutoCloseable {
     private final Channels channels;
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(2, DaemonThreads.factory("watch"));
     private final GroupLogs logs;
-    private final Set<WatchedLogs> clients = ConcurrentHashMap.newKeySet();
+    private final FairShares<Integer> shares = new FairShares<>("watches on this gateway", CLIENTS_MAX);
+    /** The uid of each client. */
+    private final Map<WatchedLogs, Integer> clients = new ConcurrentHashMap<>();
 
     /**
      * @param supernodes returns host:port of each known supernode process
@@ -82,24 +86,25 @@ public final class ChangeLogs implements AutoCloseable {
     /**
      * Counts a client until {@link #remove}.
      *
-     * @throws FsException EAGAIN if too many watch at this gateway
+     * @throws FsException EAGAIN if the user has too many watches on this gateway
      */
-    synchronized void add(WatchedLogs followed) {
-        if (clients.size() == CLIENTS_MAX) {
-            throw new FsException(
-                    Errno.EAGAIN, CLIENTS_MAX + " clients are already watching on this gateway; try another one");
-        }
-        clients.add(followed);
+    void add(WatchedLogs followed, int uid) {
+        shares.acquire(uid);
+        clients.put(followed, uid);
     }
 
     void remove(WatchedLogs followed) {
-        clients.remove(followed);
+        Integer uid = clients.remove(followed);
+        if (uid != null) {
+            shares.release(uid);
+        }
     }
 
     /** Ends all streams: a stopping server waits for its calls. Their clients go on at another gateway. */
     public void endStreams() {
-        clients.forEach(followed ->
-                followed.fail(new FsException(Errno.ENOTCONN, "this gateway is stopping; try another one")));
+        clients.keySet()
+                .forEach(followed ->
+                        followed.fail(new FsException(Errno.ENOTCONN, "this gateway is stopping; try another one")));
     }
 
     @Override

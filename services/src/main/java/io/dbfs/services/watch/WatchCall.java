@@ -32,6 +32,7 @@ public final class WatchCall {
     private final ServerCallStreamObserver<WatchReply> client;
     private final Executor threads;
     private final Function<RuntimeException, RuntimeException> failures;
+    private final int uid;
     private final WatchedTree tree;
     private final FileChanges changes;
     private final WatchedLogs logs;
@@ -95,6 +96,7 @@ public final class WatchCall {
             Function<RuntimeException, RuntimeException> failures) {
         this.tree = new WatchedTree(target, logs.namespace(), logs.historyCapacity());
         this.changes = new FileChanges(tree, logs.namespace());
+        this.uid = target.user().uid();
         this.client = client;
         this.threads = threads;
         this.failures = failures;
@@ -105,7 +107,12 @@ public final class WatchCall {
     public void start(WatchRequest request) {
         client.setOnReadyHandler(this::signal);
         client.setOnCancelHandler(() -> fail(new FsException(Errno.ENOTCONN, "the call was cancelled")));
-        logs.start(request);
+        try {
+            logs.start(request, uid);
+        } catch (RuntimeException e) {
+            end();
+            throw e;
+        }
     }
 
     private void receive(int group, FollowReply reply) {

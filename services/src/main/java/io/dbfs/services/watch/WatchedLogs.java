@@ -69,7 +69,7 @@ final class WatchedLogs implements AutoCloseable {
     }
 
     /** Begins to follow. Blocks. */
-    void start(WatchRequest request) {
+    void start(WatchRequest request, int uid) {
         Map<Integer, Group> cursor =
                 request.getStartCase() == StartCase.CURSOR ? WatchCursor.parse(request.getCursor()) : Map.of();
         long since = request.getStartCase() == StartCase.START_NOT_SET ? logs.nowNanos() : request.getSinceNanos();
@@ -78,7 +78,7 @@ final class WatchedLogs implements AutoCloseable {
             if (closed) {
                 return;
             }
-            logs.add(this);
+            logs.add(this, uid);
             for (int group : groups) {
                 positions.put(group, cursor.getOrDefault(group, begin(group, since)));
                 follow(group, start(request, positions.get(group)));

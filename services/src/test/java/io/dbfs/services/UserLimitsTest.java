@@ -1,0 +1,130 @@
+package io.dbfs.services;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.rpc.Overload;
+import io.dbfs.common.rpc.RpcServer;
+import io.dbfs.files.DownloadRequest;
+import io.dbfs.files.FileInfo;
+import io.dbfs.files.FilesGrpc;
+import io.dbfs.files.StatRequest;
+import io.dbfs.files.TagChange;
+import io.dbfs.files.UpdateRequest;
+import io.dbfs.files.WriteRange;
+import io.dbfs.services.client.FilesClient;
+import io.dbfs.services.file.Messages;
+import io.dbfs.services.file.TransferState;
+import io.dbfs.services.file.Transfers;
+import io.dbfs.services.path.ServiceUser;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The limits of one request and of one user. */
+@Timeout(120)
+final class UserLimitsTest extends GatewaySystem {
+    @Test
+    void numbersAndListsBeyondTheirLimitsAreRefusedWithoutAnEffect() {
+        FilesGrpc.FilesBlockingStub alice = as(ALICE);
+        upload(alice, destination("/f"), new byte[10]);
+        DownloadRequest download =
+                DownloadRequest.newBuilder().setPath(bytes("/f")).build();
+        WriteRange overflowing = WriteRange.newBuilder()
+                .setOffset(Long.MAX_VALUE)
+                .setData(bytes("ab"))
+                .build();
+        TagChange.Builder tags = TagChange.newBuilder();
+        for (int i = 0; i <= 1000; i++) {
+            tags.putTags("t" + i, bytes("v"));
+        }
+
+        assertFails(
+                Status.Code.INVALID_ARGUMENT,
+                "EINVAL",
+                () -> download(alice, download.toBuilder().setOffset(-1)));
+        assertFails(
+                Status.Code.INVALID_ARGUMENT,
+                "EINVAL",
+                () -> download(alice, download.toBuilder().setLength(-1)));
+        assertFails(
+                Status.Code.INVALID_ARGUMENT, "EINVAL", () -> update(alice, "/f", change -> change.setTruncate(-1)));
+        assertFails(Status.Code.INVALID_ARGUMENT, "EINVAL", () -> update(alice, "/f", change -> change.setMode(-1)));
+        assertFails(
+                Status.Code.RESOURCE_EXHAUSTED,
+                "EFBIG",
+                () -> update(alice, "/f", change -> change.setWrite(overflowing)));
+        assertFails(Status.Code.INVALID_ARGUMENT, "E2BIG", () -> update(alice, "/f", change -> change.setTags(tags)));
+        assertFails(
+                Status.Code.INVALID_ARGUMENT,
+                "EINVAL",
+                () -> upload(alice, destination("/f").setSize(-1), new byte[1]));
+
+        assertEquals(
+                0,
+                download(alice, download.toBuilder().setOffset(Long.MAX_VALUE).setLength(Long.MAX_VALUE)).length);
+        FileInfo after = alice.stat(path("/f"));
+        assertEquals(List.of(10L, 0644, 0), List.of(after.getSize(), after.getMode(), after.getTagsCount()));
+    }
+
+    @Test
+    void unfinishedTransfersAreLimitedForEachUser() {
+        ServiceUser alice = new ServiceUser(1000, 100, Set.of(100));
+        var target = Messages.of(destination("/f").build());
+        try (GatewayServices other =
+                new GatewayServices(GatewayConfig.of("127.0.0.1:0", List.of(supernode), "localhost"))) {
+            Backend backend = other.backend();
+            Transfers transfers = new Transfers(backend.files(), backend.uploads(), Duration.ofDays(1), 2, () -> 0);
+            TransferState first = transfers.begin(alice, target);
+            transfers.begin(alice, target);
+
+            assertEquals(
+                    Errno.EDQUOT,
+                    assertThrows(FsException.class, () -> transfers.begin(alice, target))
+                            .errno());
+            transfers.begin(new ServiceUser(2000, 200, Set.of(200)), target);
+            transfers.cancel(alice, first.id());
+            transfers.begin(alice, target);
+            assertEquals(2, transfers.list(alice).size());
+        }
+    }
+
+    @Test
+    void theClientRepeatsAnAppendThatAnOverloadedGatewayHasRefused() throws IOException {
+        AtomicInteger attempts = new AtomicInteger();
+        FilesGrpc.FilesImplBase overloaded = new FilesGrpc.FilesImplBase() {
+            @Override
+            public void stat(StatRequest request, StreamObserver<FileInfo> client) {
+                client.onNext(FileInfo.getDefaultInstance());
+                client.onCompleted();
+            }
+
+            @Override
+            public void update(UpdateRequest request, StreamObserver<FileInfo> client) {
+                if (attempts.incrementAndGet() == 1) {
+                    client.onError(Overload.refusal("busy"));
+                } else {
+                    stat(StatRequest.getDefaultInstance(), client);
+                }
+            }
+        };
+        try (RpcServer server = RpcServer.start("127.0.0.1:0", List.of(overloaded.bindService()), Runnable::run);
+                FilesClient client =
+                        new FilesClient(List.of("127.0.0.1:" + server.port()), ALICE, Duration.ofMinutes(1))) {
+            client.update(UpdateRequest.newBuilder()
+                    .setPath(bytes("/f"))
+                    .setAppend(bytes("a"))
+                    .build());
+        }
+
+        assertEquals(2, attempts.get());
+    }
+}
