@@ -103,10 +103,11 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
     }
 
     private CompletableFuture<List<InodeId>> strays(StrayRequest request) {
-        if (request.getInodesCount() > ReleaseWorker.BATCH_MAX || request.getCluster() == 0) {
+        if (request.getInodesCount() > ReleaseWorker.BATCH_MAX || request.getCluster() <= 0) {
             return CompletableFuture.failedFuture(new FsException(
                     Errno.EINVAL,
-                    "inodes: " + request.getInodesCount() + " of cluster " + request.getCluster() + " (expected: <= "
+                    "inodes: " + request.getInodesCount() + " of cluster "
+                            + Integer.toUnsignedString(request.getCluster()) + " (expected: <= "
                             + ReleaseWorker.BATCH_MAX + " of a cluster)"));
         }
         ClusterId cluster = new ClusterId(request.getCluster());
