@@ -6,5 +6,5 @@
   <parent><groupId>io.dbfs</groupId><artifactId>dbfs</artifactId><version>0.3.0</version></parent>
   <artifactId>dbfs-testing</artifactId>
   <name>DBFS testing</name>
-  <description>Seeds and TCP ports for the tests of all modules.</description>
+  <description>Seeds, TCP ports and fuzz inputs for the tests of all modules.</description>
 </project>

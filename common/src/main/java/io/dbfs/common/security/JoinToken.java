@@ -1,5 +1,6 @@
 package io.dbfs.common.security;
 
+import io.dbfs.common.text.Quoting;
 import java.security.PublicKey;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -70,7 +71,7 @@ public record JoinToken(String authority, Set<Role> roles, String secret, List<S
 
     private static void require(boolean valid, String problem) {
         if (!valid) {
-            throw new IllegalArgumentException("token: " + problem + " (expected: " + FORMAT + ")");
+            throw new IllegalArgumentException("token: " + Quoting.line(problem) + " (expected: " + FORMAT + ")");
         }
     }
 

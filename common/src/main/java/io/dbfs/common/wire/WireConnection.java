@@ -223,7 +223,7 @@ public final class WireConnection implements Closeable {
     }
 
     /** The server's end of a connection. */
-    static WireConnection accepted(ServedSocket socket, SystemIdentity system) throws IOException {
+    static WireConnection accepted(WireSocket socket, SystemIdentity system) throws IOException {
         return new WireConnection(socket, EMPTY, null, system);
     }
 

@@ -3,6 +3,7 @@ package io.dbfs.raft.backup;
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.DirectoryLabel;
 import io.dbfs.common.security.SystemIdentity;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.BackupFrame;
 import io.dbfs.proto.BackupHeader;
 import io.dbfs.proto.StateRecord;
@@ -56,8 +57,8 @@ public final class BackupReader implements AutoCloseable {
         try {
             BackupReader reader = new BackupReader(path, in, progress);
             if (!reader.header.getGroup().equals(group)) {
-                throw new IOException(
-                        path + ": has the state of " + reader.header.getGroup() + " (expected: " + group + ")");
+                throw new IOException(path + ": has the state of " + Quoting.line(reader.header.getGroup())
+                        + " (expected: " + group + ")");
             }
             return reader;
         } catch (IOException | RuntimeException e) {
@@ -78,9 +79,10 @@ public final class BackupReader implements AutoCloseable {
     public void requireSystemOf(List<Path> directories) throws IOException {
         String stored = SystemIdentity.storedIn(directories);
         if (SystemIdentity.conflict(stored, header.getSystemId())) {
-            throw new DataDirectoryException(path + " is a backup of system " + header.getSystemId() + ", but "
-                    + directories.get(0) + " belongs to system " + stored
-                    + "; use a backup of that system, or restore into an empty directory");
+            throw new DataDirectoryException(
+                    path + " is a backup of system " + Quoting.line(header.getSystemId()) + ", but "
+                            + directories.get(0) + " belongs to system " + stored
+                            + "; use a backup of that system, or restore into an empty directory");
         }
     }
 
