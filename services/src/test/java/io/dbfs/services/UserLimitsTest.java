@@ -15,17 +15,28 @@ import io.dbfs.files.TagChange;
 import io.dbfs.files.UpdateRequest;
 import io.dbfs.files.WriteRange;
 import io.dbfs.services.client.FilesClient;
+import io.dbfs.services.client.UploadSource;
+import io.dbfs.services.file.Listing;
 import io.dbfs.services.file.Messages;
 import io.dbfs.services.file.TransferState;
 import io.dbfs.services.file.Transfers;
+import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -94,6 +105,41 @@ final class UserLimitsTest extends GatewaySystem {
             transfers.cancel(alice, first.id());
             transfers.begin(alice, target);
             assertEquals(2, transfers.list(alice).size());
+        }
+    }
+
+    @Test
+    void aTraversalStopsWhenItsCallIsCancelled() {
+        upload(as(ALICE), destination("/f"), new byte[1]);
+        Context.CancellableContext call = Context.current().withCancellation();
+        try (GatewayServices other =
+                        new GatewayServices(GatewayConfig.of("127.0.0.1:0", List.of(supernode), "localhost"));
+                Listing listing =
+                        new Listing(other.backend().files(), ServiceUser.ROOT, new FilePath(List.of()), true)) {
+            call.cancel(null);
+
+            assertEquals(
+                    Errno.ECANCELED,
+                    assertThrows(FsException.class, () -> call.call(listing::next))
+                            .errno());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void uploadsThatExceedThePortsMemoryAreRefusedAndResumed() throws Exception {
+        byte[] bytes = random(2 * GatewayConfig.MESSAGE_BYTES_MAX);
+        ExecutorService threads = Executors.newCachedThreadPool();
+        closed.add(0, threads::shutdownNow);
+        FilesClient client = new FilesClient(
+                List.of("127.0.0.1:" + gateway.port()), ALICE, Duration.ofMinutes(1), GatewayConfig.MESSAGE_BYTES_MAX);
+        closed.add(0, client);
+        UploadSource source = offset -> new ByteArrayInputStream(bytes, (int) offset, bytes.length - (int) offset);
+        var file = destination("/f").setSha256(sha256(bytes)).build();
+        Callable<FileInfo> upload = () -> client.upload(source, file, copied -> {});
+
+        for (Future<FileInfo> sent : threads.invokeAll(Collections.nCopies(10, upload))) {
+            assertEquals(bytes.length, sent.get().getSize());
         }
     }
 
