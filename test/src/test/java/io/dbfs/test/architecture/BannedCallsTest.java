@@ -19,11 +19,11 @@ final class BannedCallsTest {
     @ArchTest
     static final ArchRule theWallClockIsInjected = noClasses().should().callMethod(System.class, "currentTimeMillis");
 
-    /** But for the benchmark: reading the clock is what it is for. */
+    /** Except in the benchmark and in the deadlines of tests. */
     @ArchTest
     static final ArchRule theMonotonicClockIsInjected = noClasses()
             .that()
-            .resideOutsideOfPackage("io.dbfs.test.bench..")
+            .resideOutsideOfPackages("io.dbfs.test.bench..", "io.dbfs.testing")
             .should()
             .callMethod(System.class, "nanoTime");
 
