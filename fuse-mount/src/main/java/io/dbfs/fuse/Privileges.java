@@ -4,10 +4,13 @@ import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.InodeType;
+import io.dbfs.common.access.FileUser;
+import io.dbfs.common.access.InodeAccess;
+import io.dbfs.common.access.SetIdRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Clears set-user-id and set-group-id when a file's contents or owner change, as Linux does. In its own protocol the kernel
@@ -15,10 +18,6 @@ import java.util.Optional;
  * does it itself, except for O_TRUNC.
  */
 public final class Privileges {
-    private static final int SET_USER_ID = 04000;
-    private static final int SET_GROUP_ID = 02000;
-    private static final int GROUP_EXECUTE = 00010;
-
     private final FileSystem fileSystem;
     private final Groups groups;
 
@@ -47,27 +46,31 @@ public final class Privileges {
 
     /** Adds the cleared mode to the change. */
     public AttributeChange clearedBy(Caller caller, InodeId inode, Optional<HandleId> handle, AttributeChange change) {
+        if (fileSystem.squashes(caller)) {
+            return change;
+        }
         Attributes before = fileSystem.getAttributes(caller, inode, handle);
-        int mode = change.mode().orElse(before.mode());
-        int left = before.type() == InodeType.DIRECTORY ? mode : left(caller, before.gid(), mode);
-        return left == mode ? change : change.withMode(left);
+        InodeAccess file =
+                InodeAccess.of(fileSystem, before).withMode(change.mode().orElse(before.mode()));
+        int left = SetIdRules.cleared(user(caller, file), file);
+        return left == file.mode() ? change : change.withMode(left);
     }
 
-    /** Clears set-group-id after an ACL was set by a user outside the file's group (FUSE_SETXATTR_ACL_KILL_SGID). */
+    /** Clears set-group-id after an access ACL was set by a user outside the file's group (FUSE_SETXATTR_ACL_KILL_SGID). */
     public void clearSetGroupId(Caller caller, InodeId inode) {
-        int mode = fileSystem.getAttributes(caller, inode, Optional.empty()).mode();
-        if ((mode & SET_GROUP_ID) != 0) {
-            AttributeChange change = AttributeChange.NONE.withMode(mode & ~SET_GROUP_ID);
-            fileSystem.setAttributes(caller, inode, Optional.empty(), change);
+        if (fileSystem.squashes(caller)) {
+            return;
+        }
+        Attributes file = fileSystem.getAttributes(caller, inode, Optional.empty());
+        int left = file.mode() & ~SetIdRules.SET_GROUP_ID;
+        if (left != file.mode()) {
+            fileSystem.setAttributes(caller, inode, Optional.empty(), AttributeChange.NONE.withMode(left));
         }
     }
 
-    /** Without group execute permission set-group-id has no effect on programs, so a caller who may set it keeps it. */
-    private int left(Caller caller, int gid, int mode) {
-        int cleared = mode & ~SET_USER_ID;
-        boolean stays = (mode & SET_GROUP_ID) != 0
-                && (mode & GROUP_EXECUTE) == 0
-                && (caller.uid() == 0 || groups.include(caller, gid));
-        return stays ? cleared : cleared & ~SET_GROUP_ID;
+    /** Reads the caller's groups from /proc only if they matter, which is for set-group-id files. */
+    private FileUser user(Caller caller, InodeAccess file) {
+        boolean member = (file.mode() & SetIdRules.SET_GROUP_ID) != 0 && groups.include(caller, file.gid());
+        return new FileUser(caller.uid(), member ? Set.of(file.gid()) : Set.of());
     }
 }

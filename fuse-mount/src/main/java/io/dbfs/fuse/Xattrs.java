@@ -1,8 +1,10 @@
 package io.dbfs.fuse;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.access.XattrRules;
 import io.dbfs.common.fs.FileSystem.XattrMode;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,16 +17,13 @@ public final class Xattrs {
     private static final int XATTR_CREATE = 1;
     private static final int XATTR_REPLACE = 2;
 
-    private static final byte[] TRUSTED = "trusted.".getBytes(StandardCharsets.US_ASCII);
-
     /** The supported namespaces of xattr(7); "system." is for attributes that the kernel enforces, such as ACLs. */
     private static final List<byte[]> NAMESPACES = Stream.of("user.", "trusted.", "security.")
             .map(prefix -> prefix.getBytes(StandardCharsets.US_ASCII))
             .toList();
 
-    private static final List<byte[]> ACCESS_LISTS = Stream.of("system.posix_acl_access", "system.posix_acl_default")
-            .map(name -> name.getBytes(StandardCharsets.US_ASCII))
-            .toList();
+    private static final List<byte[]> ACCESS_LISTS =
+            List.of(XattrRules.ACCESS_ACL.toByteArray(), XattrRules.DEFAULT_ACL.toByteArray());
 
     private Xattrs() {}
 
@@ -79,7 +78,7 @@ public final class Xattrs {
     public static byte[] join(Caller caller, List<byte[]> names) {
         ByteArrayOutputStream list = new ByteArrayOutputStream();
         for (byte[] name : names) {
-            if (caller.uid() == 0 || !startsWith(name, TRUSTED)) {
+            if (XattrRules.isListed(caller.uid(), ByteString.copyFrom(name))) {
                 list.writeBytes(name);
                 list.write(0);
             }

@@ -1,27 +1,34 @@
 package io.dbfs.client.export;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.common.AttributeChange;
-import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
+import io.dbfs.common.access.AccessRules;
 import io.dbfs.common.access.ExportedTree;
-import io.dbfs.common.access.FileAccessList;
 import io.dbfs.common.access.FileUser;
+import io.dbfs.common.access.InodeAccess;
+import io.dbfs.common.access.SetIdRules;
+import io.dbfs.common.access.XattrRules;
+import io.dbfs.common.fs.DirectorySink;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.ForwardingFileSystem;
 import io.dbfs.common.fs.HandleId;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import io.dbfs.common.fs.KernelCache;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * The filesystem of a mount whose export squashes users: checks as the anonymous user what needs no request to the supernode, which
- * checks every change of names and attributes.
+ * The filesystem of a mount whose export squashes users. The kernel applies the permission rules to the real user, so this class applies
+ * them to the anonymous user wherever no request reaches the supernode, which checks every change of names and attributes.
  */
 public final class SquashedFileSystem extends ForwardingFileSystem {
     private static final int ACCESS_MODE = 03;
@@ -29,10 +36,14 @@ public final class SquashedFileSystem extends ForwardingFileSystem {
     private static final int WRITE_ONLY = 1;
     private static final int TRUNCATE = 01000;
     private static final int EXCLUSIVE = 0200;
-    private static final byte[] USER_ATTRIBUTES = "user.".getBytes(StandardCharsets.US_ASCII);
+    /** The kernel adds this flag (FMODE_EXEC) when execve(2) opens a program. */
+    private static final int EXECUTE = 040;
+    /** Limits how long a cached name outlives the permission to search its directory. */
+    private static final long NAME_VALID_NANOS_MAX = 1_000_000_000;
 
     private final ExportedTree tree;
     private final FileUser anonymous;
+    private volatile Optional<KernelCache> kernel = Optional.empty();
 
     public SquashedFileSystem(FileSystem target, ExportedTree tree) {
         super(target);
@@ -47,20 +58,92 @@ public final class SquashedFileSystem extends ForwardingFileSystem {
     }
 
     @Override
+    public boolean squashes(Caller caller) {
+        return tree.isSquashed(caller);
+    }
+
+    @Override
+    public void attach(KernelCache cache) {
+        kernel = Optional.of(cache);
+        super.attach(cache);
+    }
+
+    @Override
     public Entry lookup(Caller caller, InodeId parent, Name name) {
-        require(caller, parent, FileUser.EXECUTE);
-        return super.lookup(caller, parent, name);
+        require(caller, parent, AccessRules.EXECUTE);
+        return withNameValidity(nameValidNanos(parent), super.lookup(caller, parent, name));
+    }
+
+    /** The kernel shares cached names among all users, so it must not cache those that the anonymous user may not look up. */
+    private long nameValidNanos(InodeId directory) {
+        return AccessRules.allows(anonymous, inode(directory, Optional.empty()), AccessRules.EXECUTE)
+                ? NAME_VALID_NANOS_MAX
+                : 0;
+    }
+
+    private static Entry withNameValidity(long nanosMax, Entry entry) {
+        return new Entry(entry.attributes(), Math.min(nanosMax, entry.entryValidNanos()), entry.attributesValidNanos());
+    }
+
+    @Override
+    public long missingValidNanos(InodeId parent, Name name) {
+        return Math.min(nameValidNanos(parent), super.missingValidNanos(parent, name));
+    }
+
+    @Override
+    public void readDirectory(Caller caller, InodeId directory, HandleId handle, long cookie, DirectorySink sink) {
+        long nanosMax = sink.wantsEntries() ? nameValidNanos(directory) : 0;
+        super.readDirectory(caller, directory, handle, cookie, new DirectorySink() {
+            @Override
+            public boolean offer(byte[] name, InodeId inode, InodeType type, long next, Optional<Entry> entry) {
+                return sink.offer(name, inode, type, next, entry.map(found -> withNameValidity(nanosMax, found)));
+            }
+
+            @Override
+            public boolean wantsEntries() {
+                return sink.wantsEntries();
+            }
+        });
+    }
+
+    @Override
+    public Entry makeNode(Caller caller, InodeId parent, Name name, int mode, long device) {
+        return withNameValidity(nameValidNanos(parent), super.makeNode(caller, parent, name, mode, device));
+    }
+
+    @Override
+    public Entry makeDirectory(Caller caller, InodeId parent, Name name, int mode) {
+        return withNameValidity(nameValidNanos(parent), super.makeDirectory(caller, parent, name, mode));
+    }
+
+    @Override
+    public Entry makeSymlink(Caller caller, InodeId parent, Name name, byte[] target) {
+        return withNameValidity(nameValidNanos(parent), super.makeSymlink(caller, parent, name, target));
+    }
+
+    @Override
+    public Entry link(Caller caller, InodeId inode, InodeId newParent, Name newName) {
+        return withNameValidity(nameValidNanos(newParent), super.link(caller, inode, newParent, newName));
     }
 
     @Override
     public Opened open(Caller caller, InodeId inode, int flags) {
         require(caller, inode, wanted(flags));
+        if ((flags & TRUNCATE) != 0) {
+            clearSetId(caller, inode, Optional.empty());
+        }
         return super.open(caller, inode, flags);
     }
 
-    /** An existing file is opened as by {@link #open}; the supernode checks the creation of a new one. */
     @Override
     public Created create(Caller caller, InodeId parent, Name name, int mode, int flags) {
+        long nanosMax = nameValidNanos(parent);
+        Created created = openOrCreate(caller, parent, name, mode, flags);
+        return new Created(withNameValidity(nanosMax, created.entry()), created.opened());
+    }
+
+    /** An existing file is opened as by {@link #open}; the supernode checks the creation of a new one. */
+    private Created openOrCreate(Caller caller, InodeId parent, Name name, int mode, int flags) {
         if (!tree.isSquashed(caller) || (flags & EXCLUSIVE) != 0) {
             return super.create(caller, parent, name, mode, flags);
         }
@@ -94,62 +177,114 @@ public final class SquashedFileSystem extends ForwardingFileSystem {
 
     @Override
     public HandleId openDirectory(Caller caller, InodeId directory) {
-        require(caller, directory, FileUser.READ);
+        require(caller, directory, AccessRules.READ);
         return super.openDirectory(caller, directory);
     }
 
     @Override
     public Attributes setAttributes(Caller caller, InodeId inode, Optional<HandleId> handle, AttributeChange change) {
-        if (tree.isSquashed(caller)) {
-            checkChange(caller, inode, handle, change);
+        if (!squashes(caller)) {
+            return super.setAttributes(caller, inode, handle, change);
         }
-        return super.setAttributes(caller, inode, handle, change);
+        InodeAccess before = inode(inode, handle);
+        if (change.sizeBytes().isPresent() && handle.isEmpty()) {
+            AccessRules.require(anonymous, before, AccessRules.WRITE);
+        }
+        AccessRules.requireChange(anonymous, before, change);
+        return super.setAttributes(caller, inode, handle, SetIdRules.withEffects(anonymous, before, change));
     }
 
-    private void checkChange(Caller caller, InodeId inode, Optional<HandleId> handle, AttributeChange change) {
-        boolean resizes = change.sizeBytes().isPresent() && handle.isEmpty();
-        boolean touches =
-                change.atime().equals(TimeChange.NOW) || change.mtime().equals(TimeChange.NOW);
-        boolean setsTimes = isGiven(change.atime()) || isGiven(change.mtime());
-        boolean owns = getAttributes(caller, inode, handle).uid() == tree.anonymousUid();
-        if (setsTimes && !owns) {
-            throw new FsException(Errno.EPERM, "only the owner sets times");
-        }
-        if (resizes || (touches && !owns && change.sizeBytes().isEmpty())) {
-            require(caller, inode, FileUser.WRITE);
+    @Override
+    public void write(
+            Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
+        clearSetId(caller, inode, Optional.of(handle));
+        super.write(caller, inode, handle, offset, source, flags);
+    }
+
+    @Override
+    public void allocate(Caller caller, InodeId inode, HandleId handle, int mode, long offset, long length) {
+        clearSetId(caller, inode, Optional.of(handle));
+        super.allocate(caller, inode, handle, mode, offset, length);
+    }
+
+    @Override
+    public long copyRange(Caller caller, FileRange source, FileRange target, long lengthBytes) {
+        clearSetId(caller, target.inode(), Optional.of(target.handle()));
+        return super.copyRange(caller, source, target, lengthBytes);
+    }
+
+    private void clearSetId(Caller caller, InodeId inode, Optional<HandleId> handle) {
+        if (squashes(caller)) {
+            InodeAccess file = inode(inode, handle);
+            changeMode(caller, inode, file, SetIdRules.afterWrite(anonymous, file));
         }
     }
 
-    private static boolean isGiven(TimeChange time) {
-        return !time.equals(TimeChange.KEEP) && !time.equals(TimeChange.NOW);
+    private void changeMode(Caller caller, InodeId inode, InodeAccess before, int mode) {
+        if (mode != before.mode()) {
+            super.setAttributes(caller, inode, Optional.empty(), AttributeChange.NONE.withMode(mode));
+            kernel.ifPresent(cache -> cache.invalidateAttributes(inode));
+        }
     }
 
     @Override
     public byte[] getXattr(Caller caller, InodeId inode, byte[] name) {
-        if (name.length >= USER_ATTRIBUTES.length
-                && Arrays.equals(name, 0, USER_ATTRIBUTES.length, USER_ATTRIBUTES, 0, USER_ATTRIBUTES.length)) {
-            require(caller, inode, FileUser.READ);
+        ByteString key = ByteString.copyFrom(name);
+        if (squashes(caller) && XattrRules.isReadRestricted(key)) {
+            XattrRules.requireRead(anonymous, inode(inode, Optional.empty()), key);
         }
         return super.getXattr(caller, inode, name);
     }
 
+    @Override
+    public List<byte[]> listXattrs(Caller caller, InodeId inode) {
+        int uid = squashes(caller) ? anonymous.uid() : caller.uid();
+        return super.listXattrs(caller, inode).stream()
+                .filter(name -> XattrRules.isListed(uid, ByteString.copyFrom(name)))
+                .toList();
+    }
+
+    @Override
+    public void setXattr(Caller caller, InodeId inode, byte[] name, byte[] value, XattrMode mode) {
+        if (squashes(caller) && XattrRules.ACCESS_ACL.equals(ByteString.copyFrom(name))) {
+            InodeAccess before = inode(inode, Optional.empty());
+            XattrRules.requireWrite(anonymous, before, XattrRules.ACCESS_ACL);
+            changeMode(caller, inode, before, SetIdRules.afterChmod(anonymous, before.gid(), before.mode()));
+        }
+        super.setXattr(caller, inode, name, value, mode);
+    }
+
+    /**
+     * The kernel removes a file's capabilities before it sends a write or a chown, which may then be refused. Those operations remove
+     * them too, and EOPNOTSUPP is the only error after which the kernel continues.
+     */
+    @Override
+    public void removeXattr(Caller caller, InodeId inode, byte[] name) {
+        if (squashes(caller) && XattrRules.CAPABILITY.equals(ByteString.copyFrom(name))) {
+            throw new FsException(Errno.EOPNOTSUPP, "a squashed user cannot remove capabilities");
+        }
+        super.removeXattr(caller, inode, name);
+    }
+
     private static int wanted(int flags) {
+        if ((flags & EXECUTE) != 0) {
+            return AccessRules.EXECUTE;
+        }
         int access = switch (flags & ACCESS_MODE) {
-            case READ_ONLY -> FileUser.READ;
-            case WRITE_ONLY -> FileUser.WRITE;
-            default -> FileUser.READ | FileUser.WRITE;
+            case READ_ONLY -> AccessRules.READ;
+            case WRITE_ONLY -> AccessRules.WRITE;
+            default -> AccessRules.READ | AccessRules.WRITE;
         };
-        return (flags & TRUNCATE) == 0 ? access : access | FileUser.WRITE;
+        return (flags & TRUNCATE) == 0 ? access : access | AccessRules.WRITE;
     }
 
     private void require(Caller caller, InodeId inode, int wanted) {
-        if (!tree.isSquashed(caller)) {
-            return;
+        if (squashes(caller)) {
+            AccessRules.require(anonymous, inode(inode, Optional.empty()), wanted);
         }
-        Attributes attributes = getAttributes(caller, inode, Optional.empty());
-        if (!anonymous.may(
-                wanted, attributes.uid(), attributes.gid(), attributes.mode(), FileAccessList.of(this, attributes))) {
-            throw new FsException(Errno.EACCES, "the export's anonymous user has no permission");
-        }
+    }
+
+    private InodeAccess inode(InodeId inode, Optional<HandleId> handle) {
+        return InodeAccess.of(this, getAttributes(Caller.ROOT, inode, handle));
     }
 }

@@ -7,14 +7,14 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.access.XattrRules;
 import io.dbfs.common.fs.FileSystem.XattrMode;
 import io.dbfs.common.model.NameCommand;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Extended attributes. The kernel reads one before every write, so inodes without any are answered from the cache. */
 public final class XattrOperations {
-    private static final byte[] CAPABILITY = "security.capability".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] CAPABILITY = XattrRules.CAPABILITY.toByteArray();
 
     private final NamesClient names;
     private final NameOperations operations;

@@ -127,7 +127,7 @@ public final class PosixAcl {
      * @param group the inode's group
      * @param wanted bits 04 read, 02 write, 01 execute
      */
-    public boolean permits(int uid, Set<Integer> groups, int owner, int group, int wanted) {
+    boolean permits(int uid, Set<Integer> groups, int owner, int group, int wanted) {
         if (uid == owner) {
             return has(permissions(USER_OBJ), wanted);
         }

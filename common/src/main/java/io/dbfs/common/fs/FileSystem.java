@@ -33,6 +33,11 @@ public interface FileSystem extends AutoCloseable {
         return false;
     }
 
+    /** Whether the filesystem treats this caller as another user, and therefore clears set-id bits itself. */
+    default boolean squashes(Caller caller) {
+        return false;
+    }
+
     /** Looks up a name; ENOENT if it does not exist. Each success counts one reference until {@link #forget}. */
     Entry lookup(Caller caller, InodeId parent, Name name);
 

@@ -30,6 +30,11 @@ public abstract class ForwardingFileSystem implements FileSystem {
     }
 
     @Override
+    public boolean squashes(Caller caller) {
+        return delegate.squashes(caller);
+    }
+
+    @Override
     public Entry lookup(Caller caller, InodeId parent, Name name) {
         return delegate.lookup(caller, parent, name);
     }

@@ -5,6 +5,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.access.PosixAcl;
+import io.dbfs.common.access.XattrRules;
 import io.dbfs.names.state.NamesTables;
 import io.dbfs.names.state.NamesTables.Name;
 import io.dbfs.names.state.NamesTransaction;
@@ -17,8 +18,8 @@ import java.util.Optional;
  * default list to new inodes (acl(5), "object creation and default ACLs").
  */
 public final class AccessLists {
-    public static final ByteString ACCESS = ByteString.copyFromUtf8("system.posix_acl_access");
-    public static final ByteString DEFAULT = ByteString.copyFromUtf8("system.posix_acl_default");
+    public static final ByteString ACCESS = XattrRules.ACCESS_ACL;
+    public static final ByteString DEFAULT = XattrRules.DEFAULT_ACL;
 
     private static final int PERMISSIONS = 0777;
 

@@ -2,6 +2,7 @@ package io.dbfs.names.access;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.access.XattrRules;
 import io.dbfs.names.state.NamesTables;
 import io.dbfs.names.state.NamesTables.Name;
 import io.dbfs.names.state.NamesTransaction;
@@ -14,7 +15,7 @@ import java.util.Map;
  * contents or the owner change, even by root.
  */
 public final class Capability {
-    public static final ByteString NAME = ByteString.copyFromUtf8("security.capability");
+    public static final ByteString NAME = XattrRules.CAPABILITY;
 
     private Capability() {}
 

@@ -2,43 +2,35 @@ package io.dbfs.services.file;
 
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
-import io.dbfs.common.Caller;
 import io.dbfs.common.InodeType;
-import io.dbfs.common.fs.FileSystem;
-import io.dbfs.services.path.Permissions;
+import io.dbfs.common.access.AccessRules;
+import io.dbfs.common.access.InodeAccess;
+import io.dbfs.common.access.SetIdRules;
 import io.dbfs.services.path.ServiceUser;
-import java.util.Optional;
 
 /** The mode and owner that a copy takes from its source or from the file that it replaces. */
 public record CopiedAttributes(int mode, int uid, int gid) {
     private static final int ACCESS_BITS = 0777;
 
-    /** Returns what an overwritten file keeps. As with write(2), only root keeps the set-id bits. */
-    static CopiedAttributes ofReplaced(ServiceUser user, Attributes replaced) {
-        return new CopiedAttributes(
-                user.isRoot() ? replaced.mode() : replaced.mode() & ~06000, replaced.uid(), replaced.gid());
+    /** Returns what an overwritten file keeps, which is what write(2) would leave. */
+    static CopiedAttributes ofReplaced(ServiceUser user, InodeAccess replaced) {
+        return new CopiedAttributes(SetIdRules.afterWrite(user.fileUser(), replaced), replaced.uid(), replaced.gid());
     }
 
     /** Applies them as {@code cp -p} does: the owner and group as far as the user may, and the special bits only with both. */
-    Attributes applyTo(FileSystem fileSystem, ServiceUser user, Attributes file) {
-        Permissions.requireOwner(user, file);
+    Attributes applyTo(FileStore files, ServiceUser user, Attributes file) {
+        AccessRules.requireOwner(user.fileUser(), files.permissions().of(file));
+        boolean member = user.fileUser().actsAsMember(gid);
         int newUid = user.isRoot() ? uid : file.uid();
-        int newGid = user.isRoot() || user.groups().contains(gid) ? gid : file.gid();
+        int newGid = member ? gid : file.gid();
         Attributes owned = file;
         if (newUid != file.uid() || newGid != file.gid()) {
-            owned = fileSystem.setAttributes(
-                    Caller.ROOT,
-                    file.inode(),
-                    Optional.empty(),
-                    AttributeChange.NONE.withUid(newUid).withGid(newGid));
+            owned = files.setAttributes(
+                    user, file, AttributeChange.NONE.withUid(newUid).withGid(newGid));
         }
-        boolean sameOwner = newUid == uid
-                && newGid == gid
-                && (user.isRoot() || user.groups().contains(gid));
-        int newMode = sameOwner ? mode : mode & ACCESS_BITS;
+        int newMode = newUid == uid && member ? mode : mode & ACCESS_BITS;
         return file.type() == InodeType.SYMLINK || owned.mode() == newMode
                 ? owned
-                : fileSystem.setAttributes(
-                        Caller.ROOT, file.inode(), Optional.empty(), AttributeChange.NONE.withMode(newMode));
+                : files.setAttributes(user, owned, AttributeChange.NONE.withMode(newMode));
     }
 }

@@ -8,6 +8,9 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeType;
+import io.dbfs.common.access.AccessRules;
+import io.dbfs.common.access.InodeAccess;
+import io.dbfs.common.access.SetIdRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.RenameMode;
 import io.dbfs.services.path.FilePath;
@@ -87,9 +90,13 @@ public final class FileStore {
     /** Opens a regular file for reading; EISDIR, EINVAL for what has no contents. */
     public Download download(ServiceUser user, FilePath path) {
         try (References references = new References(fileSystem)) {
-            Attributes found = regular(path, paths.find(user, path, true, references));
+            Attributes found = paths.find(user, path, true, references);
             permissions.require(user, found, Permissions.READ);
-            return new Download(path, transferred(FileAccess.toRead(fileSystem, found.inode())), downloads);
+            return new Download(
+                    path,
+                    transferred(
+                            FileAccess.toRead(fileSystem, regular(path, found).inode())),
+                    downloads);
         }
     }
 
@@ -103,10 +110,8 @@ public final class FileStore {
     /** Fails with EACCES if a user may not create or replace a file at a path. */
     public void requireWritable(ServiceUser user, FilePath path) {
         try (References references = new References(fileSystem)) {
-            permissions.require(
-                    user,
-                    paths.place(user, path, true, references).directory(),
-                    Permissions.WRITE | Permissions.EXECUTE);
+            permissions.requireCreate(
+                    user, paths.place(user, path, true, references).directory());
         }
     }
 
@@ -124,7 +129,7 @@ public final class FileStore {
     public FileEntry write(ServiceUser user, FilePath path, long offset, ByteString data) {
         return change(user, path, found -> {
             try (FileAccess file = FileAccess.toWrite(fileSystem, found.inode())) {
-                write(file, offset, data);
+                write(user, file, offset, data);
             }
         });
     }
@@ -133,12 +138,21 @@ public final class FileStore {
     public FileEntry append(ServiceUser user, FilePath path, ByteString data) {
         return change(user, path, found -> {
             try (FileAccess file = FileAccess.toAppend(fileSystem, found.inode())) {
-                write(file, 0, data);
+                write(user, file, 0, data);
             }
         });
     }
 
-    private static void write(FileAccess file, long offset, ByteString data) {
+    private void write(ServiceUser user, FileAccess file, long offset, ByteString data) {
+        if (data.isEmpty()) {
+            return;
+        }
+        Attributes before = file.attributes();
+        int mode = SetIdRules.afterWrite(user.fileUser(), permissions.of(before));
+        if (mode != before.mode()) {
+            fileSystem.setAttributes(
+                    user.caller(), file.inode(), Optional.empty(), AttributeChange.NONE.withMode(mode));
+        }
         // In one piece: an append is atomic.
         file.write(offset, ByteBuffer.wrap(data.toByteArray()));
         file.sync();
@@ -146,11 +160,7 @@ public final class FileStore {
 
     /** Cuts or extends a file. */
     public FileEntry truncate(ServiceUser user, FilePath path, long sizeBytes) {
-        return change(
-                user,
-                path,
-                found -> fileSystem.setAttributes(
-                        user.caller(), found.inode(), Optional.empty(), AttributeChange.NONE.withSizeBytes(sizeBytes)));
+        return change(user, path, found -> setAttributes(user, found, AttributeChange.NONE.withSizeBytes(sizeBytes)));
     }
 
     private FileEntry change(ServiceUser user, FilePath path, Change change) {
@@ -166,24 +176,37 @@ public final class FileStore {
         void apply(Attributes found);
     }
 
+    /** Checks and applies a change of attributes, with its effect on the set-id bits. */
+    Attributes setAttributes(ServiceUser user, Attributes inode, AttributeChange change) {
+        InodeAccess before = permissions.of(inode);
+        AccessRules.requireChange(user.fileUser(), before, change);
+        Attributes after = fileSystem.setAttributes(
+                user.caller(),
+                inode.inode(),
+                Optional.empty(),
+                SetIdRules.withEffects(user.fileUser(), before, change));
+        if (before.isDirectory() && AccessRules.mayRevokeSearch(before, permissions.of(after))) {
+            paths.forgetAncestors();
+        }
+        return after;
+    }
+
     /** chmod(2). */
     public FileEntry setMode(ServiceUser user, FilePath path, int mode) {
         try (References references = new References(fileSystem)) {
             Attributes found = paths.find(user, path, true, references);
-            Permissions.requireOwner(user, found);
             if (found.type() == InodeType.SYMLINK) {
                 throw new FsException(Errno.ELOOP, path + " is a symbolic link");
             }
             AttributeChange change = AttributeChange.NONE.withMode(mode & PERMISSIONS);
-            return describe(
-                    user, path, fileSystem.setAttributes(user.caller(), found.inode(), Optional.empty(), change));
+            return describe(user, path, setAttributes(user, found, change));
         }
     }
 
     /** Sets the mode and owner as {@code cp -p} does. */
     public FileEntry preserve(ServiceUser user, FilePath path, CopiedAttributes source) {
         try (References references = new References(fileSystem)) {
-            return describe(user, path, source.applyTo(fileSystem, user, paths.find(user, path, true, references)));
+            return describe(user, path, source.applyTo(this, user, paths.find(user, path, true, references)));
         }
     }
 
@@ -191,10 +214,8 @@ public final class FileStore {
     public FileEntry setMtime(ServiceUser user, FilePath path, long mtimeNanos) {
         try (References references = new References(fileSystem)) {
             Attributes found = paths.find(user, path, true, references);
-            Permissions.requireOwner(user, found);
             AttributeChange change = AttributeChange.NONE.withMtime(TimeChange.to(mtimeNanos));
-            return describe(
-                    user, path, fileSystem.setAttributes(user.caller(), found.inode(), Optional.empty(), change));
+            return describe(user, path, setAttributes(user, found, change));
         }
     }
 
@@ -205,7 +226,7 @@ public final class FileStore {
             if (found.type() == InodeType.SYMLINK) {
                 throw new FsException(Errno.ELOOP, path + " is a symbolic link");
             }
-            permissions.require(user, found, Permissions.WRITE);
+            Tags.requireWrite(user.fileUser(), permissions.of(found));
             Tags.change(fileSystem, found.inode(), tags);
             return describe(user, path, found);
         }
@@ -215,12 +236,29 @@ public final class FileStore {
     public FileEntry rename(ServiceUser user, FilePath from, FilePath to) {
         try (References references = new References(fileSystem)) {
             Place source = paths.place(user, from, false, references);
+            Place target = paths.place(user, to, false, references);
             Attributes moved = source.entry()
                     .orElseThrow(() -> new FsException(Errno.ENOENT, from + ": no such file or directory"));
-            permissions.requireRemovable(user, source.directory(), moved);
-            Place target = paths.place(user, to, false, references);
-            permissions.require(user, target.directory(), Permissions.WRITE | Permissions.EXECUTE);
-            target.entry().ifPresent(replaced -> permissions.requireRemovable(user, target.directory(), replaced));
+            boolean staysInDirectory =
+                    source.directory().inode().equals(target.directory().inode());
+            // As in Linux, a rename onto the same inode does nothing and needs no permission.
+            if (target.entry()
+                            .filter(entry -> entry.inode().equals(moved.inode()))
+                            .isPresent()
+                    && target.name().isPresent()) {
+                return describe(user, to, moved);
+            }
+            try {
+                AccessRules.requireRename(
+                        user.fileUser(),
+                        permissions.of(source.directory()),
+                        permissions.of(moved),
+                        staysInDirectory ? Optional.empty() : Optional.of(permissions.of(target.directory())),
+                        target.entry().map(permissions::of));
+            } catch (FsException refusal) {
+                requireNotNested(source, target, references);
+                throw refusal;
+            }
             fileSystem.rename(
                     user.caller(),
                     source.directory().inode(),
@@ -228,7 +266,24 @@ public final class FileStore {
                     target.directory().inode(),
                     target.requireName(),
                     RenameMode.REPLACE);
+            if (moved.type() == InodeType.DIRECTORY && !staysInDirectory) {
+                paths.forgetAncestors();
+            }
             return describe(user, to, fileSystem.getAttributes(Caller.ROOT, moved.inode(), Optional.empty()));
+        }
+    }
+
+    /** Linux reports these errors of a rename before all others. The supernode finds them in a rename that is permitted. */
+    private void requireNotNested(Place source, Place target, References references) {
+        if (source.entry()
+                .filter(moved -> paths.contains(moved, target.directory(), references))
+                .isPresent()) {
+            throw new FsException(Errno.EINVAL, "a directory cannot be moved into itself");
+        }
+        if (target.entry()
+                .filter(replaced -> paths.contains(replaced, source.directory(), references))
+                .isPresent()) {
+            throw new FsException(Errno.ENOTEMPTY, "the target contains the source");
         }
     }
 }

@@ -5,6 +5,9 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.access.FileUser;
+import io.dbfs.common.access.InodeAccess;
+import io.dbfs.common.access.XattrRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.XattrMode;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +31,11 @@ final class Tags {
             }
         }
         return tags;
+    }
+
+    /** Checks that a user may change the tags of an inode. */
+    static void requireWrite(FileUser user, InodeAccess inode) {
+        XattrRules.requireWrite(user, inode, ByteString.copyFromUtf8(PREFIX));
     }
 
     /** Sets tags; an empty value deletes one. */

@@ -153,7 +153,7 @@ final class TransferFiles {
         Caller owner = new Caller(attributes.uid(), attributes.gid(), 0);
         long bytes = old.attributes().sizeBytes();
         for (int left = CREATIONS; ; left--) {
-            FileAccess copy = uploads.create(user, owner, destination);
+            FileAccess copy = uploads.create(user, owner, attributes.mode(), destination);
             try {
                 if (copy.shares(old, bytes) || left == 1) {
                     copyRest(old, copy, bytes);

@@ -69,7 +69,7 @@ public final class Transfers {
                 .setUid(user.uid())
                 .setBegunNanos(wallNanos.getAsLong())
                 .build();
-        try (FileAccess file = uploads.create(user, user.caller(), destination);
+        try (FileAccess file = uploads.create(user, destination);
                 References references = new References(fileSystem)) {
             files.add(id, file, record, references);
             return state(record, file.attributes());

@@ -10,6 +10,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
+import io.dbfs.common.access.SetIdRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.RenameMode;
 import io.dbfs.services.path.FilePath;
@@ -43,19 +44,25 @@ public final class Uploads {
      * @throws FsException if the file could not get its name either: EEXIST, EISDIR, EACCES, ENOENT
      */
     public Upload begin(ServiceUser user, Destination destination) {
-        FileAccess file = create(user, user.caller(), destination);
+        FileAccess file = create(user, destination);
         return new Upload(fileSystem, inode -> publish(user, destination, inode), destination, file, 0);
     }
 
+    /** Creates the user's file without a name in the destination's directory. */
+    FileAccess create(ServiceUser user, Destination destination) {
+        return create(user, user.caller(), destination.mode().orElse(DEFAULT_MODE), destination);
+    }
+
     /** A file without a name in the destination's directory, which belongs to {@code owner}. */
-    FileAccess create(ServiceUser user, Caller owner, Destination destination) {
+    FileAccess create(ServiceUser user, Caller owner, int mode, Destination destination) {
         try (References references = new References(fileSystem)) {
             Place place = requirePlace(user, destination, references);
             return files.transferred(FileAccess.unnamed(
                     fileSystem,
                     owner,
                     place.directory().inode(),
-                    destination.mode().orElse(DEFAULT_MODE)));
+                    SetIdRules.atCreation(
+                            user.fileUser(), files.permissions().of(place.directory()), InodeType.REGULAR, mode)));
         }
     }
 
@@ -71,7 +78,6 @@ public final class Uploads {
             makeDirectories(user, destination.path().parent(), DIRECTORY_MODE, references);
         }
         Place place = files.paths().place(user, destination.path(), follows, references);
-        files.permissions().require(user, place.directory(), Permissions.WRITE | Permissions.EXECUTE);
         if (place.entry().isPresent()) {
             Attributes replaced = place.entry().get();
             if (replaced.type() == InodeType.DIRECTORY) {
@@ -84,6 +90,8 @@ public final class Uploads {
             if (destination.keepsAttributes() && replaced.type() == InodeType.REGULAR) {
                 files.permissions().require(user, replaced, Permissions.WRITE);
             }
+        } else {
+            files.permissions().requireCreate(user, place.directory());
         }
         place.requireName();
         return place;
@@ -98,7 +106,14 @@ public final class Uploads {
         try (References references = new References(fileSystem)) {
             makeDirectories(user, path, mode.orElse(DIRECTORY_MODE) & MKDIR_BITS, references);
         }
-        FileEntry made = files.stat(user, path, true);
+        FileEntry made;
+        try {
+            made = files.stat(user, path, true);
+        } catch (FsException e) {
+            throw e.errno() == Errno.ENOENT
+                    ? new FsException(Errno.EEXIST, path + " is a dangling symbolic link", e)
+                    : e;
+        }
         if (made.attributes().type() != InodeType.DIRECTORY) {
             throw new FsException(Errno.EEXIST, path + " exists and is not a directory");
         }
@@ -113,11 +128,11 @@ public final class Uploads {
     }
 
     private void makeIfMissing(ServiceUser user, FilePath path, int mode, References references) {
-        Place place = files.paths().place(user, path, true, references);
+        Place place = files.paths().place(user, path, false, references);
         if (place.entry().isPresent()) {
             return;
         }
-        files.permissions().require(user, place.directory(), Permissions.WRITE | Permissions.EXECUTE);
+        files.permissions().requireCreate(user, place.directory());
         try {
             references.add(
                     fileSystem.makeDirectory(user.caller(), place.directory().inode(), place.requireName(), mode));
@@ -148,7 +163,7 @@ public final class Uploads {
             Attributes link = references.add(
                     fileSystem.makeSymlink(user.caller(), directory, place.requireName(), target.toByteArray()));
             if (destination.preserved().isPresent()) {
-                link = destination.preserved().get().applyTo(fileSystem, user, link);
+                link = destination.preserved().get().applyTo(files, user, link);
             }
             if (destination.mtimeNanos().isPresent()) {
                 TimeChange mtime = TimeChange.to(destination.mtimeNanos().getAsLong());
@@ -165,9 +180,10 @@ public final class Uploads {
                 .preserved()
                 .or(() -> place.entry()
                         .filter(replaced -> destination.keepsAttributes() && replaced.type() == InodeType.REGULAR)
-                        .map(replaced -> CopiedAttributes.ofReplaced(user, replaced)));
+                        .map(replaced -> CopiedAttributes.ofReplaced(
+                                user, files.permissions().of(replaced))));
         if (attributes.isPresent()) {
-            attributes.get().applyTo(fileSystem, user, fileSystem.getAttributes(Caller.ROOT, inode, Optional.empty()));
+            attributes.get().applyTo(files, user, fileSystem.getAttributes(Caller.ROOT, inode, Optional.empty()));
         }
     }
 

@@ -11,6 +11,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
+import io.dbfs.common.access.AccessRules;
 import io.dbfs.common.fs.FileSystem;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Finds the inodes of paths, as the kernel does for a mount (path_resolution(7)). Thread-safe. */
 public final class PathWalker {
@@ -39,6 +41,8 @@ public final class PathWalker {
             .maximumSize(REACHED_MAX)
             .expireAfterWrite(REACHED_VALID)
             .build();
+    /** Checks of ancestors that began before this time no longer count. */
+    private final AtomicLong revokedNanos = new AtomicLong(ticker.read());
 
     public PathWalker(FileSystem fileSystem, Permissions permissions) {
         this.fileSystem = fileSystem;
@@ -88,6 +92,9 @@ public final class PathWalker {
                 if (++links > SYMLINKS_MAX) {
                     throw new FsException(Errno.ELOOP, path + ": more than " + SYMLINKS_MAX + " symbolic links");
                 }
+                if (left.isEmpty()) {
+                    AccessRules.requireFollow(user.fileUser(), permissions.of(current), permissions.of(entry.get()));
+                }
                 current = follow(entry.get(), current, left);
                 place = new Place(current, Optional.empty(), Optional.of(current));
                 continue;
@@ -118,7 +125,9 @@ public final class PathWalker {
         for (InodeId inode = directory.inode(); !inode.equals(InodeId.ROOT); ) {
             Reached key = new Reached(user, inode);
             Long earlierNanos = reached.getIfPresent(key);
-            if (earlierNanos != null && checkedNanos - earlierNanos < REACHED_VALID.toNanos()) {
+            if (earlierNanos != null
+                    && checkedNanos - earlierNanos < REACHED_VALID.toNanos()
+                    && earlierNanos - revokedNanos.get() > 0) {
                 checkedNanos = earlierNanos;
                 break;
             }
@@ -130,6 +139,20 @@ public final class PathWalker {
         for (Reached key : checked) {
             reached.put(key, checkedNanos);
         }
+    }
+
+    /** Returns whether a directory is {@code top} or lies below it. */
+    public boolean contains(Attributes top, Attributes directory, References references) {
+        InodeId inode = directory.inode();
+        while (top.type() == InodeType.DIRECTORY && !inode.equals(top.inode()) && !inode.equals(InodeId.ROOT)) {
+            inode = references.add(fileSystem.lookupParent(Caller.ROOT, inode)).inode();
+        }
+        return inode.equals(top.inode());
+    }
+
+    /** Discards the cached checks of ancestors, after a directory was moved or may have become unsearchable. */
+    public void forgetAncestors() {
+        revokedNanos.updateAndGet(earlier -> ticker.read());
     }
 
     private record Reached(ServiceUser user, InodeId directory) {}

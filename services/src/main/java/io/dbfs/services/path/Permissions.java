@@ -1,20 +1,15 @@
 package io.dbfs.services.path;
 
 import io.dbfs.common.Attributes;
-import io.dbfs.common.Errno;
-import io.dbfs.common.FsException;
-import io.dbfs.common.access.FileAccessList;
-import io.dbfs.common.access.FileUser;
+import io.dbfs.common.access.AccessRules;
+import io.dbfs.common.access.InodeAccess;
 import io.dbfs.common.fs.FileSystem;
 
-/** Checks permissions as Linux does for a mount (path_resolution(7), acl(5)). Thread-safe. */
+/** Applies {@link AccessRules} to the users of the services and the inodes of a filesystem. Thread-safe. */
 public final class Permissions {
-    public static final int READ = FileUser.READ;
-    public static final int WRITE = FileUser.WRITE;
-    /** Of a directory: look up names in it. */
-    public static final int EXECUTE = FileUser.EXECUTE;
-
-    private static final int STICKY = 01000;
+    public static final int READ = AccessRules.READ;
+    public static final int WRITE = AccessRules.WRITE;
+    public static final int EXECUTE = AccessRules.EXECUTE;
 
     private final FileSystem fileSystem;
 
@@ -22,46 +17,28 @@ public final class Permissions {
         this.fileSystem = fileSystem;
     }
 
-    /**
-     * Checks that a user may use an inode.
-     *
-     * @param wanted {@link #READ}, {@link #WRITE}, {@link #EXECUTE}, or several of them
-     * @throws FsException EACCES
-     */
+    /** Returns an inode as the rules see it. */
+    public InodeAccess of(Attributes inode) {
+        return InodeAccess.of(fileSystem, inode);
+    }
+
+    /** See {@link AccessRules#require}. */
     public void require(ServiceUser user, Attributes inode, int wanted) {
-        if (!allows(user, inode, wanted)) {
-            throw new FsException(Errno.EACCES, "user " + user.uid() + " has no permission");
-        }
+        AccessRules.require(user.fileUser(), of(inode), wanted);
     }
 
-    /** Whether a user may use an inode, see {@link #require}. */
+    /** See {@link AccessRules#allows}. */
     public boolean allows(ServiceUser user, Attributes inode, int wanted) {
-        return user.isRoot() || permits(user, inode, wanted);
+        return AccessRules.allows(user.fileUser(), of(inode), wanted);
     }
 
-    private boolean permits(ServiceUser user, Attributes inode, int wanted) {
-        return new FileUser(user.uid(), user.groups())
-                .may(wanted, inode.uid(), inode.gid(), inode.mode(), FileAccessList.of(fileSystem, inode));
+    /** See {@link AccessRules#requireCreate}. */
+    public void requireCreate(ServiceUser user, Attributes directory) {
+        AccessRules.requireCreate(user.fileUser(), of(directory));
     }
 
-    /**
-     * Checks that a user may remove or replace an entry: write permission for the directory and, in one with the sticky bit, ownership
-     * of the directory or the entry.
-     *
-     * @throws FsException EACCES, EPERM
-     */
+    /** See {@link AccessRules#requireRemove}. */
     public void requireRemovable(ServiceUser user, Attributes directory, Attributes entry) {
-        require(user, directory, WRITE | EXECUTE);
-        boolean sticky = (directory.mode() & STICKY) != 0;
-        if (sticky && !user.isRoot() && user.uid() != directory.uid() && user.uid() != entry.uid()) {
-            throw new FsException(Errno.EPERM, "the directory is sticky, and the entry belongs to another user");
-        }
-    }
-
-    /** Checks that a user may change mode and times; EPERM. */
-    public static void requireOwner(ServiceUser user, Attributes inode) {
-        if (!user.isRoot() && user.uid() != inode.uid()) {
-            throw new FsException(Errno.EPERM, "only the owner may do that");
-        }
+        AccessRules.requireRemove(user.fileUser(), of(directory), of(entry));
     }
 }

@@ -1,6 +1,7 @@
 package io.dbfs.services.path;
 
 import io.dbfs.common.Caller;
+import io.dbfs.common.access.FileUser;
 import java.util.Set;
 
 /**
@@ -19,6 +20,11 @@ public record ServiceUser(int uid, int gid, Set<Integer> groups) {
     /** Whether no permission is denied. */
     public boolean isRoot() {
         return uid == 0;
+    }
+
+    /** Returns this user as the permission rules see it. */
+    public FileUser fileUser() {
+        return new FileUser(uid, groups);
     }
 
     /** The caller of the filesystem's operations, whose files belong to this user. */

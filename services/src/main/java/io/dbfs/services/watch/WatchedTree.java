@@ -6,7 +6,8 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
-import io.dbfs.common.access.FileUser;
+import io.dbfs.common.access.AccessRules;
+import io.dbfs.common.access.InodeAccess;
 import io.dbfs.common.access.PosixAcl;
 import io.dbfs.common.fs.OwnerIndex.Place;
 import io.dbfs.proto.Change;
@@ -284,8 +285,9 @@ final class WatchedTree implements AutoCloseable {
             Optional<PosixAcl> acl = Optional.of(access.getAcl())
                     .filter(bytes -> !bytes.isEmpty())
                     .map(PosixAcl::parse);
-            return new FileUser(user.uid(), user.groups())
-                    .may(LIST, removal.get().getUid(), access.getGid(), access.getMode(), acl);
+            InodeAccess removed = new InodeAccess(
+                    InodeType.DIRECTORY, access.getMode(), removal.get().getUid(), access.getGid(), () -> acl);
+            return AccessRules.allows(user.fileUser(), removed, LIST);
         }
         Directory cached = cache.get(directory);
         if (cached == null) {

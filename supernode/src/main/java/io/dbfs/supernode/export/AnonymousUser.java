@@ -1,162 +1,205 @@
 package io.dbfs.supernode.export;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.AttributeChange;
+import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.InodeType;
+import io.dbfs.common.access.AccessRules;
 import io.dbfs.common.access.FileUser;
+import io.dbfs.common.access.InodeAccess;
 import io.dbfs.common.access.PosixAcl;
-import io.dbfs.names.access.AccessLists;
-import io.dbfs.names.access.Capability;
+import io.dbfs.common.access.SetIdRules;
+import io.dbfs.common.access.XattrRules;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.CreateOperation;
-import io.dbfs.proto.EntryRecord;
+import io.dbfs.proto.CreateUnnamedOperation;
 import io.dbfs.proto.ExportRules;
 import io.dbfs.proto.Inode;
-import io.dbfs.proto.InodeType;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.RenameOperation;
 import io.dbfs.proto.SetIdentityOperation;
+import io.dbfs.proto.SetIdentityOperationOrBuilder;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks changes of names and attributes by a squashed user as Linux would (fs/namei.c, fs/attr.c, fs/xattr.c): the mount's kernel has
- * checked them for somebody else, or for root. By one state.
+ * Applies the permission rules to changes of names and attributes by a squashed user. The mount's kernel has checked them for another
+ * user, or not at all. An instance reads one state.
  */
 final class AnonymousUser {
-    private static final int STICKY = 01000;
-    private static final ByteString USER_ATTRIBUTES = ByteString.copyFromUtf8("user.");
-
     private final NamesReader names;
-    private final int uid;
-    private final int gid;
     private final FileUser user;
 
     AnonymousUser(NamesReader names, ExportRules rules) {
         this.names = names;
-        this.uid = rules.getAnonymousUid();
-        this.gid = rules.getAnonymousGid();
-        this.user = new FileUser(uid, Set.of(gid));
+        this.user = new FileUser(rules.getAnonymousUid(), Set.of(rules.getAnonymousGid()));
     }
 
-    /** Fails with EACCES or EPERM if the user may not do this. */
-    void check(NameOperation operation) {
+    /** Returns whether the user has the permissions {@code wanted} for an inode. */
+    boolean may(InodeId inode, int wanted) {
+        return AccessRules.allows(user, inode(inode.value()), wanted);
+    }
+
+    /** Returns the operation without the set-id bits that the user may not set; fails with EACCES or EPERM. */
+    NameOperation.Builder admit(NameOperation operation) {
+        NameOperation.Builder admitted = operation.toBuilder();
         switch (operation.getOperationCase()) {
-            case CREATE -> create(operation.getCreate());
-            case CREATE_UNNAMED -> requireWritable(operation.getCreateUnnamed().getParent());
-            case LINK -> requireWritable(operation.getLink().getParent());
+            case CREATE -> create(admitted.getCreateBuilder());
+            case CREATE_UNNAMED -> createUnnamed(admitted.getCreateUnnamedBuilder());
+            case LINK ->
+                AccessRules.requireLink(
+                        user,
+                        inode(operation.getLink().getInode()),
+                        inode(operation.getLink().getParent()));
             case UNLINK ->
-                requireRemovable(
-                        operation.getUnlink().getParent(), operation.getUnlink().getName());
+                remove(operation.getUnlink().getParent(), operation.getUnlink().getName());
             case REMOVE_DIRECTORY ->
-                requireRemovable(
+                remove(
                         operation.getRemoveDirectory().getParent(),
                         operation.getRemoveDirectory().getName());
             case RENAME -> rename(operation.getRename());
-            case SET_IDENTITY -> setIdentity(operation.getSetIdentity());
+            case SET_IDENTITY -> setIdentity(admitted.getSetIdentityBuilder());
             case SET_XATTR ->
-                changeAttribute(
-                        operation.getSetXattr().getInode(),
+                setXattr(
+                        inode(operation.getSetXattr().getInode()),
                         operation.getSetXattr().getName());
             case REMOVE_XATTR ->
-                changeAttribute(
-                        operation.getRemoveXattr().getInode(),
+                removeXattr(
+                        inode(operation.getRemoveXattr().getInode()),
                         operation.getRemoveXattr().getName());
             case TOUCH, RELEASE_ORPHANS, OPERATION_NOT_SET -> {}
         }
+        return admitted;
     }
 
-    private void create(CreateOperation request) {
-        if (request.getType() == InodeType.CHARACTER_DEVICE || request.getType() == InodeType.BLOCK_DEVICE) {
-            throw new FsException(Errno.EPERM, "only root can create device files");
-        }
-        boolean exists =
-                names.entry(InodeId.of(request.getParent()), request.getName()).isPresent();
-        if (exists && !request.getExclusive()) {
-            require(inode(request.getParent()), FileUser.EXECUTE);
+    private void create(CreateOperation.Builder request) {
+        InodeAccess directory = inode(request.getParent());
+        InodeType type = type(request.getType());
+        if (!request.getExclusive()
+                && type == InodeType.REGULAR
+                && entry(request.getParent(), request.getName()).isPresent()) {
+            AccessRules.require(user, directory, AccessRules.EXECUTE);
         } else {
-            requireWritable(request.getParent());
+            AccessRules.requireMakeNode(user, directory, type, request.getDevice());
         }
+        request.setMode(SetIdRules.atCreation(user, directory, type, request.getMode()));
+    }
+
+    private void createUnnamed(CreateUnnamedOperation.Builder request) {
+        InodeAccess directory = inode(request.getParent());
+        AccessRules.requireCreate(user, directory);
+        request.setMode(SetIdRules.atCreation(user, directory, InodeType.REGULAR, request.getMode()));
+    }
+
+    /** A missing name is left to the state machine, because the request may be a retry. */
+    private void remove(long parent, ByteString name) {
+        InodeAccess directory = inode(parent);
+        entry(parent, name)
+                .ifPresentOrElse(
+                        entry -> AccessRules.requireRemove(user, directory, entry),
+                        () -> AccessRules.requireCreate(user, directory));
     }
 
     private void rename(RenameOperation request) {
-        requireRemovable(request.getParent(), request.getName());
-        requireRemovable(request.getNewParent(), request.getNewName());
-        boolean moves = request.getParent() != request.getNewParent();
-        if (moves) {
-            // Its ".." changes.
-            names.entry(InodeId.of(request.getParent()), request.getName())
-                    .filter(entry -> entry.getType() == InodeType.DIRECTORY)
-                    .ifPresent(entry -> require(inode(entry.getInode()), FileUser.WRITE));
+        Optional<InodeAccess> moved = entry(request.getParent(), request.getName());
+        if (moved.isEmpty()) {
+            remove(request.getParent(), request.getName());
+            remove(request.getNewParent(), request.getNewName());
+            return;
         }
-    }
-
-    private void setIdentity(SetIdentityOperation request) {
-        Inode inode = inode(request.getInode());
-        boolean owner = inode.getUid() == uid;
-        if (request.hasFlags()
-                || (request.hasUid() && (!owner || request.getUid() != uid))
-                || (request.hasGid() && (!owner || (request.getGid() != gid && request.getGid() != inode.getGid())))) {
-            throw new FsException(Errno.EPERM, "only root can change the owner or flags of a file");
-        }
-        boolean touches = !request.hasMode()
-                && !request.hasUid()
-                && !request.hasGid()
-                && !request.hasAtimeNanos()
-                && !request.hasMtimeNanos();
-        if (!owner && touches) {
-            require(inode, FileUser.WRITE);
+        InodeAccess from = inode(request.getParent());
+        Optional<InodeAccess> to = request.getParent() == request.getNewParent()
+                ? Optional.empty()
+                : Optional.of(inode(request.getNewParent()));
+        Optional<InodeAccess> target = entry(request.getNewParent(), request.getNewName());
+        if (request.getExchange() && target.isPresent()) {
+            AccessRules.requireExchange(user, from, moved.get(), to, target.get());
         } else {
-            requireOwner(inode);
+            // The state machine refuses an existing target with EEXIST if the rename does not replace.
+            AccessRules.requireRename(user, from, moved.get(), to, request.getNoReplace() ? Optional.empty() : target);
         }
     }
 
-    private void changeAttribute(long id, ByteString name) {
-        Inode inode = inode(id);
-        if (AccessLists.isName(name)) {
-            requireOwner(inode);
-        } else if (name.startsWith(USER_ATTRIBUTES) || name.equals(Capability.NAME)) {
-            // Every write removes a capability, so permission to write is enough.
-            require(inode, FileUser.WRITE);
+    private void setIdentity(SetIdentityOperation.Builder request) {
+        InodeAccess inode = inode(request.getInode());
+        AttributeChange change = change(request);
+        if (request.hasFlags()) {
+            AccessRules.requireSetFlags(user);
+        }
+        // The mount clears set-id bits with such a request before it writes to a file.
+        boolean precedesWrite = inode.type() == InodeType.REGULAR
+                && change.equals(AttributeChange.NONE.withMode(SetIdRules.afterWrite(user, inode)));
+        if (change.equals(AttributeChange.NONE) || precedesWrite) {
+            if (user.actsAsOwner(inode) || AccessRules.allows(user, inode, AccessRules.WRITE)) {
+                return;
+            }
+            AccessRules.requireOwner(user, inode);
+        }
+        AccessRules.requireChange(user, inode, change);
+        SetIdRules.withEffects(user, inode, change).mode().ifPresent(request::setMode);
+    }
+
+    private static AttributeChange change(SetIdentityOperationOrBuilder request) {
+        AttributeChange change = AttributeChange.NONE
+                .withAtime(time(request.getAtimeNow(), request.hasAtimeNanos(), request.getAtimeNanos()))
+                .withMtime(time(request.getMtimeNow(), request.hasMtimeNanos(), request.getMtimeNanos()));
+        change = request.hasMode() ? change.withMode(request.getMode()) : change;
+        change = request.hasUid() ? change.withUid(request.getUid()) : change;
+        return request.hasGid() ? change.withGid(request.getGid()) : change;
+    }
+
+    private static TimeChange time(boolean now, boolean given, long nanos) {
+        if (now) {
+            return TimeChange.NOW;
+        }
+        return given ? TimeChange.to(nanos) : TimeChange.KEEP;
+    }
+
+    private void setXattr(InodeAccess inode, ByteString name) {
+        XattrRules.requireWrite(user, inode, name);
+        // The ACL could make the file a set-group-id program of a foreign group, so the mount clears that bit first.
+        if (name.equals(XattrRules.ACCESS_ACL)
+                && !inode.isDirectory()
+                && SetIdRules.afterChmod(user, inode.gid(), inode.mode()) != inode.mode()) {
+            throw new FsException(Errno.EPERM, "the file is set-group-id, and the user is not a member of its group");
+        }
+    }
+
+    private void removeXattr(InodeAccess inode, ByteString name) {
+        if (name.equals(XattrRules.CAPABILITY)) {
+            XattrRules.requireDropCapability(user, inode);
         } else {
-            throw new FsException(Errno.EPERM, "only root can change this attribute");
+            XattrRules.requireWrite(user, inode, name);
         }
     }
 
-    private void requireOwner(Inode inode) {
-        if (inode.getUid() != uid) {
-            throw new FsException(Errno.EPERM, "inode " + inode.getId() + " belongs to another user");
-        }
+    private Optional<InodeAccess> entry(long directory, ByteString name) {
+        return names.entry(InodeId.of(directory), name).map(entry -> inode(entry.getInode()));
     }
 
-    private void requireWritable(long directory) {
-        require(inode(directory), FileUser.WRITE | FileUser.EXECUTE);
-    }
-
-    /** Also for a name that does not exist, which may be added then. */
-    private void requireRemovable(long directory, ByteString name) {
-        Inode parent = inode(directory);
-        require(parent, FileUser.WRITE | FileUser.EXECUTE);
-        boolean sticky = (parent.getMode() & STICKY) != 0 && parent.getUid() != uid;
-        if (sticky) {
-            names.entry(InodeId.of(directory), name)
-                    .map(EntryRecord::getInode)
-                    .ifPresent(id -> requireOwner(inode(id)));
-        }
-    }
-
-    private void require(Inode inode, int wanted) {
-        if (!user.may(
-                wanted,
+    private InodeAccess inode(long id) {
+        Inode inode = names.inode(InodeId.of(id)).orElseThrow(() -> new FsException(Errno.ENOENT));
+        return new InodeAccess(
+                type(inode.getType()),
+                inode.getMode(),
                 inode.getUid(),
                 inode.getGid(),
-                inode.getMode(),
-                names.xattr(new InodeId(inode.getId()), AccessLists.ACCESS).map(PosixAcl::parse))) {
-            throw new FsException(Errno.EACCES, "user " + Integer.toUnsignedString(uid) + " has no permission");
-        }
+                () -> names.xattr(InodeId.of(id), XattrRules.ACCESS_ACL).map(PosixAcl::parse));
     }
 
-    private Inode inode(long id) {
-        return names.inode(InodeId.of(id)).orElseThrow(() -> new FsException(Errno.ENOENT));
+    private static InodeType type(io.dbfs.proto.InodeType type) {
+        return switch (type) {
+            case REGULAR -> InodeType.REGULAR;
+            case DIRECTORY -> InodeType.DIRECTORY;
+            case SYMLINK -> InodeType.SYMLINK;
+            case FIFO -> InodeType.FIFO;
+            case SOCKET -> InodeType.SOCKET;
+            case CHARACTER_DEVICE -> InodeType.CHARACTER_DEVICE;
+            case BLOCK_DEVICE -> InodeType.BLOCK_DEVICE;
+            case INODE_TYPE_UNSPECIFIED, UNRECOGNIZED -> throw new FsException(Errno.EINVAL, "no inode type");
+        };
     }
 }

@@ -41,8 +41,8 @@ public final class ExportedChange {
         if (!isSquashed(rules, operation.getCaller())) {
             return operation;
         }
-        new AnonymousUser(names, rules).check(operation);
-        return operation.toBuilder()
+        return new AnonymousUser(names, rules)
+                .admit(operation)
                 .setCaller(operation.getCaller().toBuilder()
                         .setUid(rules.getAnonymousUid())
                         .setGid(rules.getAnonymousGid()))

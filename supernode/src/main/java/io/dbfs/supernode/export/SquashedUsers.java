@@ -3,13 +3,10 @@ package io.dbfs.supernode.export;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.access.FileUser;
-import io.dbfs.common.access.PosixAcl;
-import io.dbfs.names.access.AccessLists;
+import io.dbfs.common.access.AccessRules;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.ExportRules;
 import io.dbfs.proto.Inode;
-import java.util.Set;
 
 /**
  * The users that a mount may have, which depends on how its export squashes them. Owners may use their files whatever the mode says, as
@@ -29,12 +26,12 @@ final class SquashedUsers {
 
     /** Whether one of them may write a file. */
     boolean mayWrite(InodeId file) {
-        return may(file, FileUser.WRITE);
+        return may(file, AccessRules.WRITE);
     }
 
     /** Whether one of them may read a file, or run it. */
     boolean mayRead(InodeId file) {
-        return may(file, FileUser.READ) || may(file, FileUser.EXECUTE);
+        return may(file, AccessRules.READ) || may(file, AccessRules.EXECUTE);
     }
 
     private boolean may(InodeId file, int wanted) {
@@ -44,18 +41,8 @@ final class SquashedUsers {
             // Everybody but root. A list has its widest permissions where the group's are.
             case SQUASH_ROOT ->
                 inode.getUid() != ROOT || ((inode.getMode() | inode.getMode() >> GROUP_SHIFT) & wanted) != 0;
-            case SQUASH_ALL -> inode.getUid() == rules.getAnonymousUid() || mayAnonymous(inode, wanted);
+            case SQUASH_ALL ->
+                inode.getUid() == rules.getAnonymousUid() || new AnonymousUser(names, rules).may(file, wanted);
         };
-    }
-
-    private boolean mayAnonymous(Inode inode, int wanted) {
-        return new FileUser(rules.getAnonymousUid(), Set.of(rules.getAnonymousGid()))
-                .may(
-                        wanted,
-                        inode.getUid(),
-                        inode.getGid(),
-                        inode.getMode(),
-                        names.xattr(new InodeId(inode.getId()), AccessLists.ACCESS)
-                                .map(PosixAcl::parse));
     }
 }

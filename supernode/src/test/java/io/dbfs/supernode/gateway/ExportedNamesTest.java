@@ -376,6 +376,32 @@ class ExportedNamesTest {
     }
 
     @Test
+    void aSquashedUserGainsNoPrivilegesWhateverTheMountSends() {
+        export(ExportRules.newBuilder()
+                .setSquash(Squash.SQUASH_ROOT)
+                .setAnonymousUid(ANONYMOUS)
+                .setAnonymousGid(ANONYMOUS));
+        assertEquals(0, errno(EVERYWHERE, 0, chmod(inside, 02777)));
+        long own = make(LIMITED, 0, inside, "own", InodeType.FIFO).getInode().getId();
+
+        assertEquals(0755, execute(LIMITED, 0, chmod(own, 02755)).getInode().getMode(), "the group is root's");
+        assertEquals(Errno.EPERM.code(), errno(LIMITED, 0, setXattr(own, "security.capability")));
+        assertEquals(0, errno(EVERYWHERE, 0, chmod(own, 02644)));
+        assertEquals(Errno.EPERM.code(), errno(LIMITED, 0, setXattr(own, "system.posix_acl_access")));
+    }
+
+    private static NameOperation.Builder chmod(long inode, int mode) {
+        return NameOperation.newBuilder()
+                .setSetIdentity(
+                        SetIdentityOperation.newBuilder().setInode(inode).setMode(mode));
+    }
+
+    private static NameOperation.Builder setXattr(long inode, String name) {
+        return NameOperation.newBuilder()
+                .setSetXattr(SetXattrOperation.newBuilder().setInode(inode).setName(bytes(name)));
+    }
+
+    @Test
     void sessionsOfOthersAreOutOfReach() {
         export(ExportRules.newBuilder());
         long own = system.call(LIMITED, OpenSessionRequest.getDefaultInstance(), system.sessions::openSession)

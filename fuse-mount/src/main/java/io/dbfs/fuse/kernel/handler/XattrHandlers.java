@@ -1,6 +1,8 @@
 package io.dbfs.fuse.kernel.handler;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
+import io.dbfs.common.access.XattrRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.XattrMode;
 import io.dbfs.fuse.Privileges;
@@ -67,7 +69,8 @@ public final class XattrHandlers {
         byte[] value = new byte[size];
         in.data(size).get(value);
         fileSystem.setXattr(in.caller(), in.inode(), name, value, mode);
-        if ((more & KILL_SET_GROUP_ID) != 0) {
+        // The kernel sets the flag for default ACLs too, which do not change the mode.
+        if ((more & KILL_SET_GROUP_ID) != 0 && XattrRules.ACCESS_ACL.equals(ByteString.copyFrom(name))) {
             privileges.clearSetGroupId(in.caller(), in.inode());
         }
         reply.send();
