@@ -72,6 +72,15 @@ public final class MountTable {
         return fieldsAt(directory).map(fields -> unescape(fields.get(ROOT_FIELD)));
     }
 
+    /** Returns a mount point that shows the root of the filesystem mounted on a directory. They differ for bind mounts. */
+    public Optional<Path> rootMountOf(Path directory) {
+        Stream<Path> all = entries().map(fields -> Path.of(unescape(fields.get(MOUNT_POINT_FIELD))));
+        return Stream.concat(Stream.of(directory), all)
+                .filter(mount -> deviceAt(mount).equals(deviceAt(directory))
+                        && rootAt(mount).equals(Optional.of("/")))
+                .findFirst();
+    }
+
     /** The options of the mount on a directory, such as "ro" and "nosuid"; none if nothing is mounted there. */
     public Set<String> optionsAt(Path directory) {
         return fieldsAt(directory)

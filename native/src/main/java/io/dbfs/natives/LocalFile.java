@@ -29,6 +29,7 @@ public final class LocalFile implements AutoCloseable {
     private static final int AT_FDCWD = -100;
     private static final int AT_SYMLINK_NOFOLLOW = 0x100;
     private static final int AT_EMPTY_PATH = 0x1000;
+    private static final int AT_STATX_DONT_SYNC = 0x4000;
     private static final int STATX_BASIC_STATS = 0x7ff;
     private static final int STATFS_WORDS = 15;
     private static final long FUSE_SUPER_MAGIC = 0x65735546;
@@ -78,6 +79,11 @@ public final class LocalFile implements AutoCloseable {
     /** Returns the attributes of this file. */
     public LocalStatus status() throws NativeException {
         return statx(new byte[0], AT_EMPTY_PATH);
+    }
+
+    /** Returns the attributes that the kernel has cached, without a request to a network or FUSE filesystem. */
+    public LocalStatus cachedStatus() throws NativeException {
+        return statx(new byte[0], AT_EMPTY_PATH | AT_STATX_DONT_SYNC);
     }
 
     /** Returns the attributes of an entry, or empty if it does not exist. */

@@ -1,14 +1,19 @@
 package io.dbfs.cli.system;
 
 import io.dbfs.cli.options.CliError;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.text.ByteText;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.fuse.MountTable;
 import io.dbfs.fuse.mount.MountPoints;
+import io.dbfs.natives.LocalFile;
+import io.dbfs.natives.LocalStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -32,7 +37,7 @@ public final class SystemPath implements ITypeConverter<String> {
         return fromRoot(text);
     }
 
-    /** The path from the root of the system; of the export, where the mount is limited to one. */
+    /** Returns the path from the root of the system. Fails for a path in a mount that is limited to an export. */
     public static String fromRoot(String text) {
         return translate(text, name -> false, UnaryOperator.identity());
     }
@@ -86,7 +91,9 @@ public final class SystemPath implements ITypeConverter<String> {
         Path mountPoint = MountPoints.ofDbfs(directory)
                 .orElseThrow(
                         () -> CommandFailure.failed(Quoting.name(text) + ": the path leads out of the DBFS mount"));
-        String root = MountTable.read().rootAt(mountPoint).orElse("/");
+        MountTable mounts = MountTable.read();
+        requireWholeSystem(mounts, mountPoint, text);
+        String root = mounts.rootAt(mountPoint).orElse("/");
         if (root.endsWith("//deleted")) {
             throw CommandFailure.failed(Quoting.name(text) + ": the mounted directory has been deleted");
         }
@@ -96,6 +103,28 @@ public final class SystemPath implements ITypeConverter<String> {
         String path = escape.apply(resolved) + "/" + String.join("/", names.subList(at, names.size()));
         path = path.replaceFirst("^/*", "/").replaceFirst("(?s)(?<=.)/\\z", "");
         return text.endsWith("/") && !path.endsWith("/") ? path + "/" : path;
+    }
+
+    /** The mount of an export does not know where its root is in the system, so a translation would name another file. */
+    private static void requireWholeSystem(MountTable mounts, Path mountPoint, String operand) {
+        Path root = mounts.rootMountOf(mountPoint)
+                .orElseThrow(() -> untranslatable(operand, "only a subdirectory of its mount is visible here"));
+        try (LocalFile directory =
+                LocalFile.directory(ByteText.encode(LocalPaths.text(root)).toByteArray())) {
+            // Cached attributes are available even if the daemon hangs. They have no times before the first request.
+            LocalStatus cached = directory.cachedStatus();
+            LocalStatus status = cached.modified().equals(Instant.EPOCH) ? directory.status() : cached;
+            if (status.identity().inode() != InodeId.ROOT.value()) {
+                throw untranslatable(operand, "its mount is limited to an export");
+            }
+        } catch (IOException e) {
+            throw untranslatable(operand, "its mount is not accessible (" + e.getMessage() + ")");
+        }
+    }
+
+    private static CommandFailure untranslatable(String operand, String cause) {
+        return CommandFailure.failed(Quoting.name(operand) + ": cannot determine the path in DBFS, because " + cause
+                + "; give the absolute path in DBFS instead");
     }
 
     private static Path realPath(Path path, String operand) {
