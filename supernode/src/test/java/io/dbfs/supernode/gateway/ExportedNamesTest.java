@@ -361,7 +361,7 @@ class ExportedNamesTest {
         assertEquals(0, errno(LIMITED, 0, unlink(inside, "x")));
         assertEquals(
                 Errno.EPERM.code(),
-                make(LIMITED, 0, inside, "null", InodeType.CHARACTER_DEVICE)
+                make(LIMITED, 0, inside, "disk", InodeType.BLOCK_DEVICE)
                         .getRefusal()
                         .getErrno());
         assertEquals(
