@@ -2,12 +2,15 @@ package io.dbfs.test.permissions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.MountProcess;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,10 +49,14 @@ record ExportMount(String name, Path exported, MountProcess process) implements 
                 "--no-start");
         List<String> all = new ArrayList<>(List.of(options));
         all.add("security=" + host + "/security");
-        return new ExportMount(
-                name,
-                exported,
-                MountProcess.start(system.supernodeAddresses(), Path.of(host + "-mount"), all, Path.of(host + ".log")));
+        Path log = Path.of(host + ".log");
+        MountProcess process = MountProcess.start(system.supernodeAddresses(), Path.of(host + "-mount"), all, log);
+        // The mount table lists a mount before it is ready, and until then the kernel may refuse users other than root.
+        Await.until(
+                "the mount is ready",
+                Duration.ofMinutes(1),
+                () -> Files.readString(log).contains("mounted from"));
+        return new ExportMount(name, exported, process);
     }
 
     Path path() {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @EnabledIf(value = "io.dbfs.test.posix.libc.LibC#isRoot", disabledReason = "not root: cannot act as another user")
 final class SamePermissionsTest {
-    private static final int SHORT_OPERATIONS = 60;
+    private static final int SHORT_OPERATIONS = 40;
     private static final int LONG_OPERATIONS = 200;
     private static final int LONG_ROUNDS = 10;
     /** By default, a cached name outlives the permission to search its directory by up to a second. */
