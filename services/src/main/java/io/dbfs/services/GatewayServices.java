@@ -175,7 +175,7 @@ public final class GatewayServices implements AutoCloseable {
         }
         if (connected != null) {
             try {
-                connected.transfers().deleteExpired();
+                connected.transfers().deleteExpired(Duration.ofMinutes(EXPIRY_MINUTES));
             } catch (RuntimeException e) {
                 LOG.warn("expired transfers will be deleted later: {}", e.toString());
             }

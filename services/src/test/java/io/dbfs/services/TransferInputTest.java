@@ -10,6 +10,8 @@ import io.dbfs.files.ListTransfersRequest;
 import io.dbfs.files.Transfer;
 import io.dbfs.files.TransferRequest;
 import io.dbfs.files.UploadHeader;
+import io.dbfs.services.file.Transfers;
+import io.dbfs.testing.Await;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -75,13 +77,21 @@ final class TransferInputTest extends GatewaySystem {
         GatewayConfig config = GatewayConfig.of("127.0.0.1:0", List.of(supernode), "localhost");
         try (GatewayServices later = new GatewayServices(config)) {
             Instant expired = Instant.now().plus(Duration.ofDays(2));
-            Backend.of(
+            Transfers transfers = Backend.of(
                             later.backend().fileSystem(),
                             config::supernodes,
                             config,
                             () -> TimeUnit.SECONDS.toNanos(expired.getEpochSecond()))
-                    .transfers()
-                    .deleteExpired();
+                    .transfers();
+            transfers.deleteExpired(Duration.ofMinutes(10));
+            transfers.deleteExpired(Duration.ofMinutes(10));
+            // The clock may only have jumped.
+            send(as(ALICE), part.toBuilder().setOffset(1000).build(), new byte[1]);
+            Await.until("the transfer has expired", () -> {
+                transfers.deleteExpired(Duration.ofHours(1));
+                return as(ALICE).listTransfers(ListTransfersRequest.getDefaultInstance()).getTransfersList().stream()
+                        .noneMatch(listed -> listed.getId().equals(transfer.getId()));
+            });
         }
 
         assertFails(

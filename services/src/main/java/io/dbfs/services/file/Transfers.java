@@ -40,6 +40,7 @@ public final class Transfers {
     private final TransferNames names;
     private final TransferFiles files;
     private final Duration lifetime;
+    private final TransferExpiry expiry;
     private final int perUserMax;
     private final LongSupplier wallNanos;
 
@@ -55,6 +56,7 @@ public final class Transfers {
         this.names = new TransferNames(files);
         this.files = new TransferFiles(fileSystem, uploads);
         this.lifetime = lifetime;
+        this.expiry = new TransferExpiry(lifetime);
         this.perUserMax = perUserMax;
         this.wallNanos = wallNanos;
     }
@@ -251,14 +253,12 @@ public final class Transfers {
     }
 
     /** Deletes what has expired; every gateway does that from time to time. */
-    public void deleteExpired() {
-        long oldest = wallNanos.getAsLong() - lifetime.toNanos();
+    public void deleteExpired(Duration sinceLastCall) {
+        expiry.nextScan();
         for (Name name : Listing.names(fileSystem, InodeId.TRANSFERS)) {
             try (References references = new References(fileSystem)) {
                 Optional<Attributes> file = names.lookup(name, references);
-                if (file.isPresent()
-                        && file.get().mtimeNanos() < oldest
-                        && file.get().birthNanos() < oldest) {
+                if (file.isPresent() && expiry.hasExpired(file.get(), wallNanos.getAsLong(), sinceLastCall)) {
                     LOG.info("deleting transfer {}: no part for {}", name, lifetime);
                     files.delete(name);
                 }
