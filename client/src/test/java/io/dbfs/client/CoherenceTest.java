@@ -236,6 +236,10 @@ final class CoherenceTest {
         there.truncate(fd, 3);
         // The writer waited until the lease of the unresponsive mount had expired.
         assertEquals(3, cut.stat("file").sizeBytes());
+        // The stream of the supernode has a lease of its own, and no change of attributes waits for it.
+        Await.until(
+                "the other lease has expired",
+                () -> !cut.fileSystem.validity().names().isAlive());
         there.change(fd, AttributeChange.NONE.withMode(0600));
         assertEquals(0600, cut.stat("file").mode());
         there.close(fd);

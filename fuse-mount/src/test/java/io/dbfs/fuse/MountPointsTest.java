@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,13 +74,13 @@ final class MountPointsTest {
     void programsThatWaitForADaemonThatCannotExitAreReleased() throws Exception {
         Path directory = Files.createDirectory(temporary.resolve("directory"));
         Process daemon = MountProgram.start(directory, MountProgram.STUCK);
-        Process program = new ProcessBuilder("mkdir", directory + "/new").start();
+        Process program = new ProcessBuilder("sh", "-c", "echo text >$0; cat $0", directory + "/file").start();
         try {
             assertEquals(
                     MountProgram.STUCK,
                     daemon.inputReader(StandardCharsets.UTF_8).readLine());
             daemon.toHandle().destroyForcibly();
-            while (KilledDaemons.devices().isEmpty()) {
+            while (KilledDaemons.devices().isEmpty() || threadsOf(daemon) > 2) {
                 assertFalse(daemon.waitFor(10, TimeUnit.MILLISECONDS), "the daemon was not stuck");
             }
 
@@ -91,6 +92,13 @@ final class MountPointsTest {
         } finally {
             daemon.destroyForcibly();
             Unmounter.of(directory).force();
+        }
+    }
+
+    /** Includes a main thread that has exited. */
+    private static long threadsOf(Process process) throws IOException {
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+            return threads.count();
         }
     }
 

@@ -1,13 +1,13 @@
 package io.dbfs.fuse;
 
-import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.ForwardingFileSystem;
+import io.dbfs.common.fs.HandleId;
 import io.dbfs.fuse.mount.Mounts;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +17,11 @@ import java.util.stream.Stream;
 
 /** A process that serves an in-memory filesystem until it is unmounted or killed. Arguments: the mount point, and optionally {@link #STUCK}. */
 final class MountProgram {
-    /** The first mkdir never returns, and a thread waits in the kernel for its lock. Printed when that has happened. */
+    /** The first read never returns, and a thread waits in the kernel for the lock of its page. Printed when that has happened. */
     static final String STUCK = "stuck";
+
+    /** The third argument of the write(2) that invalidates pages. A thread also waits in state D for memory. */
+    private static final String NOTICE_BYTES = "0x28";
 
     private static final String MOUNTED = "mounted";
 
@@ -27,7 +30,7 @@ final class MountProgram {
     public static void main(String[] arguments) {
         MemoryFileSystem fileSystem = new MemoryFileSystem(1_000_000_000, false);
         try (Mount mount = Mounts.mount(
-                arguments.length > 1 ? stuckInMkdir(fileSystem) : fileSystem,
+                arguments.length > 1 ? stuckInRead(fileSystem) : fileSystem,
                 Path.of(arguments[0]),
                 MountOptions.DEFAULTS)) {
             System.out.println(MOUNTED);
@@ -35,11 +38,11 @@ final class MountProgram {
         }
     }
 
-    private static FileSystem stuckInMkdir(MemoryFileSystem fileSystem) {
+    private static FileSystem stuckInRead(MemoryFileSystem fileSystem) {
         return new ForwardingFileSystem(fileSystem) {
             @Override
-            public Entry makeDirectory(Caller caller, InodeId parent, Name name, int mode) {
-                Thread notice = new Thread(() -> fileSystem.kernelCache().invalidateEntry(parent, name), STUCK);
+            public int read(InodeId inode, HandleId handle, long offset, ByteBuffer target) {
+                Thread notice = new Thread(() -> fileSystem.kernelCache().invalidateInode(inode, 0, 0), STUCK);
                 notice.start();
                 while (!isStuck()) {
                     LockSupport.parkNanos(1_000_000);
@@ -55,7 +58,9 @@ final class MountProgram {
     private static boolean isStuck() {
         try (Stream<Path> threads = Files.list(Path.of("/proc/self/task"))) {
             for (Path thread : threads.toList()) {
-                if (Files.readString(thread.resolve("stat")).contains("(" + STUCK + ") D")) {
+                if (Files.readString(thread.resolve("stat")).contains("(" + STUCK + ") D")
+                        && Files.readString(thread.resolve("syscall"))
+                                .matches("(?s)\\d+ \\S+ \\S+ " + NOTICE_BYTES + " .*")) {
                     return true;
                 }
             }

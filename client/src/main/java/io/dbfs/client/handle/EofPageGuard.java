@@ -84,7 +84,7 @@ public final class EofPageGuard {
      * file; see {@link ShortReads}.
      *
      * @param remoteChanges number of remote changes when the read arrived
-     * @throws FsException EIO, which makes the kernel repeat the read and does not reach the program
+     * @throws FsException EAGAIN, which makes the kernel repeat the read and does not reach the program
      */
     public void answerShort(OpenFile file, long offset, long end, long wanted, int remoteChanges) {
         if (!kernel.isAttached()) {
@@ -98,7 +98,7 @@ public final class EofPageGuard {
         boolean admitted = file.eofPages().admitsShortRead(read, end, contested, remoteChanges, kernel);
         if (!admitted) {
             kernel.awaitEarlierNotices(inode);
-            throw new FsException(Errno.EIO, "the kernel may assume that " + inode + " is longer than " + end);
+            throw new FsException(Errno.EAGAIN, "the kernel may assume that " + inode + " is longer than " + end);
         }
     }
 

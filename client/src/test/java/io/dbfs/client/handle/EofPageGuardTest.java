@@ -169,7 +169,7 @@ final class EofPageGuardTest {
         there.truncate(writer, 0);
 
         Await.until("the kernel is notified", () -> kernel.notices.contains(reader.inode() + "@0"));
-        TestMount.assertErrno(Errno.EIO, () -> here.read(reader, 0, 8 * PAGE_BYTES));
+        TestMount.assertErrno(Errno.EAGAIN, () -> here.read(reader, 0, 8 * PAGE_BYTES));
         assertEquals(0, here.read(reader, 0, PAGE_BYTES).length);
         assertEquals(
                 0, here.read(reader, 4 * PAGE_BYTES, PAGE_BYTES).length, "the kernel knows that the file is empty");
@@ -194,7 +194,7 @@ final class EofPageGuardTest {
                 read = here.read(reader, 0, 2 * version(VERSIONS).length);
             } catch (FsException e) {
                 // The kernel repeats the read.
-                assertEquals(Errno.EIO, e.errno());
+                assertEquals(Errno.EAGAIN, e.errno());
                 continue;
             }
             assertArrayEquals(version(read[0]), read, "the version of its first byte");
@@ -217,7 +217,7 @@ final class EofPageGuardTest {
         try {
             page = here.read(fd, 0, PAGE_BYTES);
         } catch (FsException e) {
-            assertEquals(Errno.EIO, e.errno());
+            assertEquals(Errno.EAGAIN, e.errno());
             page = here.read(fd, 0, PAGE_BYTES);
         }
         return new String(page, StandardCharsets.UTF_8);
