@@ -3,7 +3,10 @@ package io.dbfs.services;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.rpc.RecheckedStream;
+import io.dbfs.services.file.StreamAccess;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /** Turns the permission checks of the file services into checks that end a running stream. */
 final class AccessChecks {
@@ -30,5 +33,12 @@ final class AccessChecks {
     /** Repeats {@code access} for as long as the current streaming call runs. */
     static void repeat(Runnable access) {
         RecheckedStream.addToCurrent(of(access));
+    }
+
+    /** As {@link #repeat}, for a call that opens its file later. The checks start when the result receives the access to that file. */
+    static Consumer<StreamAccess> repeatOnceOpened() {
+        AtomicReference<StreamAccess> opened = new AtomicReference<>();
+        repeat(() -> Optional.ofNullable(opened.get()).ifPresent(StreamAccess::require));
+        return opened::set;
     }
 }

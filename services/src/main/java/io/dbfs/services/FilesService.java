@@ -32,6 +32,7 @@ import io.dbfs.files.WatchReply;
 import io.dbfs.files.WatchRequest;
 import io.dbfs.services.file.Cancellation;
 import io.dbfs.services.file.CopiedAttributes;
+import io.dbfs.services.file.Download;
 import io.dbfs.services.file.FileEntry;
 import io.dbfs.services.file.FilePages;
 import io.dbfs.services.file.FileStore;
@@ -39,6 +40,7 @@ import io.dbfs.services.file.Listing;
 import io.dbfs.services.file.Messages;
 import io.dbfs.services.file.OwnedFiles;
 import io.dbfs.services.file.RequestFields;
+import io.dbfs.services.file.StreamAccess;
 import io.dbfs.services.file.TransferState;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
@@ -49,6 +51,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -94,17 +97,20 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     public void list(ListRequest request, StreamObserver<ListPart> client) {
         try {
             ServiceUser user = user();
-            AccessChecks.repeat(
-                    () -> files().visiblePaths(user, FilePath.parse(request.getPath(), request.getParent())));
-            stream(client, () -> new ListingSource(listing(user, request), request.getSinglePart()))
+            FilePath path = FilePath.parse(request.getPath(), request.getParent());
+            Consumer<StreamAccess> recheck = AccessChecks.repeatOnceOpened();
+            stream(client, () -> {
+                        FilePages listing = listing(user, path, request);
+                        recheck.accept(files().streamAccess(user, path, listing.top()));
+                        return new ListingSource(listing, request.getSinglePart());
+                    })
                     .admit();
         } catch (RuntimeException e) {
             client.onError(Failures.of(e));
         }
     }
 
-    private FilePages listing(ServiceUser user, ListRequest request) {
-        FilePath path = FilePath.parse(request.getPath(), request.getParent());
+    private FilePages listing(ServiceUser user, FilePath path, ListRequest request) {
         if (request.getAfter() < 0 || (request.getAfter() > 0 && (request.getRecursive() || request.hasOwner()))) {
             throw new FsException(
                     Errno.EINVAL,
@@ -126,14 +132,13 @@ final class FilesService extends FilesGrpc.FilesImplBase {
         try {
             RequestFields.check(request);
             ServiceUser user = user();
-            AccessChecks.repeat(
-                    () -> files().requireReadable(user, FilePath.parse(request.getPath(), request.getParent())));
-            ReplyStream<DownloadMessage> stream = stream(
-                    client,
-                    () -> new DownloadSource(
-                            files().download(user, FilePath.parse(request.getPath(), request.getParent())),
-                            request,
-                            messageBytes));
+            FilePath path = FilePath.parse(request.getPath(), request.getParent());
+            Consumer<StreamAccess> recheck = AccessChecks.repeatOnceOpened();
+            ReplyStream<DownloadMessage> stream = stream(client, () -> {
+                Download file = files().download(user, path);
+                recheck.accept(files().streamAccess(user, path, file.inode()));
+                return new DownloadSource(file, request, messageBytes);
+            });
             Admission.Place place =
                     queue.admission().enter(user.uid(), wallNanos.getAsLong(), () -> queue.serve(stream));
             stream.atEnd(() -> {

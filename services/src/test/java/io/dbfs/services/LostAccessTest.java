@@ -1,6 +1,7 @@
 package io.dbfs.services;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.files.DownloadMessage;
 import io.dbfs.files.DownloadRequest;
@@ -20,6 +21,9 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 final class LostAccessTest extends GatewaySystem {
+    /** More than flow control lets a gateway send to a client that does not read. */
+    private static final long UNBUFFERED_BYTES = 128 << 20;
+
     @Test
     void aWatchReportsNothingAfterAnAncestorIsClosed() {
         as(ALICE).makeDirectory(directory("/a/in"));
@@ -61,5 +65,42 @@ final class LostAccessTest extends GatewaySystem {
         });
         assertFails(Status.Code.PERMISSION_DENIED, "EACCES", () -> download.forEachRemaining(message -> {}));
         awaitRequests(0, 0);
+    }
+
+    @Test
+    @Tag("slow")
+    void theChecksOfADownloadFollowItsFile() {
+        as(ALICE).makeDirectory(directory("/a"));
+        as(ALICE).makeDirectory(directory("/b"));
+        Iterator<DownloadMessage> replaced = startDownload("/a/replaced", UNBUFFERED_BYTES);
+        Iterator<DownloadMessage> renamed = startDownload("/a/renamed", 1L << 40);
+        Iterator<DownloadMessage> moved = startDownload("/b/moved", 1L << 40);
+
+        upload(as(ALICE), destination("/a/private"), random(1));
+        update(as(ALICE), "/a/private", change -> change.setMode(0600));
+        update(as(ALICE), "/a/replaced", change -> change.setRename(bytes("/a/old")));
+        update(as(ALICE), "/a/private", change -> change.setRename(bytes("/a/replaced")));
+        update(as(ALICE), "/a/renamed", change -> change.setRename(bytes("/a/closed")));
+        update(as(ALICE), "/a/closed", change -> change.setMode(0600));
+        update(as(ALICE), "/b", change -> change.setRename(bytes("/closed")));
+        update(as(ALICE), "/closed", change -> change.setMode(0700));
+
+        assertFails(Status.Code.PERMISSION_DENIED, "EACCES", () -> renamed.forEachRemaining(message -> {}));
+        assertFails(Status.Code.PERMISSION_DENIED, "EACCES", () -> moved.forEachRemaining(message -> {}));
+        long received = 0;
+        while (replaced.hasNext()) {
+            received += replaced.next().getData().size();
+        }
+        assertEquals(UNBUFFERED_BYTES, received);
+    }
+
+    /** Returns Bob's download of a new file of Alice, after the gateway has opened it. */
+    private Iterator<DownloadMessage> startDownload(String path, long sizeBytes) {
+        upload(as(ALICE), destination(path), random(1));
+        update(as(ALICE), path, change -> change.setTruncate(sizeBytes));
+        Iterator<DownloadMessage> download = as(BOB).download(
+                        DownloadRequest.newBuilder().setPath(bytes(path)).build());
+        assertTrue(download.hasNext());
+        return download;
     }
 }

@@ -3,6 +3,7 @@ package io.dbfs.services.file;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.dbfs.common.Attributes;
+import io.dbfs.common.InodeId;
 import io.dbfs.services.path.FilePath;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -26,6 +27,10 @@ public final class Download implements AutoCloseable {
         this.cache = cache;
         this.version = file.version();
         this.cached = cache.get(file.inode(), version);
+    }
+
+    public InodeId inode() {
+        return file.inode();
     }
 
     /** The file as it is now. */

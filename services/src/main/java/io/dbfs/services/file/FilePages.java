@@ -1,9 +1,13 @@
 package io.dbfs.services.file;
 
+import io.dbfs.common.InodeId;
 import java.util.List;
 
 /** A listing in pages. Used by one thread at a time. */
 public interface FilePages extends AutoCloseable {
+    /** The directory that is listed. */
+    InodeId top();
+
     /** Up to 1,000 entries; empty at the end. */
     List<FileEntry> next();
 

@@ -7,6 +7,7 @@ import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.access.AccessRules;
 import io.dbfs.common.access.InodeAccess;
@@ -100,11 +101,9 @@ public final class FileStore {
         }
     }
 
-    /** Fails with EACCES if a user may not read a file. */
-    public void requireReadable(ServiceUser user, FilePath path) {
-        try (References references = new References(fileSystem)) {
-            permissions.require(user, paths.find(user, path, true, references), Permissions.READ);
-        }
+    /** Returns the check that a stream repeats after it has opened {@code inode} at {@code path}. */
+    public StreamAccess streamAccess(ServiceUser user, FilePath path, InodeId inode) {
+        return new StreamAccess(this, user, path, inode);
     }
 
     /** Fails with EACCES if a user may not create or replace a file at a path. */

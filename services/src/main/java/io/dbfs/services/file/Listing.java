@@ -29,6 +29,7 @@ public final class Listing implements FilePages {
     private final FileStore files;
     private final ServiceUser user;
     private final boolean recursive;
+    private final InodeId top;
     private final TreeCursor tree;
     private boolean complete;
 
@@ -42,7 +43,9 @@ public final class Listing implements FilePages {
         this.files = files;
         this.user = user;
         this.recursive = recursive;
-        this.tree = new TreeCursor(files, path, open(files, user, path), after);
+        Attributes directory = open(files, user, path);
+        this.top = directory.inode();
+        this.tree = new TreeCursor(files, path, directory, after);
     }
 
     /** A directory that the user may list; fails as opendir(3). */
@@ -78,6 +81,11 @@ public final class Listing implements FilePages {
             fileSystem.releaseDirectory(directory, handle);
         }
         return names;
+    }
+
+    @Override
+    public InodeId top() {
+        return top;
     }
 
     @Override

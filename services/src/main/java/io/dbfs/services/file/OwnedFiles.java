@@ -2,6 +2,7 @@ package io.dbfs.services.file;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.OwnerIndex;
 import io.dbfs.common.fs.OwnerIndex.Owned;
 import io.dbfs.common.fs.OwnerIndex.Page;
@@ -67,6 +68,11 @@ public final class OwnedFiles implements FilePages {
     }
 
     @Override
+    public InodeId top() {
+        return paths.top();
+    }
+
+    @Override
     public List<FileEntry> next() {
         while (true) {
             List<FileEntry> entries = describe(page);
@@ -95,6 +101,11 @@ public final class OwnedFiles implements FilePages {
     }
 
     private record Walk(Listing all, int owner) implements FilePages {
+        @Override
+        public InodeId top() {
+            return all.top();
+        }
+
         @Override
         public List<FileEntry> next() {
             while (true) {

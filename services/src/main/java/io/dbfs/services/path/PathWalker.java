@@ -3,6 +3,7 @@ package io.dbfs.services.path;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
@@ -106,7 +107,8 @@ public final class PathWalker {
     }
 
     /** Returns a directory by its inode. Inodes can be guessed, so the user must be able to reach it from the root. */
-    private Attributes reach(ServiceUser user, InodeId inode, FilePath path, References references) {
+    @CanIgnoreReturnValue
+    public Attributes reach(ServiceUser user, InodeId inode, FilePath path, References references) {
         if (inode.equals(InodeId.TRANSFERS)) {
             throw missing(path);
         }
