@@ -76,6 +76,9 @@ public record CliError(String line, int exitCode, boolean expected) {
         if (reason != null) {
             return new CliError(reason + ": " + firstLine(describe(status)), ExitCode.FAILED, true);
         }
+        if (status.getCode() == Status.Code.PERMISSION_DENIED) {
+            return new CliError("permission denied: " + firstLine(describe(status)), ExitCode.FAILED, true);
+        }
         boolean unreachable =
                 status.getCode() == Status.Code.UNAVAILABLE || status.getCode() == Status.Code.DEADLINE_EXCEEDED;
         String description = firstLine(describe(status));

@@ -35,7 +35,7 @@ final class StatusClient {
     private final BiFunction<String, Duration, ListenableFuture<GetStatusReply>> calls;
     private final LongSupplier nanoTime;
     private final Map<String, GetStatusReply> replies = new LinkedHashMap<>();
-    private final Map<String, Status.Code> failures = new LinkedHashMap<>();
+    private final Map<String, Status> failures = new LinkedHashMap<>();
     private final Set<String> contacted = new LinkedHashSet<>();
 
     /** Replies and expired pauses: at most one for each supernode. */
@@ -97,17 +97,27 @@ final class StatusClient {
 
     private String nobody() {
         String others = contacted.stream()
-                .filter(address -> failures.get(address) == Status.Code.UNIMPLEMENTED)
+                .filter(address -> failure(address) == Status.Code.UNIMPLEMENTED)
                 .collect(Collectors.joining(", "));
         if (!others.isEmpty()) {
             return "not a supernode: " + others + "; specify the API address (host:port) of a supernode";
         }
+        for (Map.Entry<String, Status> failure : failures.entrySet()) {
+            Status status = failure.getValue();
+            if (status.getCode() == Status.Code.PERMISSION_DENIED) {
+                return "permission denied by the supernode at " + failure.getKey() + ": " + status.getDescription();
+            }
+        }
         String each = contacted.stream()
-                .map(address -> address + " (" + failures.getOrDefault(address, Status.Code.DEADLINE_EXCEEDED) + ")")
+                .map(address -> address + " (" + failure(address) + ")")
                 .collect(Collectors.joining(", "));
-        return failures.containsValue(Status.Code.UNAVAILABLE)
+        return contacted.stream().anyMatch(address -> failure(address) == Status.Code.UNAVAILABLE)
                 ? "supernode cannot be reached: " + each + "; check that it is running and that the address is correct"
                 : "no supernode responded in time: " + each + "; use --timeout TIME to wait longer";
+    }
+
+    private Status.Code failure(String address) {
+        return failures.getOrDefault(address, Status.DEADLINE_EXCEEDED).getCode();
     }
 
     /** Whether every contacted supernode has replied or failed, and the leader is among them, or none can be reached. */
@@ -133,12 +143,12 @@ final class StatusClient {
     }
 
     /** After a timeout, an earlier reply of this supernode still counts. */
-    private void failed(String address, Status.Code code) {
-        if (code != Status.Code.DEADLINE_EXCEEDED) {
+    private void failed(String address, Status status) {
+        if (status.getCode() != Status.Code.DEADLINE_EXCEEDED) {
             replies.remove(address);
         }
         if (!replies.containsKey(address)) {
-            failures.put(address, code);
+            failures.put(address, status);
         }
     }
 
@@ -153,7 +163,7 @@ final class StatusClient {
                 return;
             }
         } catch (ExecutionException e) {
-            failed(address, Status.fromThrowable(e).getCode());
+            failed(address, Status.fromThrowable(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -112,6 +112,15 @@ class StatusClientTest {
         assertTrue(String.valueOf(other.getMessage()).contains("not a supernode: a:1"), other.getMessage());
     }
 
+    @Test
+    void aRefusalIsReportedWithItsCause() {
+        Status refusal = Status.PERMISSION_DENIED.withDescription("user 7 may not call this");
+        supernodes.put("a:1", times -> Futures.immediateFailedFuture(Status.UNAVAILABLE.asRuntimeException()));
+        supernodes.put("b:1", times -> Futures.immediateFailedFuture(refusal.asRuntimeException()));
+        CommandFailure failure = assertThrows(CommandFailure.class, () -> ask(LONG, "a:1", "b:1"));
+        assertEquals("permission denied by the supernode at b:1: user 7 may not call this", failure.getMessage());
+    }
+
     private GetStatusReply ask(Duration timeout, String... addresses) {
         return new StatusClient(
                         (address, patience) -> Objects.requireNonNull(supernodes.get(address))
