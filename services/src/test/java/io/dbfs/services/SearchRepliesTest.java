@@ -12,6 +12,7 @@ import io.dbfs.proto.FindQuery;
 import io.dbfs.proto.FindRequest;
 import io.dbfs.proto.Viewer;
 import io.dbfs.services.path.ServiceUser;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,25 +127,28 @@ final class SearchRepliesTest extends SearchSystem {
     }
 
     @Test
-    void aGatewayHasRoomForSomeSearches() throws Exception {
+    void oneUserGetsHalfOfTheSearchesOfAGateway() throws Exception {
         CountDownLatch released = new CountDownLatch(1);
         MemoryIndex slow = new MemoryIndex(released);
         closed.add(0, slow);
         search = search(slow.address());
         List<CompletableFuture<SearchReply>> running = new ArrayList<>();
-        for (int i = 0; i < 32; i++) {
-            running.add(CompletableFuture.supplyAsync(
-                    () -> search.find(ServiceUser.ROOT, SearchRequest.getDefaultInstance()),
-                    task -> new Thread(task).start()));
+        for (int i = 0; i < 16; i++) {
+            running.add(startSearch(ALICE));
         }
-        while (slow.requests.size() < 32) {
-            Thread.onSpinWait();
-        }
+        Await.until("16 searches are running", () -> slow.requests.size() == 16);
 
         assertRefused(Errno.EAGAIN, SearchRequest.newBuilder());
+        running.add(startSearch(BOB));
+        Await.until("the search of another user is running", () -> slow.requests.size() == 17);
 
         released.countDown();
         running.forEach(CompletableFuture::join);
         assertEquals(List.of(), all(ALICE, SearchRequest.newBuilder()));
+    }
+
+    private CompletableFuture<SearchReply> startSearch(String caller) {
+        return CompletableFuture.supplyAsync(
+                () -> search.find(user(caller), SearchRequest.getDefaultInstance()), task -> new Thread(task).start());
     }
 }
