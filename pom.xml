@@ -48,7 +48,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <junit.version>5.14.5</junit.version>
     <!-- scripts/verify runs these. -->
-    <excludedGroups>long,browser</excludedGroups>
+    <excludedGroups>long,aging,browser</excludedGroups>
     <!-- scripts/test sets a fresh seed and a random order if it runs all tests. -->
     <dbfs.test.seed>0</dbfs.test.seed>
     <test.order>alphabetical</test.order>

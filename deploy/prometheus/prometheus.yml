@@ -17,10 +17,10 @@ scrape_configs:
           - b:9401
           - c:9401
           - d:9402   # a mount
-    # With TLS, run `dbfs join` on the Prometheus host with a client token, and let the Prometheus user read the files.
+    # With TLS, run `dbfs join` on the Prometheus host with a client token, and give the directory to the Prometheus user.
     # scheme: https
     # tls_config:
-    #   cert_file: /etc/prometheus/dbfs/identity.crt
-    #   key_file: /etc/prometheus/dbfs/identity.key
+    #   cert_file: /etc/dbfs/security/client/identity.crt
+    #   key_file: /etc/dbfs/security/client/identity.key
     #   # DBFS certificates identify the process, not its address.
     #   insecure_skip_verify: true

@@ -38,7 +38,7 @@ fi
 getent passwd dbfs >/dev/null || useradd --system --home-dir /var/lib/dbfs --shell /sbin/nologin dbfs
 
 %post
-[ ! -d /run/systemd/system ] || systemctl daemon-reload
+[ ! -d /run/systemd/system ] || { systemctl daemon-reload && systemctl start dbfs-certificates.timer; }
 # Of the version before. Processes only start more slowly without the new ones.
 rm -f /var/cache/dbfs/*.jsa
 /usr/share/dbfs/scripts/lib/archive-classes >/dev/null 2>&1 || :
@@ -59,6 +59,7 @@ if [ -n "$mounted" ]; then
 fi
 stop 'dbfs-node@*'
 stop dbfs-supernode.service
+stop 'dbfs-certificates.*'
 rm -f /var/cache/dbfs/*.jsa*
 
 %postun
@@ -72,6 +73,7 @@ rm -f /var/cache/dbfs/*.jsa*
 /usr/sbin/mount.fuse.dbfs
 /usr/sbin/umount.fuse.dbfs
 /usr/lib/systemd/system/dbfs-*
+/usr/lib/systemd/system/timers.target.wants/dbfs-certificates.timer
 /usr/share/dbfs
 /usr/share/bash-completion/completions/dbfs
 /usr/share/fish/vendor_completions.d/dbfs.fish

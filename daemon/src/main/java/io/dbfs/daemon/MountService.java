@@ -2,7 +2,9 @@ package io.dbfs.daemon;
 
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.export.SquashedFileSystem;
+import io.dbfs.client.membership.CertificateDiagnosis;
 import io.dbfs.client.membership.CertificateKeeper;
+import io.dbfs.client.membership.CertificateRenewal;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.SupernodeAddresses;
@@ -29,6 +31,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +40,8 @@ public final class MountService {
     private static final Logger LOG = LoggerFactory.getLogger(MountService.class);
     /** Nodes report every second, and to a new supernode immediately. */
     private static final Duration STATISTICS_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(20);
 
     private MountService() {}
 
@@ -120,6 +125,7 @@ public final class MountService {
     private static DbfsFileSystem connect(MountPlan plan, TransportSecurity security, Metrics metrics)
             throws IOException {
         try {
+            renewIfInvalid(plan, security);
             Channels channels = new Channels(security);
             channels.describe(metrics);
             DbfsFileSystem fileSystem = DbfsFileSystem.connect(plan.config(), channels);
@@ -129,8 +135,18 @@ public final class MountService {
             if (e.errno() != Errno.ETIMEDOUT) {
                 throw e;
             }
-            throw CommandFailure.unavailable(
-                    SupernodeProbe.explain(plan.config().supernodes(), security, String.valueOf(e.getMessage())));
+            List<String> supernodes = plan.config().supernodes();
+            throw CommandFailure.unavailable(plan.security()
+                    .flatMap(host -> CertificateDiagnosis.explain(new SecurityDirectory(host), Role.MOUNT, supernodes))
+                    .orElseGet(() -> SupernodeProbe.explain(supernodes, security, String.valueOf(e.getMessage()))));
+        }
+    }
+
+    private static void renewIfInvalid(MountPlan plan, TransportSecurity security) throws IOException {
+        if (plan.security().isPresent()) {
+            SecurityDirectory host = new SecurityDirectory(plan.security().get());
+            new CertificateRenewal(host, Role.MOUNT, plan.config()::supernodes, security.system(), RENEWAL_TIMEOUT)
+                    .ensureValid();
         }
     }
 

@@ -12,6 +12,7 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem.RenameMode;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +101,7 @@ final class KernelMountTest extends MountContract {
     }
 
     @Test
-    void unmountingForgetsEveryReference() throws IOException {
+    void theKernelForgetsADeletedFile() throws IOException {
         Files.createDirectories(root.resolve("a/b"));
         Files.writeString(root.resolve("a/b/file"), "text");
         try (var walk = Files.walk(root)) {
@@ -109,8 +110,7 @@ final class KernelMountTest extends MountContract {
         byte[] data = Files.readAllBytes(root.resolve("a/b/file"));
         assertArrayEquals("text".getBytes(UTF_8), data);
         Files.delete(root.resolve("a/b/file"));
-        mount.close();
-        assertEquals(3, fileSystem.inodeCount());
+        Await.until("only the directories are left", () -> fileSystem.inodeCount() == 3);
     }
 
     @Test

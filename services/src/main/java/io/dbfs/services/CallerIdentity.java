@@ -110,10 +110,10 @@ public final class CallerIdentity implements ServerInterceptor {
                     "the caller is not authenticated (expected: a user token, see: dbfs user token --help)");
         }
         return switch (certificate.role()) {
-            case ADMIN -> ServiceUser.ROOT;
+            case ADMIN, SUPERNODE -> ServiceUser.ROOT;
             case CLIENT -> users.get().named(certificate.name());
             case MOUNT -> named(ids);
-            case SUPERNODE, NODE, GATEWAY -> throw new FsException(Errno.EACCES, certificate + " has no files");
+            case NODE, GATEWAY -> throw new FsException(Errno.EACCES, certificate + " has no files");
         };
     }
 

@@ -2,6 +2,7 @@ package io.dbfs.supernode;
 
 import io.dbfs.common.audit.AuditLog;
 import io.dbfs.common.audit.AuditedCalls;
+import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.AddSupernodeReply;
 import io.dbfs.proto.AddSupernodeRequest;
 import io.dbfs.proto.BackupGrpc;
@@ -21,6 +22,7 @@ import io.dbfs.proto.StrayReply;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.authority.AuthorityKeys;
 import io.dbfs.supernode.authority.AuthorityUpkeep;
+import io.dbfs.supernode.authority.ProvisionalCertificate;
 import io.dbfs.supernode.authority.SharedSecrets;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.TokenRequests;
@@ -46,6 +48,7 @@ final class SecurityParts {
 
     private final AuditLog audit;
     private final AuthorityUpkeep upkeep;
+    private final Optional<ProvisionalCertificate> provisional;
     private final List<BindableService> services;
     private final CapabilityReplies capabilities;
 
@@ -57,6 +60,7 @@ final class SecurityParts {
             Namespace namespace,
             Optional<Path> directory,
             Supplier<List<String>> servers,
+            TransportSecurity security,
             AuditLog audit,
             InstantSource clock) {
         Optional<AuthorityFiles> files = directory.map(AuthorityFiles::new);
@@ -65,6 +69,7 @@ final class SecurityParts {
         this.audit = audit;
         SharedSecrets secrets = new SharedSecrets(keys, clock);
         upkeep = new AuthorityUpkeep(namespace, authority, files, secrets);
+        provisional = directory.map(own -> new ProvisionalCertificate(namespace, keys, own, security, clock));
         services = List.of(
                 new SecurityService(namespace, authority, keys, new TokenRequests(authority, servers), secrets, audit),
                 new UsersService(namespace, authority, audit),
@@ -147,6 +152,7 @@ final class SecurityParts {
 
     /** Background work; called once a second. */
     void tick() {
+        provisional.ifPresent(ProvisionalCertificate::tick);
         upkeep.tick();
     }
 }

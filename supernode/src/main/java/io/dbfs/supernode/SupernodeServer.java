@@ -49,6 +49,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.lucene.store.ByteBuffersDirectory;
 import org.apache.lucene.store.FSDirectory;
 import org.slf4j.Logger;
@@ -65,11 +66,15 @@ public final class SupernodeServer implements AutoCloseable {
     private static final String SEARCH_FOLDER = "search";
 
     private final String address;
+    private final Supplier<List<String>> members;
     private final CompletableFuture<String> failed;
     private final Resources resources;
 
-    private SupernodeServer(String address, CompletableFuture<String> failed, Resources resources) {
+    private record Serving(int port, Supplier<List<String>> members) {}
+
+    private SupernodeServer(String address, Serving serving, CompletableFuture<String> failed, Resources resources) {
         this.address = address;
+        this.members = serving.members();
         this.failed = failed;
         this.resources = resources;
     }
@@ -108,7 +113,7 @@ public final class SupernodeServer implements AutoCloseable {
             ReplicatedGroup group =
                     resources.add(groups.open(replica(config, directory, wire.security(), failed::complete), wire));
             DiskReserve disk = new DiskReserve(config.reserveBytes(), usableBytes(directory.path()));
-            serve(
+            Serving serving = serve(
                     group,
                     config::self,
                     config::members,
@@ -127,7 +132,7 @@ public final class SupernodeServer implements AutoCloseable {
                     config.apiBind(),
                     config.self().raftAddress(),
                     directory.path());
-            return new SupernodeServer(config.self().apiAddress(), failed, resources);
+            return new SupernodeServer(config.self().apiAddress(), serving, failed, resources);
         } catch (IOException | RuntimeException failure) {
             resources.close();
             throw failure;
@@ -280,7 +285,7 @@ public final class SupernodeServer implements AutoCloseable {
                     WireServer.start(HostPort.parse(apiBind).withPort(0).resolve(), List.of(), security));
             AtomicReference<SupernodeMember> self = new AtomicReference<>();
             CompletableFuture<String> failed = new CompletableFuture<>();
-            RpcServer server = serve(
+            Serving serving = serve(
                     group,
                     self::get,
                     () -> List.of(self.get()),
@@ -294,16 +299,16 @@ public final class SupernodeServer implements AutoCloseable {
                     authority,
                     failed::complete,
                     resources);
-            String address = new HostPort(HostPort.parse(apiBind).host(), server.port()).toString();
+            String address = new HostPort(HostPort.parse(apiBind).host(), serving.port()).toString();
             self.set(new SupernodeMember(address, group.leadership().leaderRaftAddress()));
-            return new SupernodeServer(address, failed, resources);
+            return new SupernodeServer(address, serving, failed, resources);
         } catch (IOException | RuntimeException failure) {
             resources.close();
             throw failure;
         }
     }
 
-    private static RpcServer serve(
+    private static Serving serve(
             ReplicatedGroup group,
             Supplier<SupernodeMember> self,
             Supplier<List<SupernodeMember>> members,
@@ -335,7 +340,12 @@ public final class SupernodeServer implements AutoCloseable {
                 System::nanoTime,
                 new SplittableRandom());
         SecurityParts certification = new SecurityParts(
-                supernode.namespace(), authority, supernode::addresses, auditLog, InstantSource.system());
+                supernode.namespace(),
+                authority,
+                supernode::addresses,
+                wire.security(),
+                auditLog,
+                InstantSource.system());
         IndexKeeper index =
                 resources.add(new IndexKeeper(group, supernode::addresses, channels, searchIndex, TimeSource.SYSTEM));
         SearchService search = resources.add(new SearchService(group, index, channels));
@@ -365,7 +375,7 @@ public final class SupernodeServer implements AutoCloseable {
             index.close();
             group.close();
         });
-        return server;
+        return new Serving(server.port(), supernode::addresses);
     }
 
     /** Registers the metrics of this process. */
@@ -376,6 +386,13 @@ public final class SupernodeServer implements AutoCloseable {
     /** "host:port" of the API. */
     public String address() {
         return address;
+    }
+
+    /** {@link #address}, followed by those of the other members as far as this process knows them. */
+    public List<String> addresses() {
+        return Stream.concat(Stream.of(address), members.get().stream())
+                .distinct()
+                .toList();
     }
 
     /** Completes with a one-line reason when the process cannot continue; it should then end and may be restarted. */

@@ -68,7 +68,7 @@ record SystemOrders(SystemAccess access) {
                 });
             case "certificates revoke" -> {
                 Role role = RoleNames.parse("role", arguments.text("role"));
-                int unused = CertRevokeCommand.revoke(access, role, arguments.text("name"), false);
+                int unused = CertRevokeCommand.revoke(access, role, arguments.text("name"));
                 yield DONE;
             }
             case "users add" -> addUser(arguments);

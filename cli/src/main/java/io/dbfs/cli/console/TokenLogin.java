@@ -122,6 +122,6 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
     private String newName() {
         byte[] bytes = new byte[NAME_BYTES];
         random.nextBytes(bytes);
-        return "console-" + HexFormat.of().formatHex(bytes);
+        return PeerIdentity.CONSOLE_SESSION_PREFIX + HexFormat.of().formatHex(bytes);
     }
 }

@@ -1,6 +1,5 @@
 package io.dbfs.cli.doctor;
 
-import io.dbfs.cli.system.HostChannels;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.common.Version;
 import io.dbfs.common.rpc.Refusals;
@@ -26,7 +25,7 @@ final class SystemCheck {
 
     /** Whether a process of a system answers at this "host:port". */
     static boolean answers(String address) {
-        try (SystemAccess access = new SystemAccess(List.of(address), TIMEOUT, HostChannels.security())) {
+        try (SystemAccess access = new SystemAccess(List.of(address), TIMEOUT)) {
             return !access.each(List.of(address), WireGrpc.getDescribeMethod(), DescribeRequest.getDefaultInstance())
                     .isEmpty();
         }
@@ -38,7 +37,7 @@ final class SystemCheck {
             return List.of(Diagnosis.ok("system", "this host has not joined a system (see: dbfs init, dbfs join)"));
         }
         List<Diagnosis> found = new ArrayList<>();
-        try (SystemAccess access = new SystemAccess(supernodes, TIMEOUT, HostChannels.security())) {
+        try (SystemAccess access = new SystemAccess(supernodes, TIMEOUT)) {
             Set<String> reached = access.<DescribeRequest, DescribeReply>each(
                             supernodes, WireGrpc.getDescribeMethod(), DescribeRequest.getDefaultInstance())
                     .keySet();

@@ -37,7 +37,8 @@ public abstract class FilesCommand implements Callable<Integer> {
                             spec.commandLine().getOut(), spec.commandLine().getErr(), options.json()));
         } catch (StatusRuntimeException e) {
             throw isUnreachable(e)
-                    ? CommandFailure.unavailable("no gateway is responding at " + String.join(", ", gateways))
+                    ? CommandFailure.unavailable(options.explainUnreachable()
+                            .orElse("no gateway is responding at " + String.join(", ", gateways)))
                     : e;
         }
         return 0;

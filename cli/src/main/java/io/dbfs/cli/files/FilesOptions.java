@@ -1,7 +1,7 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.cli.system.Addresses;
-import io.dbfs.cli.system.HostChannels;
+import io.dbfs.cli.system.HostCertificate;
 import io.dbfs.cli.system.HostSettings;
 import io.dbfs.cli.system.LocalGateways;
 import io.dbfs.common.config.Quantities;
@@ -68,15 +68,28 @@ final class FilesOptions {
 
     /** Who calls: the user of a token or, without one, this process's. */
     ClientAccess access() throws IOException {
-        Path own = Path.of(System.getProperty("user.home"), ".config/dbfs/token");
-        Optional<String> token = TokenSource.find(tokenFile, System.getenv(TokenSource.VARIABLE), own);
+        Optional<String> token = token();
         try {
             return token.isPresent()
                     ? ClientAccess.withToken(token.get())
-                    : ClientAccess.of(CallerIds.ofProcess(), HostChannels.security());
+                    : ClientAccess.of(CallerIds.ofProcess(), certificate().security());
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Returns why no gateway seems reachable, if this host's certificate is in use and is the cause. */
+    Optional<String> explainUnreachable() throws IOException {
+        return token().isPresent() ? Optional.empty() : certificate().explainUnreachable();
+    }
+
+    private static HostCertificate certificate() {
+        return HostCertificate.select(HostSettings.current().supernodes());
+    }
+
+    private Optional<String> token() throws IOException {
+        Path own = Path.of(System.getProperty("user.home"), ".config/dbfs/token");
+        return TokenSource.find(tokenFile, System.getenv(TokenSource.VARIABLE), own);
     }
 
     Duration timeout() {

@@ -1,25 +1,32 @@
 package io.dbfs.cli.host;
 
+import io.dbfs.cli.options.CliError;
 import io.dbfs.cli.options.CommonOptions;
 import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.cli.system.HostSettings;
 import io.dbfs.cli.system.SystemOptions;
+import io.dbfs.client.membership.CertificateDiagnosis;
+import io.dbfs.client.membership.CertificateRenewal;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.common.security.SystemIdentity;
+import io.dbfs.daemon.process.ClientFile;
 import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.proto.RenewReply;
+import io.dbfs.daemon.process.User;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.UserPrincipal;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code dbfs cert renew}. */
@@ -27,7 +34,8 @@ import picocli.CommandLine.Spec;
         name = "renew",
         description = {
             "Renews all certificates of this host immediately.",
-            "Running processes reload the certificates without a restart."
+            "Certificates are renewed automatically, so this is rarely needed. It also works after a certificate has"
+                    + " expired. Running processes reload the certificates without a restart."
         },
         footer = "dbfs cert renew")
 final class CertRenewCommand implements Runnable {
@@ -40,49 +48,63 @@ final class CertRenewCommand implements Runnable {
     @Mixin
     private SystemOptions system;
 
+    @Option(
+            names = "--if-due",
+            description =
+                    "Renew only the certificates that are due. The timer `dbfs-certificates.timer` runs this every hour.")
+    private boolean ifDue;
+
     @Override
     public void run() {
         Logs.ofTool(common);
         SecurityDirectory host = SecurityDirectory.ofHost();
         List<Role> roles = Arrays.stream(Role.values()).filter(host::has).toList();
         if (roles.isEmpty()) {
-            throw CommandFailure.failed(
-                    "this user cannot read any certificate in " + host.path() + " (see: dbfs join --help)");
+            boolean isHidden = Arrays.stream(Role.values()).anyMatch(host::hides);
+            throw CommandFailure.failed("this user cannot read any certificate in " + host.path()
+                    + (isHidden ? "; run the command with sudo" : " (see: dbfs join --help)"));
         }
+        SupernodeAddresses supernodes = new SupernodeAddresses(system.supernodes());
+        HostSettings joined = HostSettings.of(List.of(HostSettings.FILE));
+        if (User.isRoot() && joined.security().equals(Optional.of(host.path()))) {
+            ClientFile.keep(HostSettings.FILE, supernodes);
+        }
+        List<String> failures = new ArrayList<>();
+        for (Role role : roles) {
+            try {
+                renew(host, role, supernodes);
+            } catch (IOException e) {
+                failures.add(CliError.about(e).line());
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw CommandFailure.failed(String.join("; ", failures));
+        }
+    }
+
+    private void renew(SecurityDirectory host, Role role, SupernodeAddresses supernodes) throws IOException {
+        CertificateRenewal renewal =
+                new CertificateRenewal(host, role, supernodes, new SystemIdentity(), system.timeout());
+        X509Certificate before = renewal.load().certificate();
         try {
-            for (Role role : roles) {
-                Credentials renewed = renew(host, role);
+            supernodes.learn(renewal.updateTrust());
+            Credentials current = renewal.load();
+            if (current.certificate().equals(before) && (!ifDue || renewal.isDue(current))) {
+                current = renewal.renew();
+            }
+            if (!ifDue || !current.certificate().equals(before)) {
                 spec.commandLine()
                         .getOut()
                         .println("renewed  " + role.text() + "/"
-                                + renewed.identity().name() + ", valid until "
-                                + renewed.chain().get(0).getNotAfter().toInstant());
+                                + current.identity().name() + ", valid until "
+                                + current.certificate().getNotAfter().toInstant());
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private Credentials renew(SecurityDirectory host, Role role) throws IOException {
-        Credentials present = Credentials.load(host.of(role));
-        try (SystemAccess access = new SystemAccess(system, host.open(role).alwaysEncrypted())) {
-            // The same key: at no moment do key and certificate in the files not fit together.
-            RenewReply reply = access.supernode(calls ->
-                    new CertificateCalls(calls).renew(present.chain().get(0).getPublicKey()));
-            Credentials renewed = Credentials.of(present.key(), reply.getChainList(), reply.getTrust());
-            renewed.store(host.of(role));
-            keepOwner(host.of(role));
-            return renewed;
-        }
-    }
-
-    /** A unit's user owns its certificates; root has just written new files. */
-    private static void keepOwner(Path directory) throws IOException {
-        UserPrincipal owner = Files.getOwner(directory);
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : (Iterable<Path>) files::iterator) {
-                Files.setOwner(file, owner);
+        } catch (FsException e) {
+            if (e.errno() != Errno.ETIMEDOUT) {
+                throw e;
             }
+            throw CommandFailure.unavailable(CertificateDiagnosis.explain(host, role, supernodes.get())
+                    .orElse("the supernode leader did not respond at " + String.join(", ", supernodes.get())));
         }
     }
 }

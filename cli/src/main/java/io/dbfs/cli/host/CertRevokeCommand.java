@@ -7,8 +7,6 @@ import io.dbfs.cli.system.SystemOptions;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
 import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.proto.CertificateInfo;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,7 +38,8 @@ public final class CertRevokeCommand implements Runnable {
             description = "The certificate holder, as shown by `dbfs cert list`.")
     private String holder;
 
-    @Option(names = "--force", description = "Revoke the certificates even if the holder is the last administrator.")
+    @Option(names = "--force", hidden = true, description = "Has no effect.")
+    @SuppressWarnings("UnusedVariable") // accepted for existing scripts
     private boolean force;
 
     @Override
@@ -54,35 +53,15 @@ public final class CertRevokeCommand implements Runnable {
         }
         Role role = RoleNames.parse(holder, holder.substring(0, slash));
         try (SystemAccess access = SystemAccess.toAuthority(system)) {
-            int revoked = revoke(access, role, name, force);
+            int revoked = revoke(access, role, name);
             spec.commandLine()
                     .getOut()
                     .println("revoked  " + holder + ": " + revoked + (revoked == 1 ? " certificate" : " certificates"));
         }
     }
 
-    /**
-     * Revokes all certificates of a holder; returns how many.
-     *
-     * @param force also the last administrator's
-     * @throws CommandFailure if it is the last administrator's otherwise
-     */
-    public static int revoke(SystemAccess access, Role role, String name, boolean force) {
-        if (role == Role.ADMIN && !force) {
-            requireAnotherAdministrator(access.supernode(calls -> new CertificateCalls(calls).list()), name);
-        }
+    /** Revokes all certificates of a holder; returns how many. */
+    public static int revoke(SystemAccess access, Role role, String name) {
         return access.supernode(calls -> new CertificateCalls(calls).revoke(role, name));
-    }
-
-    /** Without an administrator, nobody can make another one. */
-    static void requireAnotherAdministrator(List<CertificateInfo> certificates, String revoked) {
-        boolean isLast = certificates.stream()
-                .filter(certificate -> certificate.getRole().equals(Role.ADMIN.text()) && !certificate.getRevoked())
-                .allMatch(certificate -> certificate.getName().equals(revoked));
-        if (isLast) {
-            throw CommandFailure.failed("admin/" + revoked
-                    + " is the last administrator, and only an administrator can add hosts, users or other"
-                    + " administrators; run dbfs token create --role admin first, or use --force");
-        }
     }
 }

@@ -7,29 +7,29 @@ import io.dbfs.common.security.Role;
 import io.dbfs.proto.CertificateInfo;
 import io.dbfs.proto.ListCertificatesReply;
 import io.dbfs.proto.ListCertificatesRequest;
-import io.dbfs.proto.RenewReply;
-import io.dbfs.proto.RenewRequest;
 import io.dbfs.proto.RevokeCertificateReply;
 import io.dbfs.proto.RevokeCertificateRequest;
 import io.dbfs.proto.RotateAuthorityReply;
 import io.dbfs.proto.RotateAuthorityRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.proto.Trust;
-import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A system's certificates. */
 record CertificateCalls(GroupCalls supernode) {
 
-    /** Those that have not expired, by role and name. */
-    List<CertificateInfo> list() {
+    /** Those that have not expired, by role and name, and optionally the last one of each member whose certificates have. */
+    List<CertificateInfo> list(boolean includeExpired) {
         List<CertificateInfo> found = new ArrayList<>();
         ByteString after = ByteString.EMPTY;
         do {
             ListCertificatesReply page = supernode.call(RemoteCall.of(
                     SecurityGrpc.getListCertificatesMethod(),
-                    ListCertificatesRequest.newBuilder().setAfter(after).build(),
+                    ListCertificatesRequest.newBuilder()
+                            .setAfter(after)
+                            .setIncludeExpired(includeExpired)
+                            .build(),
                     ListCertificatesReply::getRefusal));
             found.addAll(page.getCertificatesList());
             after = page.getNext();
@@ -48,16 +48,6 @@ record CertificateCalls(GroupCalls supernode) {
                                 .build(),
                         RevokeCertificateReply::getRefusal))
                 .getSerialsCount();
-    }
-
-    /** A new certificate for the caller. */
-    RenewReply renew(PublicKey key) {
-        return supernode.call(RemoteCall.of(
-                SecurityGrpc.getRenewMethod(),
-                RenewRequest.newBuilder()
-                        .setPublicKey(ByteString.copyFrom(key.getEncoded()))
-                        .build(),
-                RenewReply::getRefusal));
     }
 
     /** Makes a new authority; returns whom to trust now. */

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.client.connection.RetryPolicy;
 import io.dbfs.client.connection.SystemGroups;
+import io.dbfs.client.membership.CertificateRefusedException;
+import io.dbfs.client.membership.CertificateRenewal;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.rpc.Channels;
@@ -11,6 +13,7 @@ import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.JoinSystemReply;
@@ -24,11 +27,17 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Exchanges a token for certificates. The private keys never leave the host. */
 public final class Enrollment implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
+    private static final Logger LOG = LoggerFactory.getLogger(Enrollment.class);
 
     private final JoinToken token;
     private final Duration timeout;
@@ -60,22 +69,38 @@ public final class Enrollment implements AutoCloseable {
     }
 
     /**
-     * Gets and stores the certificates that a token is for, but for those that the host has.
+     * Gets and stores the certificates that a token is for, except those that the host has and the system accepts.
      *
      * @param name the host's
      * @throws CommandFailure if the supernode refuses or cannot be reached
      */
     static void enrollMissing(JoinToken token, SecurityDirectory directory, String name, PrintWriter out)
             throws IOException {
-        List<Role> missing = token.roles().stream()
-                .sorted()
-                .filter(role -> !directory.has(role))
-                .toList();
+        List<Role> missing = new ArrayList<>();
+        for (Role role : token.roles().stream().sorted().toList()) {
+            if (!directory.has(role) || isRefused(token, directory, role)) {
+                missing.add(role);
+            }
+        }
         try (Enrollment enrollment = new Enrollment(token, TIMEOUT)) {
             for (Role role : missing) {
                 enrollment.enroll(role, name, directory);
                 out.println("joined   as " + role.text() + " " + name);
             }
+        }
+    }
+
+    /** Whether the system has revoked or forgotten a certificate. One that has only expired is renewed. */
+    private static boolean isRefused(JoinToken token, SecurityDirectory directory, Role role) throws IOException {
+        try {
+            new CertificateRenewal(directory, role, token::servers, new SystemIdentity(), CHECK_TIMEOUT).recertify();
+            return false;
+        } catch (CertificateRefusedException refused) {
+            return true;
+        } catch (FsException unreachable) {
+            // Hosts run this command again at startup, when the supernode may be waiting for them.
+            LOG.debug("keeping the {} certificate without a check", role.text(), unreachable);
+            return false;
         }
     }
 

@@ -23,7 +23,7 @@ public final class HostViews {
 
     /** The certificates that have not expired. */
     public static List<Certificate> certificates(SystemAccess access) {
-        return access.supernode(calls -> new CertificateCalls(calls).list()).stream()
+        return access.supernode(calls -> new CertificateCalls(calls).list(false)).stream()
                 .map(Certificate::of)
                 .toList();
     }

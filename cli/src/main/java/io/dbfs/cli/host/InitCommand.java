@@ -2,6 +2,7 @@ package io.dbfs.cli.host;
 
 import io.dbfs.cli.options.CommonOptions;
 import io.dbfs.cli.options.Logs;
+import io.dbfs.cli.system.HostCertificate;
 import io.dbfs.cli.system.Launcher;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.Role;
@@ -77,7 +78,8 @@ public final class InitCommand implements Runnable {
         HostServices services = new HostServices(plan, out);
         services.startSupernode();
         services.startNode();
-        try (Channels channels = new Channels(plan.security().open(Role.ADMIN))) {
+        try (Channels channels = new Channels(HostCertificate.select(plan.security(), List.of(plan.supernode()))
+                .security())) {
             TokenCalls tokens = new TokenCalls(List.of(plan.supernode()), channels);
             tokens.awaitAuthority();
             String command = Launcher.command() + " join ";

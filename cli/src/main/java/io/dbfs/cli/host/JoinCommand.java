@@ -16,6 +16,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,7 +31,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Adds this host to an existing system.",
             "Obtains certificates, writes the configuration and starts the services for the roles in the"
-                    + " token. Existing certificates and files are kept, so it is safe to run the command again."
+                    + " token. Existing files and certificates are kept, so it is safe to run the command again. Only"
+                    + " certificates that the system has revoked or forgotten are replaced."
         },
         footer = {"dbfs join TOKEN", "dbfs join TOKEN --address 10.0.0.2 --name host2"})
 public final class JoinCommand implements Runnable {
@@ -60,7 +64,7 @@ public final class JoinCommand implements Runnable {
             files.directory(plan.config());
             files.directory(plan.security().path());
             Enrollment.enrollMissing(token, plan.security(), plan.name(), out);
-            files.write(plan.clientFile(), plan.clientText(token.servers()));
+            files.write(plan.clientFile(), plan.clientText(supernodes(token, plan)));
             if (token.roles().contains(Role.SUPERNODE)) {
                 files.write(plan.supernodeFile(), plan.supernodeText(true));
                 if (host.starts()) {
@@ -80,6 +84,15 @@ public final class JoinCommand implements Runnable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A supernode host must be able to administer the system when the hosts in the token are gone. */
+    private static List<String> supernodes(JoinToken token, HostPlan plan) {
+        Set<String> addresses = new LinkedHashSet<>(token.servers());
+        if (token.roles().contains(Role.SUPERNODE)) {
+            addresses.add(plan.supernode());
+        }
+        return List.copyOf(addresses);
     }
 
     /** The new process asks for itself: its certificate allows that, and this host may have none of an administrator. */

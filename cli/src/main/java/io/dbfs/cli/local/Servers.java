@@ -124,8 +124,7 @@ public final class Servers {
                 config.dataDir(),
                 () -> SupernodeServer.start(config, security.open(Role.SUPERNODE), security.of(Role.SUPERNODE)));
         server.describe(metrics.of(Role.SUPERNODE));
-        // Itself: it knows who leads.
-        security.keep(() -> List.of(server.address()), Role.SUPERNODE);
+        security.keep(server::addresses, Role.SUPERNODE);
         return new Server(
                 "supernode " + server.address(), listener -> listener.accept("serving"), server.failed(), () -> {
                     security.close();

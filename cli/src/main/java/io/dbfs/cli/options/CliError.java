@@ -57,6 +57,11 @@ public record CliError(String line, int exitCode, boolean expected) {
         if (thrown instanceof StatusRuntimeException rpc) {
             return transport(rpc);
         }
+        if (thrown instanceof FsException
+                && thrown.getCause() instanceof StatusRuntimeException rpc
+                && rpc.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
+            return transport(rpc);
+        }
         if (thrown instanceof FsException refused) {
             return new CliError(refused.errno() + ": " + message(refused), ExitCode.FAILED, true);
         }

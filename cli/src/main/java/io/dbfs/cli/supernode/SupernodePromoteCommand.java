@@ -2,7 +2,6 @@ package io.dbfs.cli.supernode;
 
 import io.dbfs.cli.options.CommonOptions;
 import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.system.HostChannels;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.common.rpc.Refusals;
 import io.dbfs.daemon.process.CommandFailure;
@@ -49,7 +48,7 @@ public final class SupernodePromoteCommand implements Runnable {
         Logs.ofTool(common);
         String address = change.address();
         requireAnswer(address);
-        try (SystemAccess access = new SystemAccess(List.of(address), TIMEOUT, HostChannels.security())) {
+        try (SystemAccess access = new SystemAccess(List.of(address), TIMEOUT)) {
             PromoteSupernodeReply reply = access.each(
                             List.of(address),
                             RegistryGrpc.getPromoteSupernodeMethod(),
@@ -67,7 +66,7 @@ public final class SupernodePromoteCommand implements Runnable {
 
     /** So that nobody waits a minute for a process that does not run. */
     private static void requireAnswer(String address) {
-        try (SystemAccess access = new SystemAccess(List.of(address), CONTACT, HostChannels.security())) {
+        try (SystemAccess access = new SystemAccess(List.of(address), CONTACT)) {
             GetStatusReply unused = access.status();
         }
     }

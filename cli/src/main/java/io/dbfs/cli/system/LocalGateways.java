@@ -5,6 +5,7 @@ import io.dbfs.client.connection.RetryPolicy;
 import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.FsException;
 import io.dbfs.common.rpc.Channels;
+import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
 import io.dbfs.proto.GetGatewaysReply;
@@ -13,6 +14,7 @@ import io.dbfs.proto.RegistryGrpc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the gateways of the system that this host has mounted or joined. */
 public final class LocalGateways {
@@ -37,7 +39,8 @@ public final class LocalGateways {
     }
 
     private static List<String> ask(List<String> supernodes, Duration timeout) {
-        try (Channels channels = HostChannels.open()) {
+        HostCertificate certificate = HostCertificate.select(supernodes);
+        try (Channels channels = new Channels(certificate.security())) {
             return new SystemGroups(() -> supernodes, channels::control, RetryPolicy.of(timeout))
                     .supernode()
                     .call(RemoteCall.of(
@@ -46,6 +49,10 @@ public final class LocalGateways {
                             GetGatewaysReply::getRefusal))
                     .getAddressesList();
         } catch (FsException e) {
+            Optional<String> cause = certificate.explainUnreachable();
+            if (cause.isPresent()) {
+                throw CommandFailure.unavailable(cause.get());
+            }
             return List.of();
         }
     }

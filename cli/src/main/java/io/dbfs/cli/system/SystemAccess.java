@@ -34,12 +34,15 @@ import io.dbfs.proto.RemoveSupernodeRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -57,6 +60,10 @@ public final class SystemAccess implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final Channels channels;
+
+    /** Present if this host's certificate is used. It explains failures. */
+    private final Optional<HostCertificate> certificate;
+
     private final UnaryOperator<GetStatusReply> chosen;
     private final List<String> supernodes;
     private final Duration timeout;
@@ -66,16 +73,25 @@ public final class SystemAccess implements AutoCloseable {
 
     /** @throws CommandFailure if the options select no system */
     public SystemAccess(SystemChoice options) {
-        this(options, HostChannels.security());
+        this(options, options.supernodes(), UnaryOperator.identity());
     }
 
-    /**
-     * The same with another of the host's certificates.
-     *
-     * @throws CommandFailure if the options select no system
-     */
-    public SystemAccess(SystemChoice options, TransportSecurity security) {
-        this(options.supernodes(), options.timeout(), security, options::chosen);
+    private SystemAccess(SystemChoice options, List<String> supernodes, UnaryOperator<TransportSecurity> protection) {
+        this(supernodes, options.timeout(), HostCertificate.select(supernodes), protection, options::chosen);
+    }
+
+    /** Access to the system of these supernode processes, with this host's certificate. */
+    public SystemAccess(List<String> supernodes, Duration timeout) {
+        this(supernodes, timeout, HostCertificate.select(supernodes), UnaryOperator.identity(), status -> status);
+    }
+
+    private SystemAccess(
+            List<String> supernodes,
+            Duration timeout,
+            HostCertificate certificate,
+            UnaryOperator<TransportSecurity> protection,
+            UnaryOperator<GetStatusReply> chosen) {
+        this(supernodes, timeout, protection.apply(certificate.security()), Optional.of(certificate), chosen);
     }
 
     /**
@@ -84,7 +100,7 @@ public final class SystemAccess implements AutoCloseable {
      * @throws CommandFailure if the options select no system
      */
     public static SystemAccess toAuthority(SystemChoice options) {
-        return new SystemAccess(options, HostChannels.security().alwaysEncrypted());
+        return new SystemAccess(options, options.supernodes(), TransportSecurity::alwaysEncrypted);
     }
 
     /**
@@ -93,14 +109,16 @@ public final class SystemAccess implements AutoCloseable {
      * @param timeout how long to wait for a leader's answer
      */
     public SystemAccess(List<String> supernodes, Duration timeout, TransportSecurity security) {
-        this(supernodes, timeout, security, status -> status);
+        this(supernodes, timeout, security, Optional.empty(), status -> status);
     }
 
     private SystemAccess(
             List<String> supernodes,
             Duration timeout,
             TransportSecurity security,
+            Optional<HostCertificate> certificate,
             UnaryOperator<GetStatusReply> chosen) {
+        this.certificate = certificate;
         this.chosen = chosen;
         this.supernodes = List.copyOf(supernodes);
         this.timeout = timeout;
@@ -118,7 +136,7 @@ public final class SystemAccess implements AutoCloseable {
      * @throws CommandFailure if no supernode can be reached
      */
     public GetStatusReply status() {
-        return chosen.apply(StatusClient.ask(channels, supernodes, timeout));
+        return chosen.apply(askStatus());
     }
 
     /**
@@ -127,7 +145,7 @@ public final class SystemAccess implements AutoCloseable {
      * @throws CommandFailure if none answers within the timeout
      */
     public GetStatusReply ledStatus() {
-        GetStatusReply status = StatusClient.ask(channels, supernodes, timeout);
+        GetStatusReply status = askStatus();
         requireLeader(status);
         return chosen.apply(status);
     }
@@ -138,9 +156,25 @@ public final class SystemAccess implements AutoCloseable {
      * @throws CommandFailure if no leading supernode answers within the timeout
      */
     public List<ClusterStatus> allClusters() {
-        GetStatusReply status = StatusClient.ask(channels, supernodes, timeout);
+        GetStatusReply status = askStatus();
         requireLeader(status);
         return status.getClustersList();
+    }
+
+    private GetStatusReply askStatus() {
+        try {
+            return StatusClient.ask(channels, supernodes, timeout);
+        } catch (CommandFailure failure) {
+            throw explained(failure);
+        }
+    }
+
+    /** Replaces the message if certificates are the true cause. */
+    private CommandFailure explained(CommandFailure unreachable) {
+        return certificate
+                .flatMap(HostCertificate::explainUnreachable)
+                .map(CommandFailure::unavailable)
+                .orElse(unreachable);
     }
 
     /**
@@ -238,18 +272,35 @@ public final class SystemAccess implements AutoCloseable {
         return ClientCalls.futureUnaryCall(channels.control(address).newCall(method, options), request);
     }
 
-    private static <K, A> Map<K, A> replies(Map<K, ListenableFuture<A>> calls) {
+    private <K, A> Map<K, A> replies(Map<K, ListenableFuture<A>> calls) {
         Map<K, A> replies = new LinkedHashMap<>();
+        List<Throwable> failures = new ArrayList<>();
         calls.forEach((process, call) -> {
             try {
                 replies.put(process, call.get());
             } catch (ExecutionException e) {
                 LOG.debug("no answer from {}", process, e);
+                failures.add(e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
+        if (replies.isEmpty()) {
+            failures.stream().filter(SystemAccess::isDenial).findFirst().ifPresent(this::throwIfExplainedDenial);
+        }
         return replies;
+    }
+
+    private static boolean isDenial(Throwable failure) {
+        return Status.fromThrowable(failure).getCode() == Status.Code.PERMISSION_DENIED;
+    }
+
+    private void throwIfExplainedDenial(Throwable failure) {
+        Optional<String> cause =
+                isDenial(failure) ? certificate.flatMap(HostCertificate::explainDenial) : Optional.empty();
+        if (cause.isPresent()) {
+            throw CommandFailure.failed(cause.get());
+        }
     }
 
     /** Says whether the system serves processes without certificates. */
@@ -317,11 +368,15 @@ public final class SystemAccess implements AutoCloseable {
         return timely("the supernode leader did not respond", () -> calls.apply(groups.supernode()));
     }
 
-    private static <T> T timely(String late, Supplier<T> call) {
+    private <T> T timely(String late, Supplier<T> call) {
         try {
             return call.get();
         } catch (FsException failure) {
-            throw failure.errno() == Errno.ETIMEDOUT ? CommandFailure.unavailable(late) : failure;
+            if (failure.errno() == Errno.ETIMEDOUT) {
+                throw explained(CommandFailure.unavailable(late));
+            }
+            throwIfExplainedDenial(failure);
+            throw failure;
         }
     }
 

@@ -42,7 +42,7 @@ public class SystemChoice {
      * The supernodes to contact: the given ones, or those of the named mount, of the system that this host has
      * joined, or of the only mount.
      */
-    List<String> supernodes() {
+    public List<String> supernodes() {
         if (supernodes != null) {
             return Addresses.parse("--supernodes", supernodes);
         }
@@ -58,7 +58,7 @@ public class SystemChoice {
     }
 
     /** How long to wait for a leader's answer. */
-    Duration timeout() {
+    public Duration timeout() {
         return Quantities.duration(timeout)
                 .filter(time -> !time.isZero() && !time.isNegative())
                 .orElseThrow(() -> CommandFailure.usage("--timeout: " + timeout + " (expected: a time, such as 10s)"));

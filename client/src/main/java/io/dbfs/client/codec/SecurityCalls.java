@@ -2,14 +2,17 @@ package io.dbfs.client.codec;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.security.Credentials;
+import io.dbfs.common.security.KeyProof;
 import io.dbfs.proto.GetTrustReply;
 import io.dbfs.proto.GetTrustRequest;
 import io.dbfs.proto.LeaveSystemReply;
 import io.dbfs.proto.LeaveSystemRequest;
+import io.dbfs.proto.RecertifyReply;
 import io.dbfs.proto.RenewReply;
 import io.dbfs.proto.RenewRequest;
 import io.dbfs.proto.SecurityGrpc;
 import java.io.IOException;
+import java.util.List;
 
 /** Requests of a member to its system's authority. */
 public final class SecurityCalls {
@@ -19,13 +22,25 @@ public final class SecurityCalls {
         Credentials read() throws IOException;
     }
 
-    /** The same credentials with the authorities to trust now, and the certificates that are revoked. */
-    public static RemoteCall<Credentials> trust(Credentials current) {
+    /** The same credentials with the current trust, and the current addresses of the supernode. */
+    public record Trusting(Credentials credentials, List<String> supernodes) {}
+
+    /** Fetches the authorities to trust now, and the certificates that are revoked. */
+    public static RemoteCall<Trusting> trust(Credentials current) {
         return RemoteCall.of(
                         SecurityGrpc.getGetTrustMethod(),
                         GetTrustRequest.getDefaultInstance(),
                         GetTrustReply::getRefusal)
-                .map(reply -> valid(() -> current.withTrust(reply.getTrust())));
+                .map(reply ->
+                        new Trusting(valid(() -> current.withTrust(reply.getTrust())), reply.getSupernodesList()));
+    }
+
+    /** Returns usable credentials for the same key. Needs no client certificate. */
+    public static RemoteCall<Credentials> recertify(Credentials current) {
+        return RemoteCall.of(SecurityGrpc.getRecertifyMethod(), KeyProof.of(current), RecertifyReply::getRefusal)
+                .map(reply -> valid(() -> reply.getChainCount() == 0
+                        ? current.withTrust(reply.getTrust())
+                        : Credentials.of(current.key(), reply.getChainList(), reply.getTrust())));
     }
 
     /** A new certificate for the same key. */

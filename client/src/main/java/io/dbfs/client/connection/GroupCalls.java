@@ -210,7 +210,7 @@ public final class GroupCalls {
         }
         switch (failure.getStatus().getCode()) {
             case INVALID_ARGUMENT, PERMISSION_DENIED, UNAUTHENTICATED, RESOURCE_EXHAUSTED -> {
-                LOG.warn("{} to {} of {} failed: {}", method, leader, group, brief(failure.getStatus()));
+                LOG.info("{} to {} of {} failed: {}", method, leader, group, brief(failure.getStatus()));
                 throw new FsException(Errno.EIO, group + ": " + brief(failure.getStatus()), failure);
             }
             default -> {

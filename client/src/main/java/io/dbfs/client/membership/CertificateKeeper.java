@@ -1,22 +1,17 @@
 package io.dbfs.client.membership;
 
-import io.dbfs.client.codec.SecurityCalls;
 import io.dbfs.client.connection.GroupCalls;
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.rpc.Channels;
+import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.SystemIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -27,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the supernode regularly whom to trust, and renews this process's certificate when two thirds of its life are over, or
- * another authority issues. Stores both in the {@link SecurityDirectory}, where all connections notice. Thread-safe.
+ * Regularly fetches whom to trust, and renews this process's certificate when that is due, including after it has expired. Stores
+ * both in the {@link SecurityDirectory}, where all connections notice. Thread-safe.
  */
 public final class CertificateKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateKeeper.class);
@@ -39,21 +34,23 @@ public final class CertificateKeeper implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Path directory;
+    private final CertificateRenewal renewal;
     private final Channels channels;
     private final GroupCalls supernode;
-    private final InstantSource clock;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("certificates"));
 
-    /** Used by the timer. Failures are logged, and renewals attempted, at most once in each {@link #PERIOD}. */
-    private Instant quietUntil = Instant.MIN;
+    /** Used by the timer. After a failure, nothing is logged and no early renewal is attempted for one {@link #PERIOD}. */
+    private long quietUntilNanos = System.nanoTime();
 
-    private CertificateKeeper(
-            Path directory, Channels channels, Supplier<List<String>> supernodes, InstantSource clock) {
+    /** Used by the timer. A member that was refused asks only once in each period. */
+    private boolean isRefused;
+
+    private CertificateKeeper(Path directory, CertificateRenewal renewal, Channels channels) {
         this.directory = directory;
+        this.renewal = renewal;
         this.channels = channels;
-        this.clock = clock;
-        supernode = new SystemGroups(supernodes, channels::control, RetryPolicy.of(TIMEOUT)).supernode();
+        supernode = renewal.calls(channels);
     }
 
     /**
@@ -68,9 +65,8 @@ public final class CertificateKeeper implements AutoCloseable {
             throws IOException {
         CertificateKeeper keeper = new CertificateKeeper(
                 host.of(role),
-                new Channels(host.open(role).alwaysEncrypted().withSystem(system)),
-                supernodes,
-                InstantSource.system());
+                new CertificateRenewal(host, role, supernodes, system, TIMEOUT),
+                new Channels(host.open(role).alwaysEncrypted().withSystem(system)));
         long period = (role == Role.MOUNT ? PERIOD : SERVER_PERIOD).toSeconds();
         ScheduledFuture<?> unused =
                 keeper.timer.scheduleWithFixedDelay(keeper::checkQuietly, period, period, TimeUnit.SECONDS);
@@ -78,46 +74,39 @@ public final class CertificateKeeper implements AutoCloseable {
     }
 
     private void checkQuietly() {
+        if (isRefused && isQuiet()) {
+            return;
+        }
         try {
+            isRefused = false;
             check();
         } catch (IOException | RuntimeException e) {
+            isRefused = e instanceof CertificateRefusedException;
             // Certificates last for months, and the next check comes soon.
             if (!isQuiet()) {
-                quietUntil = clock.instant().plus(PERIOD);
+                quietUntilNanos = System.nanoTime() + PERIOD.toNanos();
                 LOG.warn("the certificate in {} will be checked again later: {}", directory, e.getMessage());
             }
         }
     }
 
     private boolean isQuiet() {
-        return clock.instant().isBefore(quietUntil);
+        return System.nanoTime() - quietUntilNanos < 0;
     }
 
     /**
      * Does now what is due.
      *
-     * @throws FsException if the supernode refuses or does not answer
+     * @throws FsException if the supernode does not answer
      */
     void check() throws IOException {
-        Credentials current = Credentials.load(directory);
-        Credentials trusting = supernode.call(SecurityCalls.trust(current));
+        renewal.ensureValid();
         // A renewal that fails must not delay revocations.
-        if (!trusting.equals(current)) {
-            trusting.store(directory);
+        List<String> unused = renewal.updateTrust(supernode);
+        Credentials current = renewal.load();
+        if (renewal.isDue(current) && (!isQuiet() || Certificates.isProvisional(current.certificate()))) {
+            renewal.renew();
         }
-        if (isRenewalDue(trusting) && !isQuiet()) {
-            supernode.call(SecurityCalls.renew(trusting)).store(directory);
-            LOG.info("renewed the certificate of {}", current.identity());
-        }
-    }
-
-    private boolean isRenewalDue(Credentials credentials) {
-        X509Certificate own = credentials.chain().get(0);
-        Instant begin = own.getNotBefore().toInstant();
-        Instant end = own.getNotAfter().toInstant();
-        Instant due = begin.plus(Duration.between(begin, end).multipliedBy(2).dividedBy(3));
-        X509Certificate issuer = credentials.authorities().get(0);
-        return !clock.instant().isBefore(due) || !own.getIssuerX500Principal().equals(issuer.getSubjectX500Principal());
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.dbfs.common.rpc.HostPort;
 import io.dbfs.common.rpc.Refusals;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.PeerIdentity;
-import io.dbfs.common.security.Role;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.proto.CheckChunksReply;
@@ -109,7 +108,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
 
     private static void logAdministrator(String action, int node) {
         PeerIdentity caller = Callers.IDENTITY.get();
-        if (caller != null && caller.role() == Role.ADMIN) {
+        if (caller != null && caller.role().administers()) {
             LOG.info("{} {} node n{}", caller, action, node);
         }
     }

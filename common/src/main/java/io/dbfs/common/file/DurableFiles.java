@@ -1,8 +1,11 @@
 package io.dbfs.common.file;
 
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -10,11 +13,15 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.UUID;
 
 /** Changes of local files that survive a power loss. */
 public final class DurableFiles {
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_ALONE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+    private static final String UID = "unix:uid";
+    private static final String GID = "unix:gid";
 
     private DurableFiles() {}
 
@@ -39,6 +46,42 @@ public final class DurableFiles {
         Files.createFile(unfinished, OWNER_ALONE);
         Files.writeString(unfinished, text);
         finish(unfinished, file);
+    }
+
+    /**
+     * As {@link #write}, for a file that several processes may replace at the same time. If root writes it, it is given to the
+     * owner of its directory, and no symbolic link that this owner has placed there is followed.
+     *
+     * @param permissions as {@code ls} shows them; the umask applies
+     */
+    public static void replaceForOwner(Path file, String text, String permissions) throws IOException {
+        Path directory = file.resolveSibling(".");
+        Path unfinished = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".new");
+        try {
+            try (FileChannel channel = FileChannel.open(
+                    unfinished,
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)))) {
+                Channels.newOutputStream(channel).write(text.getBytes(StandardCharsets.UTF_8));
+                if (Files.getAttribute(unfinished, UID, LinkOption.NOFOLLOW_LINKS)
+                        .equals(0)) {
+                    copyAttribute(directory, unfinished, UID);
+                    copyAttribute(directory, unfinished, GID);
+                }
+                channel.force(true);
+            }
+            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+        sync(directory);
+    }
+
+    private static void copyAttribute(Path from, Path to, String attribute) throws IOException {
+        Object value = Files.getAttribute(from, attribute);
+        if (!value.equals(Files.getAttribute(to, attribute, LinkOption.NOFOLLOW_LINKS))) {
+            Files.setAttribute(to, attribute, value, LinkOption.NOFOLLOW_LINKS);
+        }
     }
 
     private static Path unfinished(Path file) {

@@ -3,7 +3,9 @@ package io.dbfs.common.rpc;
 import io.grpc.Status;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Short reasons of failed calls, for log lines. */
 public final class TransportFailures {
@@ -12,6 +14,18 @@ public final class TransportFailures {
     private static final String CLOSED = "Network closed";
 
     private TransportFailures() {}
+
+    /** Returns why this process rejected the server's certificate, if that caused the failure. */
+    public static Optional<String> rejectedCertificate(Status failure) {
+        Throwable cause = failure.getCause();
+        for (int depth = 0; depth < CAUSES_MAX && cause != null; depth++) {
+            if (cause instanceof CertificateException) {
+                return Optional.ofNullable(cause.getMessage());
+            }
+            cause = cause.getCause();
+        }
+        return Optional.empty();
+    }
 
     /** The reason, such as "connection refused"; one line, without the stack trace and addresses of the status. */
     public static String reason(Status failure) {

@@ -2,10 +2,12 @@ package io.dbfs.common.security;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,6 +45,40 @@ public final class Certificates {
             throw new IOException("a certificate that cannot be read", e);
         }
         return certificates;
+    }
+
+    /** Whether a time is within a certificate's validity period. */
+    public static boolean isValidAt(X509Certificate certificate, Instant time) {
+        return !time.isBefore(certificate.getNotBefore().toInstant())
+                && !time.isAfter(certificate.getNotAfter().toInstant());
+    }
+
+    /** Describes why a certificate is not valid at a time, as a predicate for a message. */
+    public static String describeInvalidity(X509Certificate certificate, Instant time) {
+        Instant end = certificate.getNotAfter().toInstant();
+        return time.isAfter(end)
+                ? "expired at " + end
+                : "is not valid before " + certificate.getNotBefore().toInstant();
+    }
+
+    /**
+     * Returns a serial number for a provisional certificate, with which a supernode process extends its own certificate while
+     * there is no leader. The low 64 bits are those of the extended certificate, so that a revocation covers both.
+     */
+    public static BigInteger provisionalSerial(X509Certificate extended, Instant now) {
+        return BigInteger.valueOf(Math.max(1, now.getEpochSecond()))
+                .shiftLeft(Long.SIZE)
+                .add(recordedSerial(extended));
+    }
+
+    /** Whether a certificate has a {@link #provisionalSerial}. */
+    public static boolean isProvisional(X509Certificate certificate) {
+        return certificate.getSerialNumber().bitLength() > Long.SIZE;
+    }
+
+    /** Returns the serial number under which the system records and revokes a certificate. */
+    public static BigInteger recordedSerial(X509Certificate certificate) {
+        return BigInteger.valueOf(certificate.getSerialNumber().longValue());
     }
 
     private static Collection<List<?>> names(X509Certificate certificate) {

@@ -42,6 +42,8 @@ public record Credentials(
     /** Exists while plain connections are allowed. */
     static final String PLAIN_FILE = "plain";
 
+    private static final String PUBLIC = "rw-r--r--";
+
     public Credentials {
         revoked = Set.copyOf(revoked);
         chain = List.copyOf(chain);
@@ -126,18 +128,34 @@ public record Credentials(
 
     /** Writes the files, which {@link #load} reads; a running process notices. Only the owner can read the key. */
     public void store(Path directory) throws IOException {
+        storeTrust(directory);
+        DurableFiles.replaceForOwner(directory.resolve(KEY_FILE), Pem.of(key), "rw-------");
+        DurableFiles.replaceForOwner(directory.resolve(CHAIN_FILE), Pem.of(chain), PUBLIC);
+    }
+
+    /** Writes only whom to trust, so that a certificate that another process has just renewed stays in place. */
+    public void storeTrust(Path directory) throws IOException {
         PrivateDirectory.prepare(directory);
-        DurableFiles.write(
+        DurableFiles.replaceForOwner(
                 directory.resolve(REVOKED_FILE),
-                revoked.stream().map(serial -> serial + "\n").collect(Collectors.joining()));
-        DurableFiles.write(directory.resolve(AUTHORITIES_FILE), Pem.of(authorities));
+                revoked.stream().map(serial -> serial + "\n").collect(Collectors.joining()),
+                PUBLIC);
+        DurableFiles.replaceForOwner(directory.resolve(AUTHORITIES_FILE), Pem.of(authorities), PUBLIC);
         if (allowsPlain) {
-            DurableFiles.write(directory.resolve(PLAIN_FILE), "");
+            DurableFiles.replaceForOwner(directory.resolve(PLAIN_FILE), "", PUBLIC);
         } else {
             Files.deleteIfExists(directory.resolve(PLAIN_FILE));
         }
-        DurableFiles.writeSecret(directory.resolve(KEY_FILE), Pem.of(key));
-        DurableFiles.write(directory.resolve(CHAIN_FILE), Pem.of(chain));
+    }
+
+    /** The holder's own certificate. */
+    public X509Certificate certificate() {
+        return chain.get(0);
+    }
+
+    /** Whether a member's certificate is on the revocation list. */
+    public boolean isRevoked(X509Certificate member) {
+        return !revoked.isEmpty() && revoked.contains(Certificates.recordedSerial(member));
     }
 
     /** Who the holder is. */

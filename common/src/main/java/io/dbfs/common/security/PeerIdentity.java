@@ -15,6 +15,9 @@ import java.util.regex.Pattern;
  * @param export name of the export that the holder is limited to; empty: the whole tree
  */
 public record PeerIdentity(String system, Role role, String name, String export) {
+    /** Begins the names of the certificates that the web console holds for its sessions. */
+    public static final String CONSOLE_SESSION_PREFIX = "console-";
+
     private static final String NAME = "[A-Za-z0-9._-]{1,63}";
     private static final Pattern URI_TEXT =
             Pattern.compile("dbfs://([A-Za-z0-9-]{1,63})/([a-z]+)/(" + NAME + ")(?:/(" + NAME + "))?");

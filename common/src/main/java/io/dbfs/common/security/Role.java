@@ -24,6 +24,11 @@ public enum Role {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** Whether the role has an administrator's rights. A supernode's key is stored next to the key that opens the CA. */
+    public boolean administers() {
+        return this == ADMIN || this == SUPERNODE;
+    }
+
     /** The role of this {@link #text}. */
     public static Optional<Role> of(String text) {
         return Arrays.stream(values()).filter(role -> role.text().equals(text)).findFirst();

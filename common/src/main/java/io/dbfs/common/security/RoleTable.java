@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 /**
  * What each role may call. Every method of the system's own services has a row; a method without one may be called by nobody. Thread-safe.
  *
+ * <p>The supernode role may call whatever an administrator may, so that root on any supernode host can administer the system.
+ *
  * <p>A storage node also serves the file services, and does so with a second certificate, as a gateway.
  */
 public final class RoleTable {
@@ -40,7 +42,7 @@ public final class RoleTable {
                     row("Registry/ChangeMirror", ADMIN),
                     row("Registry/SetPolicy", ADMIN),
                     row("Registry/PromoteSupernode", ADMIN),
-                    row("HealthChecks/GetFindings", SUPERNODE, ADMIN),
+                    row("HealthChecks/GetFindings", SUPERNODE, MOUNT, ADMIN),
                     row("HealthChecks/MuteFindings", ADMIN),
                     row("HealthChecks/GetSlowOperations", ADMIN),
                     row("HealthChecks/GetActivity", ADMIN),
@@ -76,7 +78,7 @@ public final class RoleTable {
                     row("Names/GetXattr", MOUNT, GATEWAY),
                     row("Names/ListXattrs", MOUNT, GATEWAY),
                     row("Names/StatFilesystem", MOUNT, GATEWAY),
-                    row("Names/FindNames", GATEWAY, ADMIN),
+                    row("Names/FindNames", MOUNT, GATEWAY, ADMIN),
                     row("Names/ListOwned", GATEWAY),
                     row("Names/GetPlaces", GATEWAY),
                     row("Sessions/OpenSession", MOUNT, GATEWAY),
@@ -105,8 +107,8 @@ public final class RoleTable {
                     row("Contents/Allocate", MOUNT, GATEWAY, NODE),
                     row("Contents/ReportBadReplica", MOUNT, GATEWAY, NODE),
                     row("Contents/AbandonChunks", MOUNT, GATEWAY, NODE),
-                    row("Contents/ListLost", ADMIN),
-                    row("Contents/AssessLoss", ADMIN),
+                    row("Contents/ListLost", MOUNT, ADMIN),
+                    row("Contents/AssessLoss", MOUNT, ADMIN),
                     row("Locks/Execute", MOUNT, GATEWAY),
                     row("Locks/TestLock", MOUNT, GATEWAY),
                     row("Locks/KeepLocks", MOUNT, GATEWAY),
@@ -114,12 +116,12 @@ public final class RoleTable {
                     row("Locks/ListLocks", ADMIN),
                     row("ChunkControl/SyncChunks", MOUNT, GATEWAY, NODE),
                     row("Scrub/StartScrub", ADMIN),
-                    row("Scrub/GetScrub", ADMIN),
+                    row("Scrub/GetScrub", MOUNT, ADMIN),
                     row("Scrub/VerifyChunks", ADMIN),
                     row("MirrorSource/ListFiles", NODE),
                     row("MirrorSource/ReadFile", NODE),
                     row("MirrorSource/ConfirmCopies", NODE),
-                    row("NamespaceChecks/ReadTree", ADMIN),
+                    row("NamespaceChecks/ReadTree", MOUNT, ADMIN),
                     row("NamespaceChecks/ListHeld", ADMIN),
                     row("NamespaceChecks/FindStray", ADMIN),
                     row("NamespaceChecks/DropStray", ADMIN),
@@ -130,8 +132,8 @@ public final class RoleTable {
                     row("Members/Drain", ADMIN),
                     row("Members/Maintain", ADMIN),
                     row("Members/Stopping", NODE),
-                    row("Members/ListNodes", NODE, ADMIN),
-                    row("Members/ListTasks", ADMIN),
+                    row("Members/ListNodes", NODE, MOUNT, ADMIN),
+                    row("Members/ListTasks", MOUNT, ADMIN),
                     row("Members/Heartbeat", NODE),
                     row("Members/CheckChunks", NODE),
                     // Nodes pack small pieces; mounts store chunks again that too few nodes have made durable.
@@ -214,7 +216,7 @@ public final class RoleTable {
      */
     public static boolean allows(Role caller, String method) {
         Set<Role> roles = method.startsWith(PACKAGE) ? ROWS.getOrDefault(method, Set.of()) : OTHER_SERVICES;
-        return roles.contains(caller);
+        return roles.contains(caller) || (caller.administers() && roles.contains(ADMIN));
     }
 
     /** Returns the full names of the system's own methods that a role may call. */
@@ -234,7 +236,7 @@ public final class RoleTable {
 
     /** Whether somebody without a certificate may call a method: to get one. */
     public static boolean allowsAnybody(String method) {
-        return method.equals(PACKAGE + "Security/Join");
+        return method.equals(PACKAGE + "Security/Join") || method.equals(PACKAGE + "Security/Recertify");
     }
 
     /**

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -40,20 +39,6 @@ public record SecurityDirectory(Path path) {
         return new SecurityDirectory(other == null ? DEFAULT : Path.of(other));
     }
 
-    /**
-     * TLS for a command that somebody runs on this host: with the first certificate that it has of an administrator, a mount and a
-     * client. No encryption if the host has none of them.
-     */
-    public static TransportSecurity ofCommand() throws IOException {
-        SecurityDirectory host = ofHost();
-        for (Role role : List.of(Role.ADMIN, Role.MOUNT, Role.CLIENT)) {
-            if (host.has(role)) {
-                return host.open(role);
-            }
-        }
-        return TransportSecurity.off();
-    }
-
     /** The credentials of a role. */
     public Path of(Role role) {
         return path.resolve(role.text());
@@ -62,6 +47,11 @@ public record SecurityDirectory(Path path) {
     /** Whether this host has credentials of this role that this user may read. */
     public boolean has(Role role) {
         return Files.isReadable(of(role).resolve(Credentials.KEY_FILE));
+    }
+
+    /** Whether this host has credentials of this role that this user may not read. */
+    public boolean hides(Role role) {
+        return Files.exists(of(role)) && !Files.isExecutable(of(role));
     }
 
     /**

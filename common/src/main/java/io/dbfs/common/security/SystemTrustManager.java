@@ -15,8 +15,16 @@ final class SystemTrustManager extends PeerVerifier {
 
     private final Supplier<Credentials> credentials;
 
+    private final Set<Role> servers;
+
     SystemTrustManager(Supplier<Credentials> credentials) {
+        this(credentials, SERVERS);
+    }
+
+    /** @param servers the roles that are accepted as servers */
+    SystemTrustManager(Supplier<Credentials> credentials, Set<Role> servers) {
         this.credentials = credentials;
+        this.servers = servers;
     }
 
     @Override
@@ -27,7 +35,7 @@ final class SystemTrustManager extends PeerVerifier {
             throw new CertificateException(identity + " belongs to another system: " + identity.system());
         }
         TrustedPath.verify(chain, own.authorities());
-        if (own.revoked().contains(chain.get(0).getSerialNumber())) {
+        if (own.isRevoked(chain.get(0))) {
             throw new CertificateException("the certificate of " + identity + " is revoked");
         }
     }
@@ -36,7 +44,7 @@ final class SystemTrustManager extends PeerVerifier {
     void requireServer(List<X509Certificate> chain) throws CertificateException {
         requireClient(chain);
         PeerIdentity server = identityOf(chain);
-        if (!SERVERS.contains(server.role())) {
+        if (!servers.contains(server.role())) {
             throw new CertificateException(server + " is not allowed to act as a server");
         }
     }

@@ -7,7 +7,6 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
-import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -121,6 +120,11 @@ public final class TransportSecurity {
         return withoutCertificate(new TokenTrustManager(token.authority(), Set.of(Role.SUPERNODE)));
     }
 
+    /** For a member that calls the supernode without presenting its certificate, because that may be invalid. */
+    public static TransportSecurity anonymous(Credentials member) throws SSLException {
+        return withoutCertificate(new SystemTrustManager(() -> member, Set.of(Role.SUPERNODE)));
+    }
+
     /** For a program that shows gateways a token instead of a certificate. */
     public static TransportSecurity withToken(BearerToken token) throws SSLException {
         return withoutCertificate(new TokenTrustManager(token.authority(), Set.of(Role.GATEWAY, Role.NODE)));
@@ -146,10 +150,15 @@ public final class TransportSecurity {
                 .role();
     }
 
-    /** When this process's certificate expires; empty if the process does not depend on one. */
-    public Optional<Instant> certificateEnd() {
+    /** This process's certificate; empty if the process does not depend on one. */
+    public Optional<X509Certificate> certificate() {
         return Optional.ofNullable(localPeers == null ? credentials : null)
-                .map(current -> current.get().chain().get(0).getNotAfter().toInstant());
+                .map(current -> current.get().certificate());
+    }
+
+    /** When {@link #certificate} expires. */
+    public Optional<Instant> certificateEnd() {
+        return certificate().map(own -> own.getNotAfter().toInstant());
     }
 
     /** Whether this process may only use a part of the tree; false without TLS. */
@@ -259,9 +268,7 @@ public final class TransportSecurity {
 
     /** Whether a member's certificate has been revoked since its connection began. */
     public boolean isRevoked(X509Certificate member) {
-        Set<BigInteger> revoked =
-                Objects.requireNonNull(credentials, "credentials").get().revoked();
-        return !revoked.isEmpty() && revoked.contains(member.getSerialNumber());
+        return Objects.requireNonNull(credentials, "credentials").get().isRevoked(member);
     }
 
     /** The peer's certificate after the handshake; empty if it showed none. */

@@ -7,6 +7,9 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +44,14 @@ public final class TrustedPath {
     }
 
     private static void verify(List<X509Certificate> path, X509Certificate authority) throws CertificateException {
+        Instant now = InstantSource.system().instant();
+        X509Certificate own = path.get(0);
+        if (!Certificates.isValidAt(own, now)) {
+            throw new CertificateException("the certificate of "
+                    + Certificates.identity(own).map(PeerIdentity::toString).orElse("the peer") + " "
+                    + Certificates.describeInvalidity(own, now) + ", and this host's clock shows "
+                    + now.truncatedTo(ChronoUnit.SECONDS));
+        }
         try {
             PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(authority, null)));
             // Revoked certificates are in the system's state, not in lists that somebody has to publish.

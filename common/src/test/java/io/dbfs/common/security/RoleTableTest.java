@@ -38,6 +38,11 @@ final class RoleTableTest {
     }
 
     @Test
+    void aSupernodeHostAdministers() {
+        assertTrue(RoleTable.methodsOf(Role.SUPERNODE).containsAll(RoleTable.methodsOf(Role.ADMIN)));
+    }
+
+    @Test
     void rolesDoNothingElse() {
         assertFalse(RoleTable.allows(Role.NODE, "dbfs.v1.Names/Execute"));
         assertFalse(RoleTable.allows(Role.MOUNT, "dbfs.v1.Registry/ReportNode"));

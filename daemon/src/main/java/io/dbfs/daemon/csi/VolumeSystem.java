@@ -3,21 +3,26 @@ package io.dbfs.daemon.csi;
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.MountConfig;
 import io.dbfs.client.membership.CertificateKeeper;
+import io.dbfs.client.membership.CertificateRenewal;
 import io.dbfs.common.Version;
 import io.dbfs.common.host.HostName;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.daemon.csi.CsiDriver.SystemContact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The connection to the system with the volumes, opened when it is first needed. Thread-safe. */
 final class VolumeSystem implements AutoCloseable {
+    private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(20);
+
     private final SystemContact system;
     private final String directory;
     private @Nullable DbfsFileSystem fileSystem;
@@ -49,6 +54,11 @@ final class VolumeSystem implements AutoCloseable {
         }
         try {
             Optional<Path> security = system.security();
+            if (security.isPresent()) {
+                SecurityDirectory host = new SecurityDirectory(security.get());
+                new CertificateRenewal(host, Role.MOUNT, system::supernodes, new SystemIdentity(), RENEWAL_TIMEOUT)
+                        .ensureValid();
+            }
             TransportSecurity transport =
                     SecurityDirectory.open(security, Role.MOUNT).identified();
             connected = DbfsFileSystem.connect(

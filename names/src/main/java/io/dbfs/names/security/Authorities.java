@@ -11,7 +11,7 @@ import io.dbfs.proto.CertificateRecord;
 import io.dbfs.proto.SecurityRecord;
 import java.util.List;
 
-/** The list of authorities: the first one issues, all are trusted. */
+/** The list of authorities: the first one issues, and the others are trusted for a limited time. */
 final class Authorities {
     /** Every process keeps them all, and every handshake carries their chain. */
     private static final int AUTHORITIES_MAX = 8;
@@ -19,12 +19,13 @@ final class Authorities {
     private Authorities() {}
 
     static void add(Transaction state, AddAuthorityCommand command) {
-        SecurityRecord before = SecurityTables.SECURITY.get(state).orElse(SecurityRecord.getDefaultInstance());
+        SecurityRecord stored = SecurityTables.SECURITY.get(state).orElse(SecurityRecord.getDefaultInstance());
         ByteString added = command.getAuthority().getKeyHash();
-        if (before.getAuthoritiesList().stream()
+        if (stored.getAuthoritiesList().stream()
                 .anyMatch(known -> known.getKeyHash().equals(added))) {
             return;
         }
+        SecurityRecord before = withRoom(state, stored);
         requireSuccessor(before, command);
         long serial = before.getLastSerial();
         for (CertificateRecord issued : command.getIssuedList()) {
@@ -52,6 +53,15 @@ final class Authorities {
                             : earlier.toBuilder());
         }
         SecurityTables.SECURITY.put(state, after.build());
+    }
+
+    /** Retired authorities link the chains of certificates to what absent hosts trust, so one goes only to make room. */
+    private static SecurityRecord withRoom(Transaction state, SecurityRecord before) {
+        int oldest = AUTHORITIES_MAX - 1;
+        boolean isDropped = Retention.applies(state.at())
+                && before.getAuthoritiesCount() == AUTHORITIES_MAX
+                && before.getAuthorities(oldest).getTrustedUntil() <= SecurityCommands.now(state);
+        return isDropped ? before.toBuilder().removeAuthorities(oldest).build() : before;
     }
 
     private static void requireSuccessor(SecurityRecord before, AddAuthorityCommand command) {

@@ -10,14 +10,16 @@ import io.dbfs.proto.RemoveExpiredCommand;
 final class Expiry {
     private Expiry() {}
 
-    /** Looks at the tokens and identities that the leader has found, by the log's own time, and at all authorities. */
+    /** Looks at the tokens and identities that the leader has found, by the log's own time. */
     static void remove(Transaction state, RemoveExpiredCommand command) {
         long now = SecurityCommands.now(state);
-        boolean trustChanges = Authorities.removeExpired(state, now);
+        boolean retains = Retention.applies(state.at());
+        Retention retention = Retention.at(state.at());
+        boolean trustChanges = !retains && Authorities.removeExpired(state, now);
         for (long token : command.getTokensList()) {
             boolean expired = SecurityTables.TOKENS
                     .get(state, token)
-                    .filter(found -> found.getExpires() <= now)
+                    .filter(found -> retains ? retention.isOver(found) : found.getExpires() <= now)
                     .isPresent();
             if (expired) {
                 removeToken(state, token);

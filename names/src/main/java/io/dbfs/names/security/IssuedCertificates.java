@@ -9,11 +9,10 @@ import io.dbfs.proto.CertificateRecord;
 import io.dbfs.proto.CertifyAgainCommand;
 import io.dbfs.proto.IdentityRecord;
 import io.dbfs.proto.SecurityRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Who has which certificates. An identity's certificates all descend from one join: its name is taken as long as one is live. */
+/** Who has which certificates. An identity's certificates all descend from one join: its name is taken until they are revoked. */
 final class IssuedCertificates {
     /** Of one identity, until they expire: somebody who renews all the time is not to fill the state. */
     private static final int CERTIFICATES_MAX = 100;
@@ -36,18 +35,31 @@ final class IssuedCertificates {
                 .toList();
     }
 
+    /** The certificates that hold the identity's name and can be revoked, the newest last. */
+    private static List<CertificateRecord> held(Transaction state, String role, String name) {
+        return Retention.applies(state.at())
+                ? identity(state, role, name).getCertificatesList().stream()
+                        .filter(certificate -> !certificate.getRevoked())
+                        .toList()
+                : live(state, role, name);
+    }
+
     /** Records a certificate. */
     static void add(Transaction state, CertificateRecord certificate) {
+        long expiresElapsed =
+                Retention.applies(state.at()) ? Retention.at(state.at()).toElapsed(certificate.getExpires()) : 0;
         IdentityRecord before = identity(state, certificate.getRole(), certificate.getName());
         SecurityTables.IDENTITIES.put(
                 state,
                 SecurityTables.identity(certificate.getRole(), certificate.getName()),
-                before.toBuilder().addCertificates(certificate).build());
+                before.toBuilder()
+                        .addCertificates(certificate.toBuilder().setExpiresElapsed(expiresElapsed))
+                        .build());
     }
 
-    /** Fails with EEXIST if an identity has a live certificate: who has a token is not to replace a process that runs. */
+    /** Fails with EEXIST if the name is taken: who has a token is not to replace a process that runs. */
     static void requireFree(Transaction state, String role, String name) {
-        if (!live(state, role, name).isEmpty()) {
+        if (!held(state, role, name).isEmpty()) {
             throw new FsException(
                     Errno.EEXIST,
                     "the name of " + role + " " + name
@@ -65,10 +77,14 @@ final class IssuedCertificates {
         List<CertificateRecord> all =
                 identity(state, certificate.getRole(), certificate.getName()).getCertificatesList();
         String owner = certificate.getRole() + " " + certificate.getName();
-        if (all.size() >= CERTIFICATES_MAX) {
+        long now = SecurityCommands.now(state);
+        long unexpired = all.stream()
+                .filter(old -> !Retention.applies(state.at()) || old.getExpires() > now)
+                .count();
+        if (unexpired >= CERTIFICATES_MAX) {
             throw new FsException(
                     Errno.EBUSY,
-                    owner + " has " + all.size() + " unexpired certificates (expected: fewer than " + CERTIFICATES_MAX
+                    owner + " has " + unexpired + " unexpired certificates (expected: fewer than " + CERTIFICATES_MAX
                             + ")");
         }
         if (all.stream().anyMatch(old -> old.getRevoked() && old.getKeyHash().equals(certificate.getKeyHash()))) {
@@ -76,7 +92,7 @@ final class IssuedCertificates {
         }
         CertificateRecord issued = certificate
                 .setSerial(authorities.getLastSerial() + 1)
-                .setIssued(SecurityCommands.now(state))
+                .setIssued(now)
                 .build();
         SecurityTables.SECURITY.put(
                 state, authorities.toBuilder().setLastSerial(issued.getSerial()).build());
@@ -85,15 +101,17 @@ final class IssuedCertificates {
     }
 
     static CertificateRecord renew(Transaction state, CertifyAgainCommand command) {
-        List<CertificateRecord> live = live(state, command.getRole(), command.getName());
-        if (live.isEmpty()) {
+        List<CertificateRecord> held = held(state, command.getRole(), command.getName());
+        boolean hasNewestKey =
+                !held.isEmpty() && held.get(held.size() - 1).getKeyHash().equals(command.getKeyHash());
+        if (!hasNewestKey && live(state, command.getRole(), command.getName()).isEmpty()) {
             throw new FsException(
                     Errno.EACCES,
                     command.getRole() + " " + command.getName()
                             + " has no valid certificate: all are revoked or expired (join again)");
         }
-        CertificateRecord newest = live.get(live.size() - 1);
-        if (isRetry(state, newest, command.getKeyHash())) {
+        CertificateRecord newest = held.get(held.size() - 1);
+        if (isRetry(state, newest, command)) {
             return newest;
         }
         return issue(
@@ -107,8 +125,10 @@ final class IssuedCertificates {
                         .setExport(newest.getExport()));
     }
 
-    private static boolean isRetry(Transaction state, CertificateRecord newest, ByteString keyHash) {
-        return newest.getKeyHash().equals(keyHash)
+    private static boolean isRetry(Transaction state, CertificateRecord newest, CertifyAgainCommand command) {
+        boolean isFromTheFuture = Retention.applies(state.at()) && newest.getExpires() > command.getExpires();
+        return !isFromTheFuture
+                && newest.getKeyHash().equals(command.getKeyHash())
                 && newest.getIssued() > SecurityCommands.now(state) - RETRY_SECONDS
                 && newest.getSerial()
                         >= Authorities.require(state).getAuthorities(0).getFirstSerial();
@@ -122,9 +142,9 @@ final class IssuedCertificates {
                 .reduce((older, newer) -> newer);
     }
 
-    /** Revokes all live certificates of an identity, and returns their serial numbers; ENOENT if there is none. */
+    /** Revokes all certificates of an identity, and returns their serial numbers; ENOENT if there is none. */
     static List<Long> revoke(Transaction state, String role, String name) {
-        List<Long> revoked = live(state, role, name).stream()
+        List<Long> revoked = held(state, role, name).stream()
                 .map(CertificateRecord::getSerial)
                 .toList();
         if (revoked.isEmpty()) {
@@ -142,17 +162,20 @@ final class IssuedCertificates {
         return revoked;
     }
 
-    /** Forgets the certificates of an identity that have expired, and then the identity. Returns whether a revoked one was among them. */
+    /** Forgets the certificates of an identity that are no longer needed. Returns whether a revoked one was among them. */
     static boolean removeExpired(Transaction state, ByteString key, long now) {
-        List<CertificateRecord> kept = new ArrayList<>();
-        boolean revoked = false;
-        for (CertificateRecord certificate : SecurityTables.IDENTITIES
+        List<CertificateRecord> all = SecurityTables.IDENTITIES
                 .get(state, key)
                 .orElse(IdentityRecord.getDefaultInstance())
-                .getCertificatesList()) {
-            if (certificate.getExpires() > now) {
-                kept.add(certificate);
-            } else if (certificate.getRevoked()) {
+                .getCertificatesList();
+        List<CertificateRecord> kept = Retention.applies(state.at())
+                ? Retention.at(state.at()).kept(all)
+                : all.stream()
+                        .filter(certificate -> certificate.getExpires() > now)
+                        .toList();
+        boolean revoked = false;
+        for (CertificateRecord certificate : all) {
+            if (certificate.getRevoked() && !kept.contains(certificate)) {
                 SecurityTables.REVOKED.remove(state, certificate.getSerial());
                 revoked = true;
             }

@@ -24,7 +24,7 @@ final class Tokens {
         if (!token.getExport().isEmpty()) {
             ExportCommands.require(state, token.getExport());
         }
-        int tokens = new NamesReader(state).security().tokens().size();
+        int tokens = makeRoom(state);
         if (tokens >= TOKENS_MAX) {
             throw new FsException(
                     Errno.EUSERS, tokens + " tokens (expected: fewer than " + TOKENS_MAX + "; revoke some)");
@@ -33,7 +33,27 @@ final class Tokens {
         if (SecurityTables.TOKENS.contains(state, id)) {
             throw new FsException(Errno.EEXIST, "a token with this id already exists");
         }
-        SecurityTables.TOKENS.put(state, id, token);
+        long expiresElapsed =
+                Retention.applies(state.at()) ? Retention.at(state.at()).toElapsed(token.getExpires()) : 0;
+        SecurityTables.TOKENS.put(
+                state, id, token.toBuilder().setExpiresElapsed(expiresElapsed).build());
+    }
+
+    /** Deletes expired tokens ahead of their retention if the table is full. Returns the number of tokens. */
+    private static int makeRoom(Transaction state) {
+        List<TokenRecord> tokens = new NamesReader(state).security().tokens();
+        if (tokens.size() < TOKENS_MAX || !Retention.applies(state.at())) {
+            return tokens.size();
+        }
+        List<TokenRecord> expired =
+                tokens.stream().filter(token -> isExpired(state, token)).toList();
+        expired.forEach(token -> Expiry.removeToken(state, SecurityTables.tokenId(token.getSecretHash())));
+        return tokens.size() - expired.size();
+    }
+
+    private static boolean isExpired(Transaction state, TokenRecord token) {
+        return token.getExpires() <= SecurityCommands.now(state)
+                || Retention.at(state.at()).isOver(token);
     }
 
     static void remove(Transaction state, long id) {
@@ -71,7 +91,7 @@ final class Tokens {
     }
 
     private static void requireFit(Transaction state, TokenRecord token, String role, String name) {
-        if (token.getExpires() <= SecurityCommands.now(state)) {
+        if (isExpired(state, token)) {
             throw refused("has expired");
         }
         if (!token.getRolesList().contains(role)) {

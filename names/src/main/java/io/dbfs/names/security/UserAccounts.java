@@ -73,7 +73,10 @@ final class UserAccounts {
         UserInfo user = require(state, command.getName());
         long now = SecurityCommands.now(state);
         List<UserTokenInfo> tokens = new ArrayList<>(user.getTokensList());
-        tokens.removeIf(token -> token.getExpires() <= now);
+        // A clock that is ahead must not delete valid tokens, so expired ones stay while there is room.
+        if (!Retention.applies(state.at()) || tokens.size() >= TOKENS_MAX) {
+            tokens.removeIf(token -> token.getExpires() <= now);
+        }
         if (command.hasAdd()) {
             if (tokens.size() >= TOKENS_MAX) {
                 throw new FsException(

@@ -70,7 +70,7 @@ public final class SecurityReader {
                 .orElse(List.of());
     }
 
-    /** Serial numbers of certificates that are revoked and have not expired, in order. */
+    /** Serial numbers of revoked certificates, in order. */
     public List<Long> revokedSerials() {
         List<Long> serials = new ArrayList<>();
         SecurityTables.REVOKED.scan(state, serials::add);

@@ -30,7 +30,7 @@ public final class SecurityTables {
     /** By {@link #identity}. */
     public static final Table<ByteString, IdentityRecord> IDENTITIES =
             new Table<>(23, KeyCodec.NAME, Codec.of(IdentityRecord.parser()));
-    /** Serial numbers of certificates that are revoked and have not expired. */
+    /** Serial numbers of revoked certificates, as long as their records are kept. */
     public static final KeySet<Long> REVOKED = new KeySet<>(24, NUMBER);
 
     /** Users of the file services, by name. */

@@ -8,6 +8,7 @@ import io.dbfs.machine.Proposal;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
+import io.dbfs.machine.runtime.LogState;
 import io.dbfs.names.NamesMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.SecurityReader;
@@ -32,8 +33,10 @@ final class AuthorityFixture implements AutoCloseable {
     /** Lifetime of certificates, in seconds. */
     static final long LIFETIME = 1_000_000;
 
+    private static final long STEP = LogState.ELAPSED_STEP_MAX.toSeconds();
+
     /** Seconds since the epoch. */
-    private long now = 1000;
+    private long now = 1_000_000_000;
 
     private final LocalGroup group =
             new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(now));
@@ -42,8 +45,23 @@ final class AuthorityFixture implements AutoCloseable {
         return now;
     }
 
+    /** Lets time pass while the system commits entries, so that the log's elapsed time follows. */
     void pass(long seconds) {
+        for (long left = seconds; left > 0; left -= STEP) {
+            tick();
+            now += Math.min(left, STEP);
+        }
+        tick();
+    }
+
+    /** Sets the clock, or lets time pass while the system is off. */
+    void jump(long seconds) {
         now += seconds;
+        tick();
+    }
+
+    private void tick() {
+        apply(SecurityCommand.newBuilder().setRemoveExpired(RemoveExpiredCommand.getDefaultInstance()));
     }
 
     /** At least 8 bytes; the first of them make a token's id. */

@@ -52,11 +52,56 @@ class IssuedCertificatesTest {
     }
 
     @Test
-    void nobodyRenewsWithoutALiveCertificate() {
+    void onlyTheNewestKeyRenewsAfterExpiry() {
         assertRefused(Errno.EACCES, authority.renew("node", "b", "key"));
         assertRefused(Errno.EACCES, authority.renew("mount", "a", "key"));
-        authority.pass(AuthorityFixture.LIFETIME);
+        assertDone(authority.renew("node", "a", "new key"));
+        authority.pass(2 * AuthorityFixture.LIFETIME);
+        authority.removeExpired("secret", "node/a");
+
+        assertEquals(1, authority.read(names -> names.certificates("node", "a")).size());
         assertRefused(Errno.EACCES, authority.renew("node", "a", "key"));
+        assertEquals(3, assertDone(authority.renew("node", "a", "new key")));
+    }
+
+    @Test
+    void anExpiredMemberKeepsItsNameUntilItIsRevoked() {
+        authority.pass(2 * AuthorityFixture.LIFETIME);
+        authority.removeExpired("secret", "node/a");
+        assertDone(authority.addToken("later", "", 2));
+        assertRefused(Errno.EEXIST, authority.join("later", "other key", "node", "a"));
+
+        assertEquals(List.of(1L), authority.revoke("node", "a").getRevokedSerialsList());
+
+        assertRefused(Errno.EACCES, authority.renew("node", "a", "key"));
+        assertDone(authority.join("later", "other key", "node", "a"));
+    }
+
+    @Test
+    void aClockThatWasAheadHasDeletedNoTokenAndNoRevocation() {
+        assertDone(authority.addToken("unused", "", 1));
+        assertDone(authority.revoke("node", "a"));
+        assertDone(authority.addAuthority("new ca", "ca"));
+
+        authority.jump(10 * AuthorityFixture.LIFETIME);
+        authority.removeExpired("unused", "node/a");
+        authority.jump(-10 * AuthorityFixture.LIFETIME);
+
+        assertEquals(List.of(1L), authority.read(SecurityReader::revokedSerials));
+        assertEquals(2, record().getAuthoritiesCount());
+        assertDone(authority.join("unused", "other key", "node", "b"));
+    }
+
+    @Test
+    void whatWasCreatedWhileTheClockWasAheadDoesNotLast() {
+        authority.jump(10 * AuthorityFixture.LIFETIME);
+        assertDone(authority.addToken("early", "", 1));
+        assertEquals(2, assertDone(authority.renew("node", "a", "key")));
+        authority.jump(-10 * AuthorityFixture.LIFETIME);
+
+        assertEquals(3, assertDone(authority.renew("node", "a", "key")), "not a retry of the future certificate");
+        authority.pass(3600);
+        assertRefused(Errno.EACCES, authority.join("early", "other key", "node", "b"));
     }
 
     /** A stolen certificate may have been renewed by the thief. */
@@ -101,12 +146,12 @@ class IssuedCertificatesTest {
                         .map(AuthorityRecord::getKeyHash)
                         .toList());
         assertEquals(2, assertDone(authority.renew("node", "a", "key")), "no retry: the first is the old authority's");
-        authority.pass(AuthorityFixture.LIFETIME - 1);
+        assertEquals(
+                authority.now() + AuthorityFixture.LIFETIME,
+                record().getAuthorities(1).getTrustedUntil());
+        authority.pass(AuthorityFixture.LIFETIME);
         authority.removeExpired("secret", "node/a");
-        assertEquals(2, record().getAuthoritiesCount());
-        authority.pass(1);
-        authority.removeExpired("secret", "node/a");
-        assertEquals(1, record().getAuthoritiesCount());
+        assertEquals(2, record().getAuthoritiesCount(), "absent hosts need its cross-certificate");
     }
 
     @Test
@@ -117,5 +162,8 @@ class IssuedCertificatesTest {
             assertDone(authority.addAuthority("ca " + i, i == 2 ? "one" : "ca " + (i - 1)));
         }
         assertRefused(Errno.EBUSY, authority.addAuthority("one more", "ca 7"));
+        authority.jump(AuthorityFixture.LIFETIME);
+        assertDone(authority.addAuthority("one more", "ca 7"));
+        assertEquals(8, record().getAuthoritiesCount());
     }
 }

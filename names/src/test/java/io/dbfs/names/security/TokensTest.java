@@ -95,7 +95,7 @@ class TokensTest {
 
     /** A token that was stolen must not take over a node that runs. */
     @Test
-    void aNameStaysWithItsOwnerUntilItIsRevokedOrHasExpired() {
+    void aNameStaysWithItsOwnerUntilItIsRevoked() {
         authority.addToken("first", "", 1);
         authority.addToken("second", "", 1);
         assertDone(authority.join("first", "key a", "node", "a"));
@@ -111,7 +111,7 @@ class TokensTest {
         assertDone(authority.join("second", "new key", "node", "a"));
         authority.pass(AuthorityFixture.LIFETIME);
         authority.addToken("third", "", 1);
-        assertDone(authority.join("third", "newest key", "node", "a"));
+        assertRefused(Errno.EEXIST, authority.join("third", "newest key", "node", "a"));
     }
 
     @Test

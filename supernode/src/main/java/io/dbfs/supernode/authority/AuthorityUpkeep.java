@@ -3,6 +3,7 @@ package io.dbfs.supernode.authority;
 import com.google.protobuf.ByteString;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.NotLeaderException;
+import io.dbfs.names.security.Retention;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.names.state.SecurityTables;
 import io.dbfs.proto.CertificateRecord;
@@ -12,16 +13,18 @@ import io.dbfs.supernode.authority.AuthorityFiles.Founded;
 import io.dbfs.supernode.replica.Namespace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader's work on the authority: takes a new one from its files into the state, removes what has expired, and renews the keys of
- * capabilities. {@link #tick} is
- * called by one thread.
+ * The leader's work on the authority: takes a new one from its files into the state, replaces it before it expires, removes
+ * what has expired, and renews the keys of capabilities. {@link #tick} is called by one thread.
  */
 public final class AuthorityUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(AuthorityUpkeep.class);
@@ -52,7 +55,9 @@ public final class AuthorityUpkeep {
             return;
         }
         CompletableFuture<Void> begun = namespace.leads()
-                ? adopt().thenCompose(adopted -> removeExpired()).thenCompose(removed -> rotateSecrets())
+                ? adopt().thenCompose(adopted -> removeExpired())
+                        .thenCompose(removed -> rotateSecrets())
+                        .thenCompose(rotated -> rotateAuthority())
                 : forgetAdopted();
         work = begun.handle((done, failure) -> {
             report(failure);
@@ -122,11 +127,12 @@ public final class AuthorityUpkeep {
 
     private CompletableFuture<Void> removeExpired() {
         long now = authority.now();
-        if (now < expirySeconds + EXPIRY_INTERVAL_SECONDS) {
+        if (Math.abs(now - expirySeconds) < EXPIRY_INTERVAL_SECONDS) {
             return CompletableFuture.completedFuture(null);
         }
         RemoveExpiredCommand.Builder command = RemoveExpiredCommand.newBuilder();
-        boolean due = namespace.readHere(names -> findExpired(names.security(), now, command));
+        boolean due = namespace.readHere(names -> findExpired(
+                names.security(), new Retention(now, TimeUnit.NANOSECONDS.toSeconds(names.elapsedNanos())), command));
         if (command.getIdentitiesCount() < REMOVED_MAX) {
             expirySeconds = now;
         }
@@ -144,24 +150,35 @@ public final class AuthorityUpkeep {
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
+    private CompletableFuture<Void> rotateAuthority() {
+        boolean due = namespace
+                .readHere(names -> names.security().authorities())
+                .map(record -> Der.certificate(record.getAuthorities(0).getCertificate()))
+                .filter(issuer -> CertificateAuthority.isDueForRotation(issuer, Instant.ofEpochSecond(authority.now())))
+                .isPresent();
+        return due
+                ? authority.rotate().thenAccept(trust -> LOG.info("replaced the CA of system {}", trust.getSystem()))
+                : CompletableFuture.completedFuture(null);
+    }
+
     /** Returns whether there is anything. */
-    private static boolean findExpired(SecurityReader security, long now, RemoveExpiredCommand.Builder command) {
+    private boolean findExpired(SecurityReader security, Retention retention, RemoveExpiredCommand.Builder command) {
         security.tokens().stream()
-                .filter(token -> token.getExpires() <= now)
+                .filter(retention::isOver)
                 .forEach(token -> command.addTokens(SecurityTables.tokenId(token.getSecretHash())));
         security.identitiesAfter(ByteString.EMPTY, (key, identity) -> {
-            if (identity.getCertificatesList().stream().anyMatch(certificate -> isExpired(certificate, now))) {
+            if (canShorten(identity.getCertificatesList(), retention)) {
                 command.addIdentities(key.toStringUtf8());
             }
             return command.getIdentitiesCount() < REMOVED_MAX;
         });
-        boolean authorities = security.authorities().stream()
-                .flatMap(record -> record.getAuthoritiesList().stream())
-                .anyMatch(record -> record.getTrustedUntil() != 0 && record.getTrustedUntil() <= now);
-        return authorities || command.getTokensCount() + command.getIdentitiesCount() > 0;
+        return command.getTokensCount() + command.getIdentitiesCount() > 0;
     }
 
-    private static boolean isExpired(CertificateRecord certificate, long now) {
-        return certificate.getExpires() <= now;
+    /** Below feature level 2, the state machine would also delete the expired record that a member needs in order to return. */
+    private boolean canShorten(List<CertificateRecord> certificates, Retention retention) {
+        return retention.kept(certificates).size() < certificates.size()
+                && (namespace.featureLevel() >= FeatureLevel.RELEASE_0_3
+                        || certificates.get(certificates.size() - 1).getExpires() > retention.now());
     }
 }

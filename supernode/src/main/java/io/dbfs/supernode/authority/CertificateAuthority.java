@@ -1,5 +1,7 @@
 package io.dbfs.supernode.authority;
 
+import com.google.common.collect.Comparators;
+import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
@@ -51,6 +53,9 @@ public final class CertificateAuthority {
     /** Certificates begin earlier by this: the clocks of hosts need not agree. */
     private static final Duration BACKDATED = Duration.ofDays(1);
 
+    /** RFC 5280, 4.1.2.5. */
+    private static final Instant NO_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
+
     private static final String SIGNATURE = "SHA256withECDSA";
 
     /**
@@ -73,6 +78,25 @@ public final class CertificateAuthority {
      * @param system id of its system: 1 to 63 letters, digits and '-'
      */
     public static CertificateAuthority create(String system, Instant now) {
+        return create(system, now.minus(BACKDATED), now.plus(OWN_LIFETIME));
+    }
+
+    /** Creates the next authority. Its validity period includes this one's, so that it is usable even if the clock is wrong. */
+    CertificateAuthority successor(Instant now) {
+        return create(
+                system(),
+                Comparators.min(now.minus(BACKDATED), certificate.getNotBefore().toInstant()),
+                Comparators.max(
+                        now.plus(OWN_LIFETIME), certificate.getNotAfter().toInstant()));
+    }
+
+    /** Whether an authority should be replaced. Clients that keep a copy of its certificate then have five years to update it. */
+    static boolean isDueForRotation(X509Certificate authority, Instant now) {
+        return !Certificates.isValidAt(authority, now)
+                || !Certificates.isValidAt(authority, now.plus(OWN_LIFETIME.dividedBy(2)));
+    }
+
+    private static CertificateAuthority create(String system, Instant begins, Instant expires) {
         KeyPair keys = newKeys();
         // The name has a part of the key's hash, so that the authorities of a system have different ones.
         X500Name name = new X500NameBuilder(BCStyle.INSTANCE)
@@ -81,7 +105,7 @@ public final class CertificateAuthority {
                         BCStyle.CN,
                         "authority " + JoinToken.hashOf(keys.getPublic()).substring(0, 16))
                 .build();
-        Subject self = new Subject(name, keys.getPublic(), BigInteger.ONE, now, now.plus(OWN_LIFETIME));
+        Subject self = new Subject(name, keys.getPublic(), BigInteger.ONE, begins, expires);
         return new CertificateAuthority(
                 sign(name, keys.getPublic(), keys.getPrivate(), self, authorityUsage()), keys.getPrivate());
     }
@@ -120,24 +144,28 @@ public final class CertificateAuthority {
      * @param serial unique among the system's certificates, at least 1
      */
     public X509Certificate issue(PublicKey holder, PeerIdentity identity, long serial, Instant now) {
+        return issue(holder, identity, BigInteger.valueOf(serial), now, LIFETIME);
+    }
+
+    X509Certificate issue(PublicKey holder, PeerIdentity identity, BigInteger serial, Instant now, Duration lifetime) {
         X500Name name = new X500NameBuilder(BCStyle.INSTANCE)
                 .addRDN(BCStyle.O, identity.system())
                 .addRDN(BCStyle.OU, identity.role().text())
                 .addRDN(BCStyle.CN, identity.name())
                 .build();
-        Subject subject = new Subject(name, holder, BigInteger.valueOf(serial), now, now.plus(LIFETIME));
+        Subject subject = new Subject(name, holder, serial, now.minus(BACKDATED), now.plus(lifetime));
         return sign(nameOf(certificate), certificate.getPublicKey(), key, subject, usage(identity));
     }
 
-    /** Certifies another authority of the system, for those who know this one alone. */
-    X509Certificate certify(CertificateAuthority successor, Instant now) {
+    /** Certifies another authority of the system, for those who know only this one, however long they have been absent. */
+    X509Certificate certify(CertificateAuthority successor) {
         X509Certificate other = successor.certificate;
         Subject subject = new Subject(
                 nameOf(other),
                 other.getPublicKey(),
                 BigInteger.TWO,
-                now,
-                certificate.getNotAfter().toInstant());
+                other.getNotBefore().toInstant(),
+                NO_EXPIRY);
         return sign(nameOf(certificate), certificate.getPublicKey(), key, subject, authorityUsage());
     }
 
@@ -182,7 +210,7 @@ public final class CertificateAuthority {
         }
     }
 
-    private record Subject(X500Name name, PublicKey key, BigInteger serial, Instant now, Instant expires) {}
+    private record Subject(X500Name name, PublicKey key, BigInteger serial, Instant begins, Instant expires) {}
 
     private static X509Certificate sign(
             X500Name issuer, PublicKey issuerKey, PrivateKey signer, Subject subject, ExtensionsGenerator extensions) {
@@ -190,7 +218,7 @@ public final class CertificateAuthority {
             JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
                     issuer,
                     subject.serial,
-                    Date.from(subject.now.minus(BACKDATED)),
+                    Date.from(subject.begins),
                     Date.from(subject.expires),
                     subject.name,
                     subject.key);

@@ -11,6 +11,7 @@ import io.dbfs.proto.CertifyAgainCommand;
 import io.dbfs.proto.CertifyJoinerCommand;
 import io.dbfs.proto.JoinSystemRequest;
 import io.dbfs.proto.ListCertificatesReply;
+import io.dbfs.proto.ListCertificatesRequest;
 import io.dbfs.proto.RevokeCertificateRequest;
 import io.dbfs.proto.RevokeIdentityCommand;
 import io.dbfs.proto.SecurityCommand;
@@ -101,15 +102,18 @@ public final class CertificateRequests {
         return found.stream().findFirst();
     }
 
-    /** One page of the certificates that have not expired. */
-    public CompletableFuture<ListCertificatesReply> list(ByteString after) {
+    /** One page of the certificates. */
+    public CompletableFuture<ListCertificatesReply> list(ListCertificatesRequest request) {
         return authority.read(security -> {
             SystemAuthority.require(security);
             ListCertificatesReply.Builder page = ListCertificatesReply.newBuilder();
-            security.identitiesAfter(after, (key, identity) -> {
+            security.identitiesAfter(request.getAfter(), (key, identity) -> {
                 List<CertificateRecord> certificates = identity.getCertificatesList();
                 for (int i = certificates.size() - 1; i >= 0; i--) {
-                    if (certificates.get(i).getExpires() > authority.now()) {
+                    boolean isRenewable =
+                            i == certificates.size() - 1 && !certificates.get(i).getRevoked();
+                    if (certificates.get(i).getExpires() > authority.now()
+                            || (isRenewable && request.getIncludeExpired())) {
                         page.addCertificates(describe(certificates.get(i)));
                     }
                 }

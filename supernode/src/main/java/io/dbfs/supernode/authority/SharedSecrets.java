@@ -67,7 +67,8 @@ public final class SharedSecrets {
     }
 
     private boolean isCurrent(CapabilityKeyRecord newest, long now) {
-        return now < newest.getCreated() + CapabilityKeys.ROTATION.toSeconds()
+        // A key that was created while the clock was ahead is replaced too.
+        return Math.abs(now - newest.getCreated()) < CapabilityKeys.ROTATION.toSeconds()
                 && secret(newest).isPresent();
     }
 

@@ -84,7 +84,7 @@ public final class SystemAuthority {
     }
 
     /** From the authority that issues to the oldest: each certified by the one before it, and the last by itself. */
-    private static List<ByteString> path(SecurityRecord authorities) {
+    static List<ByteString> path(SecurityRecord authorities) {
         List<ByteString> path = new ArrayList<>();
         for (int i = 0; i < authorities.getAuthoritiesCount(); i++) {
             AuthorityRecord authority = authorities.getAuthorities(i);
@@ -112,7 +112,7 @@ public final class SystemAuthority {
 
     /** Whom to trust now. */
     public CompletableFuture<Trust> trust() {
-        return read(SystemAuthority::trust);
+        return read(this::trust);
     }
 
     /**
@@ -134,11 +134,12 @@ public final class SystemAuthority {
         return serialsWithoutExport;
     }
 
-    private static Trust trust(SecurityReader security) {
+    Trust trust(SecurityReader security) {
         SecurityRecord authorities = require(security);
         return Trust.newBuilder()
                 .setSystem(authorities.getSystem())
                 .addAllAuthorities(authorities.getAuthoritiesList().stream()
+                        .filter(authority -> authority.getTrustedUntil() == 0 || authority.getTrustedUntil() > now())
                         .map(AuthorityRecord::getCertificate)
                         .toList())
                 .addAllRevokedSerials(security.revokedSerials())
@@ -152,9 +153,8 @@ public final class SystemAuthority {
         return authorities()
                 .thenCompose(before -> {
                     CertificateAuthority current = keys.open(before.getAuthorities(0));
-                    Instant now = clock.instant();
-                    CertificateAuthority successor = CertificateAuthority.create(before.getSystem(), now);
-                    byte[] byCurrent = Der.encode(current.certify(successor, now));
+                    CertificateAuthority successor = current.successor(clock.instant());
+                    byte[] byCurrent = Der.encode(current.certify(successor));
                     AuthorityRecord.Builder record =
                             keys.seal(successor).setByPredecessor(ByteString.copyFrom(byCurrent));
                     return add(before, record, List.of(), false);
@@ -224,6 +224,11 @@ public final class SystemAuthority {
                 .security(SecurityCommand.newBuilder()
                         .setAllowPlain(AllowPlainCommand.newBuilder().setAllowed(allowed)))
                 .thenCompose(done -> trust());
+    }
+
+    /** The feature level of the replicated state. */
+    int featureLevel() {
+        return namespace.featureLevel();
     }
 
     /** Applies a command that certifies nobody. */

@@ -37,6 +37,11 @@ public final class TokenRequests {
         this.servers = servers;
     }
 
+    /** Returns "host:port" of all supernode processes. */
+    public List<String> servers() {
+        return servers.get();
+    }
+
     /** The hash of a token's secret, which alone is stored: the secret has too many random bits for anybody to try. */
     public static ByteString secretHash(String secret) {
         return ByteString.copyFrom(Sha256.of(secret.getBytes(StandardCharsets.UTF_8)));

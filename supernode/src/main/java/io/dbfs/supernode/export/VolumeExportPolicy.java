@@ -5,7 +5,6 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.access.VolumeExportName;
 import io.dbfs.common.security.PeerIdentity;
-import io.dbfs.common.security.Role;
 import io.dbfs.proto.CreateExportRequest;
 import io.dbfs.proto.ExportRules;
 import io.dbfs.supernode.authority.RequestChecks;
@@ -25,7 +24,7 @@ final class VolumeExportPolicy {
     /** Fails with EACCES unless the caller may create and remove the export of this name. */
     static void requireRight(@Nullable PeerIdentity caller, String name) {
         boolean allowed = caller != null
-                && (caller.role() == Role.ADMIN || (!caller.isLimited() && VolumeExportName.matches(name)));
+                && (caller.role().administers() || (!caller.isLimited() && VolumeExportName.matches(name)));
         if (!allowed) {
             throw new FsException(Errno.EACCES, "only an administrator may create or remove the export " + name);
         }

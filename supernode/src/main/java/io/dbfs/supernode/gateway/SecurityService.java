@@ -21,6 +21,9 @@ import io.dbfs.proto.ListCertificatesReply;
 import io.dbfs.proto.ListCertificatesRequest;
 import io.dbfs.proto.ListTokensReply;
 import io.dbfs.proto.ListTokensRequest;
+import io.dbfs.proto.RecertifyReply;
+import io.dbfs.proto.RecertifyRequest;
+import io.dbfs.proto.Refusal;
 import io.dbfs.proto.RenewReply;
 import io.dbfs.proto.RenewRequest;
 import io.dbfs.proto.RevokeCertificateReply;
@@ -32,6 +35,7 @@ import io.dbfs.proto.RotateAuthorityRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.supernode.authority.AuthorityKeys;
 import io.dbfs.supernode.authority.CertificateRequests;
+import io.dbfs.supernode.authority.Recertification;
 import io.dbfs.supernode.authority.SharedSecrets;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.SystemAuthority.Issued;
@@ -39,6 +43,8 @@ import io.dbfs.supernode.authority.TokenRequests;
 import io.dbfs.supernode.gateway.AuditedReplies.Action;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +56,7 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
     private final SystemAuthority authority;
     private final AuthorityKeys keys;
     private final CertificateRequests certificates;
+    private final Recertification recertification;
     private final TokenRequests tokens;
     private final SharedSecrets secrets;
     private final AuditedReplies replies;
@@ -65,6 +72,7 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
         this.authority = authority;
         this.keys = keys;
         this.certificates = new CertificateRequests(authority);
+        this.recertification = new Recertification(authority, certificates);
         this.tokens = tokens;
         this.secrets = secrets;
         this.replies = new AuditedReplies(namespace, authority, audit);
@@ -102,6 +110,26 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                 refusal -> RenewReply.newBuilder().setRefusal(refusal).build());
     }
 
+    @Override
+    public void recertify(RecertifyRequest request, StreamObserver<RecertifyReply> client) {
+        Function<Refusal, RecertifyReply> refused =
+                refusal -> RecertifyReply.newBuilder().setRefusal(refusal).build();
+        Recertification.Claim claim;
+        try {
+            claim = Recertification.Claim.of(request);
+        } catch (FsException invalid) {
+            replies.answer(
+                    client, new Action("recertify", ""), caller -> CompletableFuture.failedFuture(invalid), refused);
+            return;
+        }
+        PeerIdentity member = claim.identity();
+        replies.answer(
+                client,
+                new Action("recertify", member.role().text() + "/" + member.name()),
+                caller -> recertification.recertify(claim),
+                refused);
+    }
+
     private static PeerIdentity require(@Nullable PeerIdentity caller) {
         if (caller == null) {
             throw new FsException(Errno.EACCES, "the caller presented no certificate");
@@ -126,8 +154,10 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
         PeerIdentity caller = Callers.IDENTITY.get();
         NamesReplies.send(
                 (caller != null && caller.role() == Role.NODE ? authority.trustForNodes() : authority.trust())
-                        .thenApply(trust ->
-                                GetTrustReply.newBuilder().setTrust(trust).build()),
+                        .thenApply(trust -> GetTrustReply.newBuilder()
+                                .setTrust(trust)
+                                .addAllSupernodes(tokens.servers())
+                                .build()),
                 client,
                 failure -> GetTrustReply.newBuilder()
                         .setRefusal(namespace.refusal("get trust", failure))
@@ -167,7 +197,7 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
     @Override
     public void listCertificates(ListCertificatesRequest request, StreamObserver<ListCertificatesReply> client) {
         NamesReplies.send(
-                certificates.list(request.getAfter()),
+                certificates.list(request),
                 client,
                 failure -> ListCertificatesReply.newBuilder()
                         .setRefusal(namespace.refusal("list certificates", failure))

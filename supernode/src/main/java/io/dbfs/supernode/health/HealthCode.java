@@ -146,6 +146,11 @@ public enum HealthCode {
             Duration.ZERO,
             "a process's certificate expires within 14 days and has not been renewed automatically",
             "run on its host: dbfs cert renew"),
+    CERTIFICATE_NOT_RENEWED(
+            Severity.SEVERITY_WARNING,
+            Duration.ZERO,
+            "an administrator or client certificate has expired or expires within 14 days",
+            "run on its host: dbfs cert renew; if the host is gone: dbfs cert revoke ROLE/NAME"),
     DESCRIPTORS_NEARLY_OUT(
             Severity.SEVERITY_WARNING,
             Duration.ofSeconds(10),

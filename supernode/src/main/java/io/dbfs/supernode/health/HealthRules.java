@@ -9,6 +9,7 @@ final class HealthRules {
             MirrorRules::check,
             NodeRules::check,
             ProcessRules::check,
+            UnrenewedCertificates::check,
             MountRules::check,
             SupernodeRules::check,
             ReleaseRules::check);

@@ -1,6 +1,7 @@
 package io.dbfs.supernode.health;
 
 import io.dbfs.common.rpc.HostPort;
+import io.dbfs.proto.CertificateRecord;
 import io.dbfs.proto.FindingMute;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.RecoveryDirectory;
@@ -15,16 +16,19 @@ import java.util.List;
  * @param slow operations that have waited for longer than a second
  * @param mutes what administrators have hidden; some may be over
  * @param recovered directories below /lost+found that contain files
+ * @param unrenewed certificates of administrators and clients whose renewal is overdue
  */
 public record HealthSnapshot(
         GetStatusReply status,
         Instant now,
         List<SlowMount> slow,
         List<FindingMute> mutes,
-        List<RecoveryDirectory> recovered) {
+        List<RecoveryDirectory> recovered,
+        List<CertificateRecord> unrenewed) {
     public HealthSnapshot {
         slow = List.copyOf(slow);
         mutes = List.copyOf(mutes);
+        unrenewed = List.copyOf(unrenewed);
         recovered = List.copyOf(recovered);
     }
 

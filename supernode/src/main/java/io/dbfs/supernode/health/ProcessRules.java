@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 final class ProcessRules {
     private static final Duration CLOCK_MAX = Duration.ofSeconds(30);
     /** Certificates are renewed when a third of their 90 days is left. */
-    private static final Duration CERTIFICATE_MIN = Duration.ofDays(14);
+    static final Duration CERTIFICATE_MIN = Duration.ofDays(14);
 
     private static final double DESCRIPTORS_MAX = 0.8;
     private static final double HEAP_MAX = 0.9;

@@ -34,6 +34,7 @@ public final class SystemStatus {
     private final SupernodePeers peers;
     private final TransportSecurity security;
     private final InstantSource clock;
+    private final UnrenewedCertificates unrenewed = new UnrenewedCertificates();
 
     /** @param supernodes returns all members of the supernode's group, with the leader marked */
     public SystemStatus(
@@ -67,7 +68,8 @@ public final class SystemStatus {
                             clock.instant(),
                             slowOperations(names),
                             names.findingMutes(),
-                            names.recoveryDirectories()));
+                            names.recoveryDirectories(),
+                            unrenewed.find(names.security(), clock.instant())));
         });
     }
 

@@ -10,13 +10,16 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.FsException;
 import io.dbfs.common.capability.CapabilityKey;
 import io.dbfs.common.capability.CapabilityKeys;
+import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
+import io.dbfs.machine.runtime.LogState;
 import io.dbfs.names.NamesMachine;
 import io.dbfs.proto.CertificateInfo;
 import io.dbfs.proto.CreateTokenRequest;
+import io.dbfs.proto.ListCertificatesRequest;
 import io.dbfs.supernode.authority.SystemAuthority.Issued;
 import io.dbfs.supernode.replica.Namespace;
 import java.io.IOException;
@@ -27,6 +30,7 @@ import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -85,7 +89,10 @@ class AuthorityUpkeepTest {
     }
 
     private List<CertificateInfo> certificates() {
-        return process.certificates().list(ByteString.EMPTY).join().getCertificatesList();
+        return process.certificates()
+                .list(ListCertificatesRequest.getDefaultInstance())
+                .join()
+                .getCertificatesList();
     }
 
     private Issued renewFirst() {
@@ -151,7 +158,11 @@ class AuthorityUpkeepTest {
                 .join();
         process.authority().rotate().join();
         process.certificates().revoke("node", "first").join();
-        now = now.plus(CertificateAuthority.LIFETIME).plus(Duration.ofDays(2));
+        Instant end = now.plus(CertificateAuthority.LIFETIME).plus(Duration.ofDays(2));
+        while (now.isBefore(end)) {
+            now = now.plus(LogState.ELAPSED_STEP_MAX);
+            process.authority().allowPlain(false).join();
+        }
         process.upkeep().tick();
         assertEquals(
                 0,
@@ -163,6 +174,57 @@ class AuthorityUpkeepTest {
                 process.authority()
                         .read(security -> security.certificates("node", "first"))
                         .join());
+    }
+
+    @Test
+    void theAuthorityIsReplacedAfterFiveYearsAndItsSuccessorsStayLinkedToIt() throws Exception {
+        found();
+        process.upkeep().tick();
+        X509Certificate first = issuer();
+        now = now.plus(Duration.ofDays(1820));
+        process.upkeep().tick();
+        assertEquals(first, issuer());
+
+        for (int rotation = 0; rotation < 3; rotation++) {
+            now = now.plus(Duration.ofDays(1830));
+            process.upkeep().tick();
+            process.upkeep().tick();
+        }
+
+        now = now.plus(Duration.ofDays(100));
+        assertEquals(1, process.authority().trust().join().getAuthoritiesCount(), "retired CAs are not trusted");
+        List<X509Certificate> chain = Certificates.decode(process.certificates()
+                .renew(FIRST, ByteString.copyFrom(keys.getPublic().getEncoded()))
+                .join()
+                .chain());
+        assertEquals(5, chain.size());
+        assertEquals(first, chain.get(4));
+        for (int i = 0; i < 4; i++) {
+            chain.get(i).checkValidity(Date.from(now));
+            chain.get(i).verify(chain.get(i + 1).getPublicKey());
+        }
+    }
+
+    @Test
+    void anAuthorityAndAKeyFromAClockThatWasAheadDoNoHarm() throws IOException {
+        found();
+        process.upkeep().tick();
+        Instant correct = now;
+        now = now.plus(Duration.ofDays(7000));
+        process.upkeep().tick();
+        X509Certificate early = issuer();
+
+        now = correct;
+        process.upkeep().tick();
+
+        assertEquals(early, issuer());
+        assertTrue(Certificates.isValidAt(early, now));
+        assertEquals(2, process.authority().trust().join().getAuthoritiesCount());
+        assertEquals(List.of(1, 2, 3), capabilityKeys());
+    }
+
+    private X509Certificate issuer() {
+        return Der.certificate(process.authority().trust().join().getAuthorities(0));
     }
 
     private List<Integer> capabilityKeys() {

@@ -83,7 +83,7 @@ class CertificateAuthorityTest {
     void afterARotationOldAndNewProcessesTrustEachOther() throws CertificateException {
         CertificateAuthority successor = CertificateAuthority.create("s-1", now);
         List<X509Certificate> chain =
-                List.of(issue(successor, now), authority.certify(successor, now), authority.certificate());
+                List.of(issue(successor, now), authority.certify(successor), authority.certificate());
         TrustedPath.verify(chain, List.of(authority.certificate()));
         TrustedPath.verify(chain, List.of(successor.certificate()));
         TrustedPath.verify(chain, List.of(successor.certificate(), authority.certificate()));

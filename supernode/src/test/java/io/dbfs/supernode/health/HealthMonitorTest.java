@@ -21,8 +21,8 @@ class HealthMonitorTest {
 
     private final HealthMonitor monitor = new HealthMonitor(
             () -> leads
-                    ? Optional.of(
-                            new HealthSnapshot(GetStatusReply.getDefaultInstance(), now, List.of(), mutes, List.of()))
+                    ? Optional.of(new HealthSnapshot(
+                            GetStatusReply.getDefaultInstance(), now, List.of(), mutes, List.of(), List.of()))
                     : Optional.empty(),
             List.of((system, found) -> wrong.forEach(found)));
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.dbfs.machine.FeatureLevel;
+import io.dbfs.proto.CertificateRecord;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
@@ -41,6 +42,7 @@ class HealthRulesTest {
     private final GetStatusReply.Builder status = healthy();
     private final List<SlowOperation> slow = new ArrayList<>();
     private final List<RecoveryDirectory> recovered = new ArrayList<>();
+    private final List<CertificateRecord> unrenewed = new ArrayList<>();
 
     /** Three hosts with a supernode process and a node each, and a mount. */
     private static GetStatusReply.Builder healthy() {
@@ -100,7 +102,8 @@ class HealthRulesTest {
                         .addAllOperations(slow)
                         .build()),
                 List.of(),
-                recovered);
+                recovered,
+                unrenewed);
         Set<HealthCode> codes = EnumSet.noneOf(HealthCode.class);
         HealthRules.ALL.forEach(rule -> rule.check(system, finding -> {
             assertFalse(finding.subject().isEmpty() || finding.detail().isEmpty(), finding::toString);
@@ -200,6 +203,12 @@ class HealthRulesTest {
                         .getMountsBuilder(0)
                         .getProcessBuilder()
                         .setCertificateEndSeconds(NOW.plus(Duration.ofDays(13)).getEpochSecond()));
+        faults.put(
+                HealthCode.CERTIFICATE_NOT_RENEWED,
+                system -> system.unrenewed.add(CertificateRecord.newBuilder()
+                        .setRole("admin")
+                        .setName("a")
+                        .build()));
         faults.put(
                 HealthCode.DESCRIPTORS_NEARLY_OUT,
                 system -> system.node().getProcessBuilder().setOpenFiles(81).setOpenFilesMax(100));

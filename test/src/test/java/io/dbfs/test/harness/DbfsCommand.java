@@ -69,18 +69,19 @@ public final class DbfsCommand {
      */
     public static Result runAs(int user, Path run, String... arguments) {
         ProcessBuilder builder = builder(HEAP_MEGABYTES, List.of(arguments));
-        builder.command()
-                .addAll(
-                        0,
-                        List.of(
-                                "setpriv",
-                                "--reuid=" + user,
-                                "--regid=" + user,
-                                "--clear-groups",
-                                "--inh-caps=+dac_read_search",
-                                "--ambient-caps=+dac_read_search"));
+        builder.command().addAll(0, asUser(user));
         builder.environment().put("DBFS_RUN", run.toString());
         return run(builder, arguments);
+    }
+
+    static List<String> asUser(int user) {
+        return List.of(
+                "setpriv",
+                "--reuid=" + user,
+                "--regid=" + user,
+                "--clear-groups",
+                "--inh-caps=+dac_read_search",
+                "--ambient-caps=+dac_read_search");
     }
 
     /**

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 public final class NetworkHost implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
+    private static final int NOBODY = 65534;
     private static final int SERVER_HEAP_MEGABYTES = 192;
 
     /** Arguments: the host's directory and its name. /var/lib/dbfs is on disk; other changes stay in memory. */
@@ -45,6 +46,9 @@ public final class NetworkHost implements AutoCloseable {
     private final Process holder;
     /** The namespaces' first process, as this JVM sees it. */
     private final ProcessHandle first;
+
+    /** Variables for every process that is started on this host, as NAME=VALUE. */
+    private final List<String> environment = new ArrayList<>();
 
     private NetworkHost(Path directory, Process holder, ProcessHandle first) {
         this.directory = directory;
@@ -114,6 +118,30 @@ public final class NetworkHost implements AutoCloseable {
         run("ip addr add " + address + " dev eth0 && ip link set eth0 up");
     }
 
+    /** Gives the processes that are started from now on this wall clock. */
+    public void useClock(WallClock clock) {
+        clock.environment().forEach((name, value) -> environment.add(name + "=" + value));
+    }
+
+    /** Kills every process and removes the mount, as a power cut does. The host's files stay. */
+    public void powerOff() {
+        run("kill -KILL -1 2>/dev/null || true; umount -l " + mount() + " 2>/dev/null || true; rm -rf /run/dbfs");
+        Await.until(
+                "no process is left",
+                TIMEOUT,
+                () -> run("grep -ls java /proc/[0-9]*/task/*/comm || true").isBlank());
+    }
+
+    /** Starts {@code dbfs} in the foreground without waiting for it. Its output is appended to the log of this name. */
+    public void spawn(String log, String... arguments) throws IOException {
+        ProcessBuilder process = DbfsCommand.builder(SERVER_HEAP_MEGABYTES, List.of(arguments));
+        process.command().addAll(0, enter());
+        Process unused = process.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve(log + ".log").toFile()))
+                .start();
+    }
+
     /** An empty directory to mount on. */
     public Path mount() {
         return directory.resolve("mount");
@@ -140,15 +168,18 @@ public final class NetworkHost implements AutoCloseable {
         return DbfsCommand.runIn(enter(), arguments);
     }
 
+    /** As {@link #tryDbfs}, as a user whom access(2) denies root's files. It can still load the classes of the build. */
+    public DbfsCommand.Result tryDbfsAsNobody(String... arguments) {
+        List<String> enter = enter();
+        enter.addAll(DbfsCommand.asUser(NOBODY));
+        return DbfsCommand.runIn(enter, arguments);
+    }
+
     /** Starts a server on this host, which ends with it. */
     public void serve(String role, String settings) throws IOException {
         Path file = directory.resolve(role + ".yaml");
         Files.writeString(file, settings);
-        ProcessBuilder server = DbfsCommand.builder(SERVER_HEAP_MEGABYTES, List.of(role, "-c", file.toString()));
-        server.command().addAll(0, enter());
-        Process unused = server.redirectErrorStream(true)
-                .redirectOutput(directory.resolve(role + ".log").toFile())
-                .start();
+        spawn(role, role, "-c", file.toString());
     }
 
     /** A program in this host's {@link #mount}; ends with the host at the latest. */
@@ -185,7 +216,10 @@ public final class NetworkHost implements AutoCloseable {
     }
 
     private List<String> enter() {
-        return new ArrayList<>(List.of("nsenter", "--target=" + first.pid(), "--mount", "--net", "--uts", "--pid"));
+        List<String> command = new ArrayList<>(
+                List.of("nsenter", "--target=" + first.pid(), "--mount", "--net", "--uts", "--pid", "env"));
+        command.addAll(environment);
+        return command;
     }
 
     /** Ends all processes of this host; its mounts and interfaces go with them. */

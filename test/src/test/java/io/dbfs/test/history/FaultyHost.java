@@ -4,6 +4,7 @@ import io.dbfs.test.disk.DiskState;
 import io.dbfs.test.disk.MemoryDisks;
 import io.dbfs.test.harness.NetworkHost;
 import io.dbfs.test.harness.ServerProcess;
+import io.dbfs.test.harness.WallClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

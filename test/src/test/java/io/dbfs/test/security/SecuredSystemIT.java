@@ -164,11 +164,4 @@ final class SecuredSystemIT {
             assertEquals(3, refused.status(), () -> refused.out() + refused.err());
         }
     }
-
-    @Test
-    void theLastAdministratorIsRevokedOnDemandAlone() {
-        DbfsCommand.Result refused = system.dbfs("cert", "revoke", "admin/one");
-        assertEquals(1, refused.status(), refused::err);
-        assertTrue(refused.err().contains("is the last administrator"), refused::err);
-    }
 }

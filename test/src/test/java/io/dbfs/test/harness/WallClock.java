@@ -1,6 +1,5 @@
-package io.dbfs.test.history;
+package io.dbfs.test.harness;
 
-import io.dbfs.test.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,22 +8,22 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The wall clock of some processes, shifted by libfaketime. Their monotonic clock and the machine's clocks stay as they are. */
-final class WallClock {
+public final class WallClock {
     private final Path file;
 
-    WallClock(Path file) throws IOException {
+    public WallClock(Path file) throws IOException {
         this.file = file;
         setOffset(0);
     }
 
     /** Running processes follow within two seconds. */
-    void setOffset(long seconds) throws IOException {
+    public void setOffset(long seconds) throws IOException {
         Path next = Files.writeString(Path.of(file + ".next"), String.format(Locale.ROOT, "%+d%n", seconds));
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** For the processes that have this clock. */
-    Map<String, String> environment() {
+    public Map<String, String> environment() {
         return Map.of(
                 "LD_PRELOAD",
                         Shell.run(Path.of("/"), "ls /usr/lib/*/faketime/libfaketimeMT.so.1")

@@ -1,0 +1,91 @@
+package io.dbfs.client.membership;
+
+import com.google.common.util.concurrent.ListenableFuture;
+import io.dbfs.common.FsException;
+import io.dbfs.common.rpc.Channels;
+import io.dbfs.common.rpc.TransportFailures;
+import io.dbfs.common.security.Credentials;
+import io.dbfs.common.security.Role;
+import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.common.security.SystemIdentity;
+import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.proto.GetTrustReply;
+import io.dbfs.proto.GetTrustRequest;
+import io.dbfs.proto.SecurityGrpc;
+import io.grpc.Status;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/** Finds out whether certificates are the reason why the supernode seems unreachable. A failed handshake does not tell. */
+public final class CertificateDiagnosis {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private CertificateDiagnosis() {}
+
+    /** Returns one line with the cause and the remedy, or nothing if certificates are not the cause. Blocks for some seconds. */
+    public static Optional<String> explain(SecurityDirectory host, Role role, List<String> supernodes) {
+        CertificateRenewal renewal =
+                new CertificateRenewal(host, role, () -> supernodes, new SystemIdentity(), TIMEOUT);
+        try {
+            Credentials own = renewal.load();
+            List<String> rejections = new ArrayList<>();
+            if (!isAnyTrusted(own, supernodes, rejections)) {
+                return rejections.stream().findFirst();
+            }
+            return renewal.recertify().certificate().equals(own.certificate())
+                    ? Optional.empty()
+                    : Optional.of("the certificate of " + own.identity()
+                            + " was not usable and has now been renewed; run the command again");
+        } catch (IOException refused) {
+            return Optional.ofNullable(refused.getMessage());
+        } catch (FsException noLeader) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether a handshake without a client certificate succeeds with any process. Collects why others were rejected. */
+    private static boolean isAnyTrusted(Credentials own, List<String> supernodes, List<String> rejections)
+            throws IOException {
+        try (Channels channels = new Channels(TransportSecurity.anonymous(own))) {
+            Map<String, ListenableFuture<GetTrustReply>> calls = new LinkedHashMap<>();
+            for (String address : supernodes) {
+                calls.put(
+                        address,
+                        SecurityGrpc.newFutureStub(channels.control(address))
+                                .withDeadlineAfter(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+                                .getTrust(GetTrustRequest.getDefaultInstance()));
+            }
+            for (Map.Entry<String, ListenableFuture<GetTrustReply>> call : calls.entrySet()) {
+                Status status = statusOf(call.getValue());
+                if (status.getCode() == Status.Code.PERMISSION_DENIED) {
+                    return true;
+                }
+                TransportFailures.rejectedCertificate(status)
+                        .ifPresent(
+                                reason -> rejections.add(
+                                        "the server at " + call.getKey() + " is not trusted: " + reason
+                                                + "; check the address and the clocks, and use dbfs leave before joining another system"));
+            }
+            return false;
+        }
+    }
+
+    private static Status statusOf(ListenableFuture<?> call) {
+        try {
+            call.get();
+            return Status.OK;
+        } catch (ExecutionException e) {
+            return Status.fromThrowable(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Status.CANCELLED;
+        }
+    }
+}
