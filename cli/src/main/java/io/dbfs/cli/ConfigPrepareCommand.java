@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +30,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Prepares the data directory of a server for its systemd unit.",
             "Creates the directory, makes the user dbfs its owner, and allows the unit to write to it."
-                    + " This is required for data directories outside /var/lib/dbfs."
+                    + " This is required for data directories outside /var/lib/dbfs. The `backup_directory` of a supernode"
+                    + " is prepared in the same way."
         },
         footer = "dbfs config prepare /etc/dbfs/disk2.yaml")
 final class ConfigPrepareCommand implements Runnable {
@@ -66,7 +68,9 @@ final class ConfigPrepareCommand implements Runnable {
         }
         ServerUnit unit = ServerUnit.of(role, file.toAbsolutePath().normalize());
         Path data = Servers.data(role, file);
-        String dropIn = ServerUnit.dropInText(data);
+        Optional<Path> backups = Servers.separateBackups(role, file);
+        String dropIn = ServerUnit.dropInText(data)
+                + backups.map(ServerUnit::backupsLine).orElse("");
         if (!User.isRoot()) {
             throw CommandFailure.failed(
                     "only root can prepare a data directory; run: sudo dbfs config prepare " + file);
@@ -74,6 +78,10 @@ final class ConfigPrepareCommand implements Runnable {
         try {
             Files.createDirectories(data);
             requireUnusedByOthers(data);
+            if (backups.isPresent()) {
+                requireUnusedByOthers(Files.createDirectories(backups.get()));
+                UnitUser.give(backups.get());
+            }
             if (replaceLost) {
                 Servers.replaceLostSupernode(file);
             }

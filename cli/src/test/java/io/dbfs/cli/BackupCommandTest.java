@@ -12,20 +12,26 @@ import io.dbfs.files.UpdateRequest;
 import io.dbfs.services.Gateway;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.client.FilesClient;
+import io.dbfs.testing.Await;
 import io.dbfs.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -147,6 +153,30 @@ final class BackupCommandTest {
                 Set.of(run("ls", "/d", "--at", gateway).split("\n")));
         assertTrue(SystemAccess.await(() -> isLost("/d/lost"), Duration.ofMinutes(2)), "the lost file is named");
         assertTrue(chunks().containsAll(later), "chunks written after the backup are kept");
+    }
+
+    @Test
+    @Tag("slow")
+    void aSystemWithoutTlsComesBackFromAScheduledBackup() throws Exception {
+        put("first", "/d/file");
+        stop();
+        Path configuration = directory.resolve("supernode.yaml");
+        Files.writeString(configuration, "backup_interval: 1s\nbackup_keep: 100\n", StandardOpenOption.APPEND);
+        startServers();
+        Pattern first = Pattern.compile("/\\S+/backups/000001-\\S+");
+        Supplier<Matcher> listed =
+                () -> first.matcher(run("backup", "list", "--supernodes", supernode, "--timeout", "100s"));
+        Await.until("a backup is listed", () -> listed.get().find());
+        String backup = listed.get().results().findFirst().orElseThrow().group();
+        stop();
+
+        FileTrees.delete(directory.resolve("supernode/raft"));
+        FileTrees.delete(directory.resolve("supernode/state"));
+        loseAllButChunks();
+        run("backup", "restore", backup, configuration.toString(), nodeData() + ".yaml");
+        startServers();
+
+        assertEquals("first", content("/d/file"));
     }
 
     @Test

@@ -3,10 +3,13 @@ package io.dbfs.supernode;
 import io.dbfs.common.audit.AuditLog;
 import io.dbfs.common.process.ProcessProbe;
 import io.dbfs.proto.SupernodeStatus;
+import io.dbfs.supernode.backup.BackupWorker;
+import java.util.Optional;
 
 /** What this process alone knows of itself, for the health checks. Thread-safe. */
-record OwnFigures(ProcessProbe process, DiskReserve disk, AuditLog audit) {
+record OwnFigures(ProcessProbe process, DiskReserve disk, AuditLog audit, Optional<BackupWorker> backups) {
     SupernodeStatus.Builder addTo(SupernodeStatus.Builder status) {
+        backups.ifPresent(worker -> status.setScheduledBackups(worker.status()));
         return status.setProcess(process.figures())
                 .setDiskFull(disk.exhausted())
                 .setAuditLinesLost(audit.linesLost());

@@ -1,6 +1,7 @@
 package io.dbfs.supernode;
 
 import io.dbfs.common.Caller;
+import io.dbfs.supernode.backup.BackupPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -23,6 +24,7 @@ import java.util.Set;
  * @param leaseReads whether reads rely on the leader's lease, which assumes that clocks run at the same rate; otherwise each read
  *     contacts a majority
  * @param rootOwner uid and gid of the root directory, if this process creates the namespace
+ * @param backups empty if this process creates no scheduled backups
  */
 // Not grouped: one field for each configuration key.
 public record SupernodeConfig(
@@ -36,7 +38,8 @@ public record SupernodeConfig(
         Optional<Duration> clusterDeadAfter,
         long reserveBytes,
         boolean leaseReads,
-        Caller rootOwner) {
+        Caller rootOwner,
+        Optional<BackupPolicy> backups) {
     /** Tolerates delays on a loaded host, and still allows a failover within two seconds. */
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofMillis(800);
 
@@ -69,7 +72,7 @@ public record SupernodeConfig(
         }
     }
 
-    /** The defaults for one process of a group. The API listens on the address that others use. */
+    /** The defaults for one process of a group, without scheduled backups. The API listens on the address that others use. */
     public static SupernodeConfig of(SupernodeMember self, List<SupernodeMember> members, Path dataDir) {
         return new SupernodeConfig(
                 self.apiAddress(),
@@ -82,7 +85,8 @@ public record SupernodeConfig(
                 Optional.empty(),
                 DEFAULT_RESERVE_BYTES,
                 true,
-                Caller.ROOT);
+                Caller.ROOT,
+                Optional.empty());
     }
 
     /** The same with another owner of the root directory of a new namespace. */
@@ -98,7 +102,8 @@ public record SupernodeConfig(
                 clusterDeadAfter,
                 reserveBytes,
                 leaseReads,
-                owner);
+                owner,
+                backups);
     }
 
     private static void requireDistinct(List<String> addresses) {

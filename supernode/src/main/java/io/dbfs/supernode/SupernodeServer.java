@@ -18,6 +18,7 @@ import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.names.NamesMachine;
+import io.dbfs.raft.GroupNames;
 import io.dbfs.raft.StateScrub;
 import io.dbfs.raft.backup.BackupReader;
 import io.dbfs.raft.jraft.GroupConfig;
@@ -31,6 +32,7 @@ import io.dbfs.raft.rocksdb.RocksOptions;
 import io.dbfs.search.IndexKeeper;
 import io.dbfs.search.SearchService;
 import io.dbfs.supernode.authority.AuthorityFiles;
+import io.dbfs.supernode.backup.BackupWorker;
 import io.dbfs.supernode.member.GrpcMemberQuery;
 import io.dbfs.supernode.release.GrpcContentsDropper;
 import io.grpc.ServerInterceptors;
@@ -59,7 +61,7 @@ import org.slf4j.LoggerFactory;
 public final class SupernodeServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SupernodeServer.class);
     /** Of the Raft group. */
-    public static final String GROUP_ID = "supernode";
+    public static final String GROUP_ID = GroupNames.SUPERNODE;
 
     private static final String STATE_FOLDER = "state";
     private static final String RAFT_FOLDER = "raft";
@@ -119,6 +121,7 @@ public final class SupernodeServer implements AutoCloseable {
                     config::members,
                     config.joins(),
                     disk,
+                    backups(config, wire.security()),
                     config.apiBind(),
                     wire,
                     new Patience(config.sessionLease(), config.clusterDeadAfter()),
@@ -254,6 +257,17 @@ public final class SupernodeServer implements AutoCloseable {
                 fatal);
     }
 
+    private static Optional<BackupWorker> backups(SupernodeConfig config, TransportSecurity security) {
+        return config.backups()
+                .map(policy -> new BackupWorker(
+                        policy,
+                        config.self().raftAddress(),
+                        config.reserveBytes(),
+                        security,
+                        TimeSource.SYSTEM,
+                        new SplittableRandom()));
+    }
+
     private static LongSupplier usableBytes(Path directory) {
         return () -> {
             try {
@@ -291,6 +305,7 @@ public final class SupernodeServer implements AutoCloseable {
                     () -> List.of(self.get()),
                     false,
                     new DiskReserve(0, () -> Long.MAX_VALUE),
+                    Optional.empty(),
                     apiBind,
                     wire,
                     new Patience(SupernodeConfig.DEFAULT_SESSION_LEASE, Optional.empty()),
@@ -314,6 +329,7 @@ public final class SupernodeServer implements AutoCloseable {
             Supplier<List<SupernodeMember>> members,
             boolean joins,
             DiskReserve disk,
+            Optional<BackupWorker> backups,
             String apiBind,
             WireServer wire,
             Patience patience,
@@ -332,7 +348,7 @@ public final class SupernodeServer implements AutoCloseable {
                 joins,
                 new GrpcContentsDropper(channels),
                 new GrpcMemberQuery(channels),
-                new OwnFigures(new ProcessProbe(wire.security(), InstantSource.system()), disk, auditLog),
+                new OwnFigures(new ProcessProbe(wire.security(), InstantSource.system()), disk, auditLog, backups),
                 patience,
                 rootOwner,
                 wire.security(),
@@ -371,7 +387,12 @@ public final class SupernodeServer implements AutoCloseable {
         resources.measure(supernode::describe);
         resources.measure(index::describe);
         index.start();
+        backups.ifPresent(worker -> {
+            resources.add(worker).start(supernode::addresses);
+            resources.measure(worker::describe);
+        });
         CompletableFuture<Void> unused = supernode.removed().thenRun(() -> {
+            backups.ifPresent(BackupWorker::close);
             index.close();
             group.close();
         });

@@ -67,7 +67,8 @@ final class SupernodeGroup implements AutoCloseable {
                 Optional.empty(),
                 SupernodeConfig.DEFAULT_RESERVE_BYTES,
                 true,
-                Caller.ROOT);
+                Caller.ROOT,
+                Optional.empty());
         SupernodeServer server = SupernodeServer.start(config, TransportSecurity.off(), Optional.of(security(index)));
         started.add(server);
         return server;

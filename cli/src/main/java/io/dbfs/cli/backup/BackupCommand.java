@@ -12,12 +12,17 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "backup",
         description = {
-            "Creates, verifies and restores metadata backups.",
+            "Creates, lists, verifies and restores metadata backups.",
             "A backup contains the namespace and the locations of file data. It does not contain the"
                     + " file data itself."
         },
         footer = "dbfs backup create /backup/monday",
-        subcommands = {BackupCreateCommand.class, BackupVerifyCommand.class, BackupRestoreCommand.class})
+        subcommands = {
+            BackupCreateCommand.class,
+            BackupListCommand.class,
+            BackupVerifyCommand.class,
+            BackupRestoreCommand.class
+        })
 public final class BackupCommand implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -28,6 +33,6 @@ public final class BackupCommand implements Runnable {
     @Override
     public void run() {
         Logs.ofTool(common);
-        throw new ParameterException(spec.commandLine(), "a command is missing: create, verify or restore");
+        throw new ParameterException(spec.commandLine(), "a command is missing: create, list, verify or restore");
     }
 }

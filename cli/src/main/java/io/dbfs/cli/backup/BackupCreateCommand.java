@@ -8,6 +8,7 @@ import io.dbfs.cli.system.SystemOptions;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.file.FileTrees;
 import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.raft.backup.BackupDownload;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
@@ -58,7 +59,11 @@ public final class BackupCreateCommand implements Callable<Integer> {
         BackupSummary summary;
         try (SystemAccess access = SystemAccess.toAuthority(system)) {
             try (ItemProgress progress = ItemProgress.start("records", 0, err)) {
-                BackupDownload.to(unfinished, access, Instant.now(), progress);
+                BackupDownload.to(
+                        unfinished,
+                        new CommandBackupSource(access),
+                        Instant.now(),
+                        page -> progress.add(page.getRecordsCount()));
             }
             summary = BackupSummary.of(unfinished, err);
             DurableFiles.sync(unfinished);

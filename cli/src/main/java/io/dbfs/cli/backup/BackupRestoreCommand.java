@@ -36,7 +36,10 @@ public final class BackupRestoreCommand implements Callable<Integer> {
     @Mixin
     private CommonOptions common;
 
-    @Parameters(index = "0", paramLabel = "BACKUP", description = "A directory written by `dbfs backup create`.")
+    @Parameters(
+            index = "0",
+            paramLabel = "BACKUP",
+            description = "A scheduled backup, or a directory written by `dbfs backup create`.")
     private Path backup;
 
     @Parameters(

@@ -27,7 +27,9 @@ public final class BackupVerifyCommand implements Callable<Integer> {
     @Mixin
     private CommonOptions common;
 
-    @Parameters(paramLabel = "BACKUP", description = "A directory written by `dbfs backup create`.")
+    @Parameters(
+            paramLabel = "BACKUP",
+            description = "A scheduled backup, or a directory written by `dbfs backup create`.")
     private Path backup;
 
     @Option(names = "--json", description = "Print the output as JSON.")

@@ -18,11 +18,13 @@ import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.GatewayServices;
 import io.dbfs.supernode.SupernodeConfig;
 import io.dbfs.supernode.SupernodeServer;
+import io.dbfs.supernode.backup.BackupPolicy;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -59,6 +61,15 @@ public final class Servers {
         return role.equals(SupernodeSettings.SCHEMA.role())
                 ? SupernodeSettings.read(file).dataDir()
                 : NodeSettings.read(file).dataDirectory();
+    }
+
+    /** Returns the directory of a server's scheduled backups, if it is outside the data directory. */
+    public static Optional<Path> separateBackups(String role, Path file) {
+        if (!role.equals(SupernodeSettings.SCHEMA.role())) {
+            return Optional.empty();
+        }
+        SupernodeConfig config = SupernodeSettings.read(file);
+        return config.backups().map(BackupPolicy::directory).filter(path -> !path.startsWith(config.dataDir()));
     }
 
     /**

@@ -12,6 +12,7 @@ import io.dbfs.common.metrics.http.MetricsEndpoint;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.supernode.SupernodeConfig;
 import io.dbfs.supernode.SupernodeMember;
+import io.dbfs.supernode.backup.BackupPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -77,6 +78,30 @@ public final class SupernodeSettings {
             "lease",
             "How the leader keeps reads consistent. With `lease`, it relies on its leader lease, which"
                     + " assumes that clocks run at the same rate. With `quorum`, a quorum confirms each read.");
+    static final Setting<Boolean> BACKUP = Setting.of(
+            "backup", SettingType.flag(), "true", "Whether this process creates scheduled metadata backups.");
+    static final Setting<Duration> BACKUP_INTERVAL = Setting.of(
+            "backup_interval",
+            SettingType.duration("1s", "30d"),
+            Quantities.text(BackupPolicy.DEFAULT_INTERVAL),
+            "The time between two scheduled backups.");
+    static final Setting<Integer> BACKUP_KEEP = Setting.of(
+            "backup_keep",
+            SettingType.integer(1, BackupPolicy.KEEP_MAX),
+            Integer.toString(BackupPolicy.DEFAULT_KEEP),
+            "The number of scheduled backups to keep. Fewer are kept if they exceed `backup_space`.");
+    static final Setting<Optional<Long>> BACKUP_SPACE = Setting.of(
+            "backup_space",
+            SettingType.optional(SettingType.size("1MiB", "1PiB")),
+            "",
+            "The maximum total size of the scheduled backups, including the one being written. Defaults to 20 % of"
+                    + " their disk.");
+    static final Setting<Optional<Path>> BACKUP_DIRECTORY = Setting.of(
+            "backup_directory",
+            SettingType.optional(SettingType.absolutePath()),
+            "",
+            "A directory outside `data` for the scheduled backups of this process alone. If empty, they are stored in"
+                    + " the subdirectory `backups` of `data`.");
     public static final Setting<Optional<String>> CONSOLE = Setting.of(
             "console",
             SettingType.optional(SettingType.hostPort()),
@@ -98,6 +123,11 @@ public final class SupernodeSettings {
                     CLUSTER_DEAD_AFTER,
                     RESERVE,
                     READS,
+                    BACKUP,
+                    BACKUP_INTERVAL,
+                    BACKUP_KEEP,
+                    BACKUP_SPACE,
+                    BACKUP_DIRECTORY,
                     CONSOLE,
                     SecurityDirectory.SETTING,
                     MetricsEndpoint.SETTING,
@@ -142,7 +172,24 @@ public final class SupernodeSettings {
                 settings.get(RESERVE),
                 settings.get(READS).equals("lease"),
                 // Not the service's own user, who should not own any files.
-                Caller.ROOT);
+                Caller.ROOT,
+                backups(settings));
+    }
+
+    private static Optional<BackupPolicy> backups(Settings settings) {
+        Path data = settings.get(DATA);
+        Path standard = data.resolve(BackupPolicy.FOLDER);
+        Path directory = settings.get(BACKUP_DIRECTORY).orElse(standard);
+        if (!directory.equals(standard) && (directory.startsWith(data) || data.startsWith(directory))) {
+            throw settings.refuse(BACKUP_DIRECTORY, "a directory that neither contains " + data + " nor is inside it");
+        }
+        return settings.get(BACKUP)
+                ? Optional.of(new BackupPolicy(
+                        directory,
+                        settings.get(BACKUP_INTERVAL),
+                        settings.get(BACKUP_KEEP),
+                        settings.get(BACKUP_SPACE)))
+                : Optional.empty();
     }
 
     private static SupernodeMember member(ServerAddress address) {

@@ -83,14 +83,28 @@ public record ServerUnit(String name) {
      * @throws CommandFailure if the directory is hidden from the unit
      */
     public static String dropInText(Path data) {
-        if (HIDDEN.stream().anyMatch(data::startsWith)) {
-            throw CommandFailure.usage("data: " + data
-                    + ": not accessible to the systemd unit (expected: a directory outside "
-                    + String.join(", ", HIDDEN.stream().map(Path::toString).toList()) + ")");
-        }
+        requireVisible("data", data);
         String path = quoted(data.toString());
         return "# Written by \"dbfs config prepare\".\n[Unit]\nRequiresMountsFor=" + path
                 + "\n\n[Service]\nReadWritePaths=" + path + "\n";
+    }
+
+    /**
+     * Returns a line to append to {@link #dropInText} that lets the unit write backups. The unit also starts without that directory.
+     *
+     * @throws CommandFailure if the directory is hidden from the unit
+     */
+    public static String backupsLine(Path backups) {
+        requireVisible("backup_directory", backups);
+        return "ReadWritePaths=" + quoted("-" + backups) + "\n";
+    }
+
+    private static void requireVisible(String key, Path directory) {
+        if (HIDDEN.stream().anyMatch(directory::startsWith)) {
+            throw CommandFailure.usage(key + ": " + directory
+                    + ": not accessible to the systemd unit (expected: a directory outside "
+                    + String.join(", ", HIDDEN.stream().map(Path::toString).toList()) + ")");
+        }
     }
 
     /** Quoted for systemd (systemd.syntax(7)), with escaped percent signs, which start specifiers. */

@@ -46,11 +46,16 @@ public final class StatusMerge {
                     .filter(same -> same.getAddress().equals(address)
                             && same.getReplica().getState() != ReplicaState.REPLICA_STATE_UNSPECIFIED)
                     .findFirst()
-                    .ifPresent(own -> one.setReplica(own.getReplica())
-                            .setVersion(own.getVersion())
-                            .setKnownLevel(own.getKnownLevel()));
+                    .ifPresent(own -> addOwn(one, own));
             merged.addSupernodes(one);
         }
         return merged.build();
+    }
+
+    private static void addOwn(SupernodeStatus.Builder merged, SupernodeStatus own) {
+        merged.setReplica(own.getReplica()).setVersion(own.getVersion()).setKnownLevel(own.getKnownLevel());
+        if (own.hasScheduledBackups()) {
+            merged.setScheduledBackups(own.getScheduledBackups());
+        }
     }
 }

@@ -35,6 +35,12 @@ class ServerUnitTest {
     }
 
     @Test
+    void theUnitMayWriteBackupsAndStartsWithoutTheirDirectory() {
+        assertEquals("ReadWritePaths=\"-/srv/backups\"\n", ServerUnit.backupsLine(Path.of("/srv/backups")));
+        assertThrows(CommandFailure.class, () -> ServerUnit.backupsLine(Path.of("/home/me/backups")));
+    }
+
+    @Test
     void aDirectoryThatTheUnitCannotSeeIsRefused() {
         CommandFailure refused =
                 assertThrows(CommandFailure.class, () -> ServerUnit.dropInText(Path.of("/home/me/disk2")));

@@ -21,6 +21,7 @@ import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.common.wire.WireServer;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.ReplicatedGroup.Member;
+import io.dbfs.raft.GroupNames;
 import io.dbfs.raft.backup.BackupReader;
 import io.dbfs.raft.jraft.GroupConfig;
 import io.dbfs.raft.jraft.JRaftGroups;
@@ -292,7 +293,7 @@ public final class NodeServer implements AutoCloseable {
 
     /** Of the Raft group of a cluster. */
     public static String groupId(String cluster) {
-        return "cluster-" + cluster;
+        return GroupNames.ofCluster(cluster);
     }
 
     private static long usableBytes(DataDirectory directory) {

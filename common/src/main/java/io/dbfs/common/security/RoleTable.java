@@ -93,8 +93,9 @@ public final class RoleTable {
                     // Nodes of a mirror copy what has changed in the other cluster.
                     row("ChangeLog/Follow", SUPERNODE, GATEWAY, NODE),
                     row("ChangeLog/Pin", SUPERNODE, GATEWAY),
-                    row("Backup/OpenState", ADMIN),
-                    row("Backup/ReadState", ADMIN),
+                    // Supernode processes create the scheduled backups.
+                    row("Backup/OpenState", SUPERNODE, ADMIN),
+                    row("Backup/ReadState", SUPERNODE, ADMIN),
                     row("ChangeLog/DescribeLog", SUPERNODE, GATEWAY, NODE),
                     row("SearchIndex/Find", GATEWAY),
                     row("SearchIndex/DescribeIndex", GATEWAY),

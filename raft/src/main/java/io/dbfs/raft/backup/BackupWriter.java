@@ -4,6 +4,7 @@ import io.dbfs.proto.BackupFrame;
 import io.dbfs.proto.BackupHeader;
 import io.dbfs.proto.BackupTrailer;
 import io.dbfs.proto.StateRecords;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -12,9 +13,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /** Writes the state of one group to a file that only its owner can read: it has hashes of tokens, and encrypted keys. Not thread-safe. */
-public final class BackupWriter implements AutoCloseable {
+public final class BackupWriter implements Closeable {
+    /** Syncing a large file only at its end could stall a Raft log on the same disk for seconds. */
+    private static final long UNSYNCED_BYTES_MAX = 16 << 20;
+
     private final FileChannel out;
     private long records;
+    private long syncedBytes;
 
     private BackupWriter(FileChannel out) {
         this.out = out;
@@ -40,6 +45,10 @@ public final class BackupWriter implements AutoCloseable {
     public void add(StateRecords added) throws IOException {
         BackupFile.write(out, BackupFrame.newBuilder().setRecords(added).build());
         records += added.getRecordsCount();
+        if (out.position() - syncedBytes >= UNSYNCED_BYTES_MAX) {
+            out.force(false);
+            syncedBytes = out.position();
+        }
     }
 
     /** Completes the file, and makes it durable. */

@@ -196,6 +196,11 @@ public enum HealthCode {
             Duration.ZERO,
             "a supernode process is out of disk space; files cannot be created while it is the leader",
             "free some space on the disk that holds its data directory"),
+    BACKUP_OVERDUE(
+            Severity.SEVERITY_WARNING,
+            Duration.ofMinutes(15),
+            "the scheduled backups of a supernode process are failing, or the newest is older than twice `backup_interval`",
+            "correct the reported cause, and the backup is retried within an hour; see: dbfs backup list"),
     SYSTEM_MISMATCH(
             Severity.SEVERITY_ERROR,
             Duration.ZERO,

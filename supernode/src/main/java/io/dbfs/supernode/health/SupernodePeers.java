@@ -62,15 +62,20 @@ public final class SupernodePeers {
     /** Adds to another process's status what it has answered last, or that it does not answer. */
     SupernodeStatus complete(SupernodeStatus supernode) {
         SupernodeStatus answer = answers.get(supernode.getAddress());
-        return answer == null
-                ? supernode
-                : supernode.toBuilder()
-                        .setReplica(answer.getReplica())
-                        .setVersion(answer.getVersion())
-                        .setKnownLevel(answer.getKnownLevel())
-                        .setProcess(answer.getProcess())
-                        .setDiskFull(answer.getDiskFull())
-                        .setAuditLinesLost(answer.getAuditLinesLost())
-                        .build();
+        if (answer == null) {
+            return supernode;
+        }
+        SupernodeStatus.Builder completed = supernode.toBuilder();
+        if (answer.hasScheduledBackups()) {
+            completed.setScheduledBackups(answer.getScheduledBackups());
+        }
+        return completed
+                .setReplica(answer.getReplica())
+                .setVersion(answer.getVersion())
+                .setKnownLevel(answer.getKnownLevel())
+                .setProcess(answer.getProcess())
+                .setDiskFull(answer.getDiskFull())
+                .setAuditLinesLost(answer.getAuditLinesLost())
+                .build();
     }
 }

@@ -1,12 +1,15 @@
 package io.dbfs.supernode.health;
 
+import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ForeignPeer;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ReplicaStatus;
+import io.dbfs.proto.ScheduledBackupStatus;
 import io.dbfs.proto.SupernodeStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -33,6 +36,9 @@ final class SupernodeRules {
             if (supernode.getDiskFull()) {
                 found.accept(new Finding(HealthCode.SUPERNODE_DISK_FULL, subject, "only the reserve is left"));
             }
+            if (supernode.hasScheduledBackups()) {
+                backups(supernode.getScheduledBackups(), subject, found);
+            }
             if (supernode.getAuditLinesLost() > 0) {
                 found.accept(new Finding(
                         HealthCode.AUDIT_LOG_INCOMPLETE,
@@ -53,6 +59,16 @@ final class SupernodeRules {
                     replica(node.getReplica(), "node " + node.getName(), found);
                 }
             }
+        }
+    }
+
+    private static void backups(ScheduledBackupStatus backups, String subject, Consumer<Finding> found) {
+        boolean failing = !backups.getFailure().isEmpty();
+        if (failing || backups.getAgeMillis() > 2 * backups.getIntervalMillis()) {
+            String age = Quantities.describeTime(Duration.ofMillis(backups.getAgeMillis()));
+            String newest = backups.getBackupsCount() == 0 ? "no backup yet" : "the newest backup is " + age + " old";
+            found.accept(new Finding(
+                    HealthCode.BACKUP_OVERDUE, subject, newest + (failing ? "; " + backups.getFailure() : "")));
         }
     }
 

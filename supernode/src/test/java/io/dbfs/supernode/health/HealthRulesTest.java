@@ -18,6 +18,7 @@ import io.dbfs.proto.Protection;
 import io.dbfs.proto.RecoveryDirectory;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ReplicaStatus;
+import io.dbfs.proto.ScheduledBackupStatus;
 import io.dbfs.proto.SlowMount;
 import io.dbfs.proto.SlowOperation;
 import io.dbfs.proto.SupernodeStatus;
@@ -245,6 +246,7 @@ class HealthRulesTest {
         faults.put(
                 HealthCode.AUDIT_LOG_INCOMPLETE,
                 system -> system.status.getSupernodesBuilder(2).setAuditLinesLost(1));
+        faults.put(HealthCode.BACKUP_OVERDUE, system -> system.backups().setAgeMillis(49 * HOUR));
         faults.put(
                 HealthCode.SYSTEM_MISMATCH,
                 system -> system.status.addForeignPeersBuilder().setHost("b").setDetail("another system"));
@@ -267,6 +269,17 @@ class HealthRulesTest {
             HealthRulesTest system = new HealthRulesTest();
             system.finds(code, () -> fault.accept(system));
         });
+    }
+
+    private ScheduledBackupStatus.Builder backups() {
+        return status.getSupernodesBuilder(2).getScheduledBackupsBuilder().setIntervalMillis(24 * HOUR);
+    }
+
+    @Test
+    void aBackupThatIsLateIsReportedOnlyIfItFails() {
+        backups().setAgeMillis(25 * HOUR);
+        assertEquals(Set.of(), find());
+        finds(HealthCode.BACKUP_OVERDUE, () -> backups().setFailure("cluster first has no leader"));
     }
 
     /** One without a vote. */

@@ -109,6 +109,7 @@ final class JsonFacts {
         add("policy show", "/docs", null);
         Path backup = system.directory().resolve("backup");
         system.output("backup create " + backup);
+        add("backup list", "", null);
         add("backup verify", backup.toString(), null);
     }
 

@@ -1,0 +1,78 @@
+package io.dbfs.raft.backup;
+
+import com.google.common.io.Closer;
+import io.dbfs.proto.BackupHeader;
+import io.dbfs.proto.StateRecords;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Copies the state of all groups of a running system to files, with one page of about 1 MiB in memory at a time. */
+public final class BackupDownload {
+    private BackupDownload() {}
+
+    /** Sees each page before it is written. */
+    @FunctionalInterface
+    public interface PageListener {
+        /** An exception aborts the backup. */
+        void beforeWrite(StateRecords page) throws IOException;
+    }
+
+    /**
+     * Writes the files of a backup. After a failure it closes the views, because an unread view of the namespace delays the release of
+     * deleted files.
+     *
+     * @param directory exists, and is empty
+     * @param now the backup's time
+     */
+    public static void to(Path directory, BackupSource source, Instant now, PageListener listener) throws IOException {
+        try (Closer opened = Closer.create()) {
+            List<GroupState> groups = new ArrayList<>();
+            // Names first, and nothing read before all are open: until then, no contents of deleted files are dropped.
+            groups.add(open(source.supernode(), opened));
+            for (BackupSource.Group cluster : source.clusters()) {
+                groups.add(open(cluster, opened));
+            }
+            BackupHeader header = BackupHeader.newBuilder()
+                    .setSystemId(source.systemId())
+                    .setTimeNanos(TimeUnit.SECONDS.toNanos(now.getEpochSecond()) + now.getNano())
+                    .addAllGroups(groups.stream().map(GroupState::group).toList())
+                    .build();
+            List<BackupWriter> files = new ArrayList<>();
+            for (GroupState group : groups) {
+                files.add(opened.register(BackupWriter.create(
+                        directory,
+                        header.toBuilder()
+                                .setGroup(group.group())
+                                .setOrigin(group.origin())
+                                .build())));
+            }
+            copy(groups, files, listener);
+        }
+    }
+
+    private static GroupState open(BackupSource.Group group, Closer opened) {
+        return opened.register(new GroupState(group));
+    }
+
+    /** In turn: a view is closed when nothing is read from it for a minute. */
+    private static void copy(List<GroupState> groups, List<BackupWriter> files, PageListener listener)
+            throws IOException {
+        while (!groups.stream().allMatch(GroupState::isComplete)) {
+            for (int i = 0; i < groups.size(); i++) {
+                if (groups.get(i).isComplete()) {
+                    continue;
+                }
+                StateRecords records = groups.get(i).next();
+                listener.beforeWrite(records);
+                files.get(i).add(records);
+                if (groups.get(i).isComplete()) {
+                    files.get(i).finish();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.dbfs.raft.backup;
+
+import io.dbfs.proto.Refusal;
+import io.grpc.MethodDescriptor;
+import java.util.List;
+import java.util.function.Function;
+
+/** A running system that is being backed up. Methods block, and throw an unchecked exception if a leader is unavailable. */
+public interface BackupSource {
+    /** Returns the group that stores the namespace. */
+    Group supernode();
+
+    /** Returns the clusters to back up, from a status that is read after this method was called. */
+    List<Group> clusters();
+
+    /** Returns the system's ID, or an empty string if it has none yet. */
+    String systemId();
+
+    /** A Raft group, by its name, and the way to its leader. */
+    record Group(String name, Leader leader) {}
+
+    /** Calls the leader of one group. */
+    interface Leader {
+        /** Returns a reply that has no refusal, or throws. */
+        <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Function<A, Refusal> refusalOf);
+    }
+}

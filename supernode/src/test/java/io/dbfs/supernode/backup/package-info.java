@@ -1,0 +1,4 @@
+@NullMarked
+package io.dbfs.supernode.backup;
+
+import org.jspecify.annotations.NullMarked;
