@@ -14,6 +14,8 @@ public final class TestPorts {
     private static final int RANGE_SIZE = 1_200;
     private static final int FIRST = 10_000 + Integer.getInteger("dbfs.test.fork", 0) % RANGES * RANGE_SIZE;
 
+    private static final String LOOPBACK = Boolean.getBoolean("dbfs.test.ipv6") ? "[::1]" : "127.0.0.1";
+
     /** Starting at the process id separates runs that share a network namespace. */
     private static long position = ProcessHandle.current().pid();
 
@@ -34,9 +36,9 @@ public final class TestPorts {
         throw new IOException("no free port between " + FIRST + " and " + (FIRST + RANGE_SIZE - 1));
     }
 
-    /** Returns the loopback address with the {@link #next} port, as HOST:PORT. */
+    /** Returns the loopback address with the {@link #next} port, as HOST:PORT. It is [::1] with {@code -Ddbfs.test.ipv6=true}. */
     public static String nextLoopback() throws IOException {
-        return "127.0.0.1:" + next();
+        return LOOPBACK + ":" + next();
     }
 
     private static boolean isFree(int port) {

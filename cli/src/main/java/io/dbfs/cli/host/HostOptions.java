@@ -5,6 +5,7 @@ import io.dbfs.common.rpc.HostPort;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.User;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -76,15 +77,20 @@ final class HostOptions {
         }
         return new HostPlan(
                 called,
-                Optional.ofNullable(address).orElseGet(HostOptions::ownAddress),
+                Optional.ofNullable(address).map(HostOptions::withoutBrackets).orElseGet(HostOptions::ownAddress),
                 port,
                 config.toAbsolutePath().normalize(),
                 data.toAbsolutePath().normalize());
     }
 
     private boolean isHost(String text) {
-        String host = text.replaceFirst("^\\[(.*)]$", "$1");
-        return !host.isEmpty() && new HostPort(host, port).hasValidHost();
+        String host = withoutBrackets(text);
+        // The zone of a link-local address, as in fe80::1%eth0, means nothing on other hosts.
+        return !host.isEmpty() && !host.contains("%") && new HostPort(host, port).hasValidHost();
+    }
+
+    private static String withoutBrackets(String host) {
+        return host.replaceFirst("^\\[(.*)]$", "$1");
     }
 
     boolean starts() {
@@ -95,7 +101,7 @@ final class HostOptions {
     private static String ownAddress() {
         try {
             InetAddress own = InetAddress.getLocalHost();
-            if (!own.isLoopbackAddress()) {
+            if (own instanceof Inet4Address && !own.isLoopbackAddress()) {
                 return own.getHostAddress();
             }
         } catch (UnknownHostException e) {

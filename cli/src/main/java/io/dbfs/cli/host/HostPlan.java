@@ -1,5 +1,6 @@
 package io.dbfs.cli.host;
 
+import io.dbfs.common.config.YamlAddresses;
 import io.dbfs.common.rpc.HostPort;
 import io.dbfs.common.security.SecurityDirectory;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ record HostPlan(String name, String address, int port, Path config, Path data) {
                 data: %s
                 security: %s
                 """.formatted(
-                                supernode(),
+                                YamlAddresses.value(supernode()),
                                 anyAddress(port),
                                 data.resolve("supernode"),
                                 security().path())
@@ -68,18 +69,18 @@ record HostPlan(String name, String address, int port, Path config, Path data) {
                 name: %s
                 address: %s
                 listen: %s
-                supernodes: [%s]
+                supernodes: %s
                 data: %s
                 security: %s
                 """.formatted(
                                 CLUSTER,
                                 name,
-                                node(),
+                                YamlAddresses.value(node()),
                                 anyAddress(port + NODE_OFFSET),
-                                String.join(", ", supernodes),
+                                YamlAddresses.list(supernodes),
                                 data.resolve("disk1"),
                                 security().path())
-                + (founds ? "members: [" + node() + "]\n" : "");
+                + (founds ? "members: " + YamlAddresses.list(List.of(node())) + "\n" : "");
     }
 
     String clientText(List<String> supernodes) {
@@ -89,9 +90,9 @@ record HostPlan(String name, String address, int port, Path config, Path data) {
     /** What a host's commands need to find a system. */
     static String clientText(List<String> supernodes, SecurityDirectory certificates) {
         return """
-                supernodes: [%s]
+                supernodes: %s
                 security: %s
-                """.formatted(String.join(", ", supernodes), certificates.path());
+                """.formatted(YamlAddresses.list(supernodes), certificates.path());
     }
 
     /** An address given as a name may lead to a loopback address on this host. */

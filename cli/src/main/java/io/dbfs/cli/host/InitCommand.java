@@ -6,6 +6,7 @@ import io.dbfs.cli.system.HostCertificate;
 import io.dbfs.cli.system.Launcher;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.Role;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.supernode.authority.NewSystem;
 import java.io.IOException;
@@ -86,10 +87,11 @@ public final class InitCommand implements Runnable {
             out.println();
             out.println("To add a host that stores and mounts files, run this on it within an hour:");
             out.println("  " + command
-                    + tokens.create(List.of(Role.NODE, Role.GATEWAY, Role.MOUNT))
-                            .getToken());
+                    + Quoting.name(tokens.create(List.of(Role.NODE, Role.GATEWAY, Role.MOUNT))
+                            .getToken()));
             out.println("To add a host that only mounts:");
-            out.println("  " + command + tokens.create(List.of(Role.MOUNT)).getToken());
+            out.println("  " + command
+                    + Quoting.name(tokens.create(List.of(Role.MOUNT)).getToken()));
             out.println("To add more hosts: " + Launcher.command() + " token create --role node,mount");
             out.println("Storing files requires two storage nodes. Then mount on each host: " + Launcher.command()
                     + " mount /mnt/dbfs --daemon");

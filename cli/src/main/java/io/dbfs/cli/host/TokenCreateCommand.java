@@ -9,6 +9,7 @@ import io.dbfs.cli.system.SystemOptions;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.CreateTokenReply;
 import io.dbfs.proto.CreateTokenRequest;
@@ -131,6 +132,6 @@ final class TokenCreateCommand implements Runnable {
         out.println("Token " + made.getInfo().getId() + " for "
                 + String.join(", ", made.getInfo().getRolesList()) + ", valid until "
                 + HostViews.time(made.getInfo().getExpires()) + ". On the host that joins:");
-        out.println("  " + Launcher.command() + " join " + made.getToken());
+        out.println("  " + Launcher.command() + " join " + Quoting.name(made.getToken()));
     }
 }

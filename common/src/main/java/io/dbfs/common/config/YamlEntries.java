@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -21,6 +23,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /** Reads a flat YAML mapping, keeping the line of each key for messages. */
 final class YamlEntries {
     private static final long FILE_BYTES_MAX = 1 << 20;
+    private static final Pattern UNQUOTED_IPV6 = Pattern.compile("(?<![\"'])\\[[0-9A-Fa-f:.]+]:[0-9]");
 
     private YamlEntries() {}
 
@@ -58,7 +61,7 @@ final class YamlEntries {
         } catch (MarkedYamlEngineException e) {
             String line =
                     e.getProblemMark().map(mark -> ":" + (mark.getLine() + 1)).orElse("");
-            throw new ConfigException(file + line + ": " + e.getProblem() + " (expected: YAML)");
+            throw new ConfigException(file + line + ": " + e.getProblem() + " (expected: YAML" + hint(text) + ")");
         } catch (YamlEngineException e) {
             String firstLine =
                     String.valueOf(e.getMessage()).lines().findFirst().orElse("unreadable");
@@ -82,7 +85,12 @@ final class YamlEntries {
                     .collect(Collectors.joining(","));
             return new Entry(place, key.getValue(), items, true);
         }
-        throw new ConfigException(place + ": " + key.getValue() + ": nested (expected: a value or a list of values)");
+        throw new ConfigException(place + ": " + key.getValue() + ": nested (expected: a value or a list of values"
+                + hint(valueNode.getStartMark().map(Mark::createSnippet).orElse("")) + ")");
+    }
+
+    private static String hint(String text) {
+        return UNQUOTED_IPV6.matcher(text).find() ? "; put each IPv6 address in quotes, as in \"[::1]:7400\"" : "";
     }
 
     private static String place(Path file, Node node) {

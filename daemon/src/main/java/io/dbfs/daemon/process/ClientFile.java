@@ -1,6 +1,7 @@
 package io.dbfs.daemon.process;
 
 import io.dbfs.common.SupernodeAddresses;
+import io.dbfs.common.config.YamlAddresses;
 import io.dbfs.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ public final class ClientFile {
 
     private static void write(Path file, List<String> addresses) throws IOException {
         String text = Files.readString(file);
-        String line = "supernodes: [" + String.join(", ", addresses) + "]";
+        String line = "supernodes: " + YamlAddresses.list(addresses);
         String changed = SUPERNODES.matcher(text).replaceFirst(Matcher.quoteReplacement(line));
         if (!changed.equals(text)) {
             Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);

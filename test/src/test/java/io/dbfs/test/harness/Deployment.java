@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.JsonParser;
 import io.dbfs.cli.Dbfs;
+import io.dbfs.common.config.YamlAddresses;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
@@ -139,7 +140,7 @@ public final class Deployment implements AutoCloseable {
 
     /** Lines of a server's configuration that are not about its role. */
     private String common() throws IOException {
-        return security.isEmpty() ? "" : security + "\nmetrics: " + nextMetrics();
+        return security.isEmpty() ? "" : security + "\nmetrics: " + YamlAddresses.value(nextMetrics());
     }
 
     private static Deployment started(Deployment deployment) {
@@ -232,10 +233,11 @@ public final class Deployment implements AutoCloseable {
         Files.writeString(config, """
                 role: gateway
                 address: %s
-                supernodes: [%s]
+                supernodes: %s
                 %s
                 %s
-                """.formatted(address, addresses(), security, String.join("\n", settings)));
+                """.formatted(
+                        YamlAddresses.value(address), addressList(), security, String.join("\n", settings)));
         return new GatewayProcess(address, server(name, "gateway", config));
     }
 
@@ -245,7 +247,7 @@ public final class Deployment implements AutoCloseable {
         Path home = directory.resolve("csi-home");
         Files.writeString(
                 Files.createDirectories(home.resolve(".config/dbfs")).resolve("client.yaml"),
-                "supernodes: [" + addresses() + "]\n" + security + "\n");
+                "supernodes: " + addressList() + "\n" + security + "\n");
         List<String> flags = new ArrayList<>(SharedClasses.flags());
         flags.add("-Duser.home=" + home);
         List<String> arguments = List.of(
@@ -436,6 +438,10 @@ public final class Deployment implements AutoCloseable {
         return supernodes.stream().map(Server::api).collect(Collectors.joining(","));
     }
 
+    private String addressList() {
+        return YamlAddresses.list(supernodeAddresses());
+    }
+
     private List<Server> supernodes(int count) throws IOException {
         List<String> apis = loopback(count);
         List<String> rafts = loopback(count);
@@ -454,10 +460,10 @@ public final class Deployment implements AutoCloseable {
                         %s
                         %s
                         """.formatted(
-                            member(apis.get(i), rafts.get(i)),
-                            directory.resolve(name),
-                            members,
-                            common() + (i == 0 && !console.isEmpty() ? "\nconsole: " + console : "")));
+                    member(apis.get(i), rafts.get(i)),
+                    directory.resolve(name),
+                    members,
+                    common() + (i == 0 && !console.isEmpty() ? "\nconsole: " + YamlAddresses.value(console) : "")));
             result.add(new Server(apis.get(i), server(name, "supernode", config)));
         }
         return result;
@@ -478,7 +484,7 @@ public final class Deployment implements AutoCloseable {
                 cluster: %s
                 name: %s
                 address: %s
-                supernodes: [%s]
+                supernodes: %s
                 data: %s
                 members:
                 %s
@@ -487,7 +493,7 @@ public final class Deployment implements AutoCloseable {
                             cluster,
                             name,
                             member(apis.get(i), rafts.get(i)),
-                            addresses(),
+                            addressList(),
                             directory.resolve(name),
                             members,
                             common()));
@@ -497,7 +503,7 @@ public final class Deployment implements AutoCloseable {
     }
 
     private static String member(String api, String raft) {
-        return api + "/" + raft.substring(raft.lastIndexOf(':') + 1);
+        return YamlAddresses.value(api + "/" + raft.substring(raft.lastIndexOf(':') + 1));
     }
 
     private static List<String> loopback(int count) throws IOException {

@@ -9,15 +9,31 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Hosts on one switch, with addresses 10.77.0.1 and so on. */
+/** Hosts on one switch, with addresses 10.77.0.1 and so on, or with IPv6 addresses only. */
 public final class HostNetwork implements AutoCloseable {
     private static final Duration READY = Duration.ofMinutes(3);
-    private static final Pattern TOKEN = Pattern.compile("DBFS1-\\S+");
+    private static final Pattern TOKEN = Pattern.compile("DBFS1-[^\\s']+");
 
     private final List<NetworkHost> everything = new ArrayList<>();
+    /** Formats a host's number as its address with the length of the prefix. */
+    private final IntFunction<String> addresses;
+
+    public HostNetwork() {
+        this(number -> "10.77.0." + number + "/24");
+    }
+
+    private HostNetwork(IntFunction<String> addresses) {
+        this.addresses = addresses;
+    }
+
+    /** Returns a network whose hosts have the addresses fd77::1 and so on. */
+    public static HostNetwork ipv6() {
+        return new HostNetwork(number -> "fd77::" + number + "/64");
+    }
 
     /** Starts hosts of these names, each with a directory below {@code parent}. */
     public List<NetworkHost> start(Path parent, String... names) throws IOException {
@@ -27,7 +43,7 @@ public final class HostNetwork implements AutoCloseable {
         for (String name : names) {
             NetworkHost host = start(parent, name);
             hosts.add(host);
-            host.connect(bridge, "10.77.0." + hosts.size() + "/24");
+            host.connect(bridge, addresses.apply(hosts.size()));
         }
         return hosts;
     }

@@ -106,7 +106,7 @@ public final class NetworkHost implements AutoCloseable {
     /**
      * Connects this host with a switch.
      *
-     * @param address IPv4 address with the length of the network's prefix
+     * @param address IP address with the length of the network's prefix
      */
     public void connect(NetworkHost bridge, String address) {
         String port = "port" + first.pid();
@@ -115,7 +115,9 @@ public final class NetworkHost implements AutoCloseable {
                 "ip link add " + port + " netns " + bridge.first.pid() + " type veth peer name eth0 netns "
                         + first.pid());
         bridge.run("ip link set " + port + " master switch up");
-        run("ip addr add " + address + " dev eth0 && ip link set eth0 up");
+        // An IPv6 address would be unusable until duplicate address detection has finished.
+        String flags = address.contains(":") ? " nodad" : "";
+        run("ip addr add " + address + " dev eth0" + flags + " && ip link set eth0 up");
     }
 
     /** Gives the processes that are started from now on this wall clock. */

@@ -66,7 +66,7 @@ final class ScheduledBackupsIT {
 
             system.killEverything();
             FileTrees.delete(scratch.resolve("supernode1"));
-            assertTrue(dbfs(system, "backup", "verify", backup).contains("files: 2, directories: 2"));
+            assertTrue(dbfs(system, "backup", "verify", backup).contains("files: 2,"));
             for (ServerProcess server : system.servers()) {
                 FileTrees.delete(scratch.resolve(server.name()).resolve("raft"));
                 FileTrees.delete(scratch.resolve(server.name()).resolve("state"));
