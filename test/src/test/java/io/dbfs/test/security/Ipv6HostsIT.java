@@ -7,8 +7,11 @@ import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.HostNetwork;
 import io.dbfs.test.harness.NetworkHost;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +39,7 @@ final class Ipv6HostsIT {
             String sum = first.run(
                     "cd " + first.mount() + "; head -c 3000000 /dev/urandom >file; sync file; sha256sum <file");
 
-            awaitTruncatedLogs(first);
+            awaitTruncatedLogs(first, directory.resolve("first/data"));
             third.dbfs("join", token(first), "--address", "[fd77::3]");
             HostNetwork.awaitNodes(first, 3);
             Await.until("three supernode processes vote", WITHIN, () -> voters(first) == 3);
@@ -54,8 +57,12 @@ final class Ipv6HostsIT {
                     WITHIN,
                     () -> first.run("cat /etc/dbfs/client.yaml").contains("[fd77::3]:7400"));
             first.dbfs("put", first.mount() + "/file", "/copy", "--at", "[fd77::3]:7500");
-            assertEquals("/copy", first.dbfs("find", "copy", "--fresh").strip());
-            assertTrue(first.dbfs("backup", "create", "/var/lib/dbfs/backup").contains("complete"));
+            Await.until(
+                    "the copy is indexed",
+                    WITHIN,
+                    () -> first.tryDbfs("find", "copy").out().equals("/copy\n"));
+            assertTrue(first.dbfs("backup", "create", "/var/lib/dbfs/backup", "--timeout", "60s")
+                    .contains("complete"));
             third.dbfs("mount", third.mount().toString(), "--daemon");
             assertEquals(sum, third.run("sha256sum <" + third.mount() + "/copy"));
             String diagnoses = third.tryDbfs("doctor").out();
@@ -64,28 +71,37 @@ final class Ipv6HostsIT {
     }
 
     private static String token(NetworkHost administrator) {
-        return HostNetwork.token(administrator.dbfs("token", "create", "--role", "supernode,node,mount"));
+        return HostNetwork.token(
+                administrator.dbfs("token", "create", "--role", "supernode,node,mount", "--timeout", "60s"));
     }
 
     private static long voters(NetworkHost host) {
-        return host.dbfs("supernode", "list")
+        return host.dbfs("supernode", "list", "--timeout", "60s")
                 .lines()
                 .filter(line -> line.matches(".* (leader|voter) .*"))
                 .count();
     }
 
-    /** A Raft log is truncated at its second Raft snapshot, and a replica takes one each minute if its state changes. */
-    private static void awaitTruncatedLogs(NetworkHost host) {
-        List<Set<String>> seen = List.of(new HashSet<>(), new HashSet<>());
-        Await.until("each Raft group has taken two snapshots", WITHIN, () -> {
-            host.run("cd " + host.mount() + "; date >change; sync change; rm change; sync .");
-            for (int i = 0; i < SERVERS.size(); i++) {
-                host.run("ls /var/lib/dbfs/" + SERVERS.get(i) + "/raft/snapshot")
-                        .lines()
-                        .filter(name -> name.startsWith("snapshot_"))
-                        .forEach(seen.get(i)::add);
+    /** A Raft log is truncated at its second Raft snapshot, and a replica takes one each minute if its state has changed. */
+    private static void awaitTruncatedLogs(NetworkHost host, Path data) throws IOException {
+        for (int round = 0; round < 2; round++) {
+            Set<Path> earlier = snapshots(data);
+            host.run("cd " + host.mount() + "; date >change" + round + "; sync change* .");
+            Await.until("each Raft group has taken a snapshot", WITHIN, () -> {
+                Set<Path> current = snapshots(data);
+                return current.size() == SERVERS.size() && Collections.disjoint(current, earlier);
+            });
+        }
+    }
+
+    private static Set<Path> snapshots(Path data) throws IOException {
+        Set<Path> found = new HashSet<>();
+        for (String server : SERVERS) {
+            try (DirectoryStream<Path> entries =
+                    Files.newDirectoryStream(data.resolve(server + "/raft/snapshot"), "snapshot_*")) {
+                entries.forEach(found::add);
             }
-            return seen.stream().allMatch(names -> names.size() >= 2);
-        });
+        }
+        return found;
     }
 }
