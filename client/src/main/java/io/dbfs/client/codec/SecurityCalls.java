@@ -11,8 +11,11 @@ import io.dbfs.proto.RecertifyReply;
 import io.dbfs.proto.RenewReply;
 import io.dbfs.proto.RenewRequest;
 import io.dbfs.proto.SecurityGrpc;
+import io.grpc.Channel;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Future;
 
 /** Requests of a member to its system's authority. */
 public final class SecurityCalls {
@@ -33,6 +36,13 @@ public final class SecurityCalls {
                         GetTrustReply::getRefusal)
                 .map(reply ->
                         new Trusting(valid(() -> current.withTrust(reply.getTrust())), reply.getSupernodesList()));
+    }
+
+    /** Starts a call that needs a client certificate. Only its status is of interest. */
+    public static Future<?> probe(Channel supernode, Duration timeout) {
+        return SecurityGrpc.newFutureStub(supernode)
+                .withDeadlineAfter(timeout)
+                .getTrust(GetTrustRequest.getDefaultInstance());
     }
 
     /** Returns usable credentials for the same key. Needs no client certificate. */

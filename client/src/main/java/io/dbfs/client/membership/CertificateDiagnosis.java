@@ -1,6 +1,6 @@
 package io.dbfs.client.membership;
 
-import com.google.common.util.concurrent.ListenableFuture;
+import io.dbfs.client.codec.SecurityCalls;
 import io.dbfs.common.FsException;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.rpc.TransportFailures;
@@ -9,9 +9,6 @@ import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.proto.GetTrustReply;
-import io.dbfs.proto.GetTrustRequest;
-import io.dbfs.proto.SecurityGrpc;
 import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 
 /** Finds out whether certificates are the reason why the supernode seems unreachable. A failed handshake does not tell. */
 public final class CertificateDiagnosis {
@@ -54,15 +51,11 @@ public final class CertificateDiagnosis {
     private static boolean isAnyTrusted(Credentials own, List<String> supernodes, List<String> rejections)
             throws IOException {
         try (Channels channels = new Channels(TransportSecurity.anonymous(own))) {
-            Map<String, ListenableFuture<GetTrustReply>> calls = new LinkedHashMap<>();
+            Map<String, Future<?>> calls = new LinkedHashMap<>();
             for (String address : supernodes) {
-                calls.put(
-                        address,
-                        SecurityGrpc.newFutureStub(channels.control(address))
-                                .withDeadlineAfter(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
-                                .getTrust(GetTrustRequest.getDefaultInstance()));
+                calls.put(address, SecurityCalls.probe(channels.control(address), TIMEOUT));
             }
-            for (Map.Entry<String, ListenableFuture<GetTrustReply>> call : calls.entrySet()) {
+            for (Map.Entry<String, Future<?>> call : calls.entrySet()) {
                 Status status = statusOf(call.getValue());
                 if (status.getCode() == Status.Code.PERMISSION_DENIED) {
                     return true;
@@ -77,7 +70,7 @@ public final class CertificateDiagnosis {
         }
     }
 
-    private static Status statusOf(ListenableFuture<?> call) {
+    private static Status statusOf(Future<?> call) {
         try {
             call.get();
             return Status.OK;

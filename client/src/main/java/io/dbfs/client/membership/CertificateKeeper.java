@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,12 +37,13 @@ public final class CertificateKeeper implements AutoCloseable {
     private final Path directory;
     private final CertificateRenewal renewal;
     private final Channels channels;
+    private final LongSupplier nanoTime = System::nanoTime;
     private final GroupCalls supernode;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("certificates"));
 
     /** Used by the timer. After a failure, nothing is logged and no early renewal is attempted for one {@link #PERIOD}. */
-    private long quietUntilNanos = System.nanoTime();
+    private long quietUntilNanos = nanoTime.getAsLong();
 
     /** Used by the timer. A member that was refused asks only once in each period. */
     private boolean isRefused;
@@ -84,14 +86,14 @@ public final class CertificateKeeper implements AutoCloseable {
             isRefused = e instanceof CertificateRefusedException;
             // Certificates last for months, and the next check comes soon.
             if (!isQuiet()) {
-                quietUntilNanos = System.nanoTime() + PERIOD.toNanos();
+                quietUntilNanos = nanoTime.getAsLong() + PERIOD.toNanos();
                 LOG.warn("the certificate in {} will be checked again later: {}", directory, e.getMessage());
             }
         }
     }
 
     private boolean isQuiet() {
-        return System.nanoTime() - quietUntilNanos < 0;
+        return nanoTime.getAsLong() - quietUntilNanos < 0;
     }
 
     /**

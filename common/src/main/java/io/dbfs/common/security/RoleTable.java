@@ -94,8 +94,8 @@ public final class RoleTable {
                     row("ChangeLog/Follow", SUPERNODE, GATEWAY, NODE),
                     row("ChangeLog/Pin", SUPERNODE, GATEWAY),
                     // Supernode processes create the scheduled backups.
-                    row("Backup/OpenState", SUPERNODE, ADMIN),
-                    row("Backup/ReadState", SUPERNODE, ADMIN),
+                    row("Backup/OpenState", ADMIN),
+                    row("Backup/ReadState", ADMIN),
                     row("ChangeLog/DescribeLog", SUPERNODE, GATEWAY, NODE),
                     row("SearchIndex/Find", GATEWAY),
                     row("SearchIndex/DescribeIndex", GATEWAY),
