@@ -38,5 +38,7 @@ data:
   # What mounts.
   mount.sh: |
     set -eu
-    mkdir -p /var/lib/kubelet/plugins/csi.dbfs.io/mount
+    directory=/var/lib/kubelet/plugins/csi.dbfs.io/mount
+    # The previous pod may have left a dead mount, on which mkdir fails. The mount container replaces it.
+    grep -qF " $directory " /proc/self/mounts || mkdir -p "$directory"
     [ -e /etc/dbfs/client.yaml ] || dbfs join - --no-start --name "$NAME" --address "$ADDRESS" < /token/token

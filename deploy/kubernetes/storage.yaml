@@ -6,6 +6,7 @@ spec:
   attachRequired: false
   podInfoOnMount: false
   volumeLifecycleModes: [Persistent]
+  # The driver applies fsGroup itself (VOLUME_MOUNT_GROUP). The kubelet would change every file again at each republication.
   fsGroupPolicy: File
   # Mounts are renewed in running containers when the host's mount has been.
   requiresRepublish: true

@@ -39,7 +39,10 @@ final class CsiNode extends NodeGrpc.NodeImplBase {
             }
             VolumeWishes.requireSupported(List.of(request.getVolumeCapability()));
             volumes.publish(
-                    volume, target, VolumeWishes.mountOptions(request.getVolumeCapability(), request.getReadonly()));
+                    volume,
+                    target,
+                    VolumeWishes.mountOptions(request.getVolumeCapability(), request.getReadonly()),
+                    VolumeGroup.parse(request.getVolumeCapability().getMount().getVolumeMountGroup()));
             return NoFields.getDefaultInstance();
         });
     }
@@ -79,6 +82,9 @@ final class CsiNode extends NodeGrpc.NodeImplBase {
                         .addCapabilities(NodeCapability.newBuilder()
                                 .setRpc(NodeCapability.Rpc.newBuilder()
                                         .setType(NodeCapability.Rpc.Type.GET_VOLUME_STATS)))
+                        .addCapabilities(NodeCapability.newBuilder()
+                                .setRpc(NodeCapability.Rpc.newBuilder()
+                                        .setType(NodeCapability.Rpc.Type.VOLUME_MOUNT_GROUP)))
                         .build());
     }
 

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -44,10 +45,11 @@ final class PublishedVolumes {
      * Gives a volume to a container. What a container has from before this host's mount was renewed is covered: the new volume appears in
      * the running container only on top of the old one.
      *
+     * @param group gets access to a writable volume when it is first published at this place, but not when that is repeated
      * @throws io.grpc.StatusRuntimeException UNAVAILABLE without a mount; NOT_FOUND; ALREADY_EXISTS if the target has another volume, or
      *     other options
      */
-    void publish(String id, Path place, Set<String> options) {
+    void publish(String id, Path place, Set<String> options, Optional<VolumeGroup> group) {
         if (!isReady()) {
             throw CsiCalls.refusal(Status.UNAVAILABLE, mount + NOT_SERVED);
         }
@@ -63,6 +65,9 @@ final class PublishedVolumes {
                 return;
             }
         } else {
+            if (!options.contains("ro")) {
+                group.ifPresent(owner -> owner.grant(volume));
+            }
             createDirectories(target);
         }
         BindMount.create(volume, target, options);

@@ -22,6 +22,7 @@ import io.dbfs.proto.csi.InfoRequest;
 import io.dbfs.proto.csi.ListVolumesReply;
 import io.dbfs.proto.csi.ListVolumesRequest;
 import io.dbfs.proto.csi.NoFields;
+import io.dbfs.proto.csi.PublishVolumeRequest;
 import io.dbfs.proto.csi.RegisteredPlugin;
 import io.dbfs.proto.csi.RegistrationStatus;
 import io.dbfs.proto.csi.UnpublishVolumeRequest;
@@ -90,7 +91,7 @@ final class StorageDriverIT {
         assertEquals(1, caller.identity().getPluginCapabilities(NOTHING).getCapabilitiesCount());
         assertTrue(caller.identity().probe(NOTHING).getReady().getValue());
         assertEquals(3, caller.controller().controllerGetCapabilities(NOTHING).getCapabilitiesCount());
-        assertEquals(1, caller.node().nodeGetCapabilities(NOTHING).getCapabilitiesCount());
+        assertEquals(2, caller.node().nodeGetCapabilities(NOTHING).getCapabilitiesCount());
         assertEquals("host-1", caller.node().nodeGetInfo(NOTHING).getNodeId());
     }
 
@@ -137,6 +138,33 @@ final class StorageDriverIT {
         caller.delete(id);
         caller.delete("../../etc");
         assertEquals("", Shell.run(deployment.mount(), "ls -A volumes | grep pvc-1 || true"));
+    }
+
+    @Test
+    void thePodsGroupIsAppliedOnce() {
+        String id = caller.create("grouped", 0).getVolumeId();
+        Path volume = deployment.mount().resolve("volumes/grouped");
+        Shell.run(volume, "umask 077; mkdir sub; touch sub/old ../outside; ln -s ../outside link");
+        publishWithGroup(id, "pods/first", "2000");
+        assertEquals(
+                "2000 2777\n2000 2770\n2000 660\n0 600\n",
+                Shell.run(volume, "stat -c '%g %a' . sub sub/old ../outside"));
+
+        Shell.run(volume, "chmod 600 sub/old; rm ../outside");
+        publishWithGroup(id, "pods/second", "2000");
+        publishWithGroup(id, "pods/first", "3000");
+        assertEquals("2000 600\n", Shell.run(volume, "stat -c '%g %a' sub/old"));
+        refused(INVALID_ARGUMENT, () -> publishWithGroup(id, "pods/third", "staff"));
+        caller.unpublish(id, scratch.resolve("pods/first"));
+        caller.unpublish(id, scratch.resolve("pods/second"));
+        caller.delete(id);
+    }
+
+    private static void publishWithGroup(String volume, String target, String group) {
+        PublishVolumeRequest.Builder request =
+                VolumeCaller.publication(volume, scratch.resolve(target).toString());
+        request.getVolumeCapabilityBuilder().getMountBuilder().setVolumeMountGroup(group);
+        var unused = caller.node().nodePublishVolume(request.build());
     }
 
     @Test
