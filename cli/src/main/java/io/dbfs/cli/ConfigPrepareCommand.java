@@ -113,7 +113,7 @@ final class ConfigPrepareCommand implements Runnable {
         if (Files.notExists(Path.of("/run/systemd/system"))) {
             return;
         }
-        Programs.Result result = Programs.run("systemctl", "daemon-reload");
+        Programs.Result result = Programs.runWithoutTimeout("systemctl", "daemon-reload");
         if (result.exitCode() != 0) {
             throw CommandFailure.failed("systemctl daemon-reload: " + result.firstLine());
         }

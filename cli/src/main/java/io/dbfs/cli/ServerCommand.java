@@ -37,6 +37,7 @@ final class ServerCommand {
         }
         PrintWriter out = command.getOut();
         Logs.ofServer(common, Servers.logs(file));
+        SystemdNotifier.starting();
         ServiceWatchdog.begin();
         try (ShutdownSequence lifetime = ShutdownSequence.begin()) {
             Servers.Server server = start.from(file);

@@ -92,6 +92,7 @@ final class UpCommand implements Runnable {
     }
 
     private void serve(Path data, PrintWriter out) throws IOException, InterruptedException {
+        SystemdNotifier.starting();
         Instant began = processStart();
         MountPlan checked = plan(NOT_YET_KNOWN);
         MountService.prepare(checked, out);

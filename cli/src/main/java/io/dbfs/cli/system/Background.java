@@ -3,6 +3,7 @@ package io.dbfs.cli.system;
 import io.dbfs.common.PrivateDirectory;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.ExitCode;
+import io.dbfs.daemon.process.StartProgress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -26,7 +28,8 @@ public final class Background {
     /** The command's, which this package may not depend on. */
     private static final String MAIN_CLASS = "io.dbfs.cli.Dbfs";
 
-    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+    /** The last line of output from a process that is ready. It is not printed. */
+    private static final String READY_LINE = "\0ready";
 
     private Background() {}
 
@@ -47,19 +50,35 @@ public final class Background {
                 .redirectError(errors.toFile());
         builder.environment().put(MARK, "1");
         Process process = builder.start();
-        CompletableFuture<Void> released = CompletableFuture.runAsync(() -> relay(process, out));
+        CompletableFuture<Boolean> released = CompletableFuture.supplyAsync(() -> relay(process, out));
         try {
-            released.get(READY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            requireRunning(process, errors);
+            boolean ready = awaitRelease(released, StartProgress.of(process.toHandle()));
+            requireRunning(process, ready, errors);
             return process.pid();
         } catch (TimeoutException e) {
-            throw CommandFailure.failed("not ready within " + READY_TIMEOUT.toSeconds()
+            throw CommandFailure.failed("no progress for " + StartProgress.STALL_TIMEOUT.toSeconds()
                     + " s, still starting as process " + process.pid() + "; see " + errors);
         } catch (ExecutionException e) {
             throw new IOException("background process: " + e.getCause(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
+        }
+    }
+
+    /** Waits for as long as the process makes progress. */
+    private static boolean awaitRelease(CompletableFuture<Boolean> released, StartProgress progress)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        Duration stalled = Duration.ZERO;
+        while (true) {
+            try {
+                return released.get(StartProgress.INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException e) {
+                stalled = progress.advanced() ? Duration.ZERO : stalled.plus(StartProgress.INTERVAL);
+                if (stalled.compareTo(StartProgress.STALL_TIMEOUT) >= 0) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -71,6 +90,7 @@ public final class Background {
     /** Called in the background process: it is ready, and the parent can return. */
     public static void released() {
         if (isBackground()) {
+            System.out.println(READY_LINE);
             // The JDK redirects descriptor 1 to /dev/null instead of closing it.
             System.out.close();
         }
@@ -89,16 +109,29 @@ public final class Background {
         return command;
     }
 
-    private static void relay(Process process, PrintWriter out) {
-        process.inputReader(StandardCharsets.UTF_8).lines().forEach(line -> {
-            out.println(line);
-            out.flush();
-        });
+    /** Prints the output of a process until it is closed, and returns whether the process is ready. */
+    private static boolean relay(Process process, PrintWriter out) {
+        boolean ready = false;
+        Iterator<String> lines =
+                process.inputReader(StandardCharsets.UTF_8).lines().iterator();
+        while (lines.hasNext()) {
+            String line = lines.next();
+            if (line.equals(READY_LINE)) {
+                ready = true;
+            } else {
+                out.println(line);
+                out.flush();
+            }
+        }
+        return ready;
     }
 
-    /** A failed process has closed its output too; it is about to end, so this waits only briefly. */
-    private static void requireRunning(Process process, Path errors) throws IOException, InterruptedException {
-        if (!process.waitFor(200, TimeUnit.MILLISECONDS)) {
+    /** A process that has closed its output without being ready is about to exit. One that was ready may still fail right away. */
+    private static void requireRunning(Process process, boolean ready, Path errors)
+            throws IOException, InterruptedException {
+        if (!ready) {
+            process.waitFor();
+        } else if (!process.waitFor(200, TimeUnit.MILLISECONDS)) {
             return;
         }
         String complaint = lastLine(errors);

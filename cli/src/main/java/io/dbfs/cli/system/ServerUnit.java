@@ -65,7 +65,7 @@ public record ServerUnit(String name) {
     }
 
     private void control(String action) throws IOException {
-        Programs.Result result = Programs.run("systemctl", action, "--now", name);
+        Programs.Result result = Programs.runWithoutTimeout("systemctl", action, "--now", name);
         if (result.exitCode() != 0) {
             throw CommandFailure.failed("systemctl " + action + " --now " + name + ": " + result.firstLine()
                     + " (see: journalctl -u " + name + ")");

@@ -12,14 +12,18 @@ public final class Programs {
 
     /** Runs a program to its end; its combined output must be small. */
     public static Result run(String... command) throws IOException {
+        return run(TIMEOUT_SECONDS, command);
+    }
+
+    private static Result run(long timeoutSeconds, String... command) throws IOException {
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
                 .start();
         try {
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                return new Result(ExitCode.FAILED, command[0] + " did not exit within " + TIMEOUT_SECONDS + " s");
+                return new Result(ExitCode.FAILED, command[0] + " did not exit within " + timeoutSeconds + " s");
             }
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return new Result(process.exitValue(), output);
@@ -28,6 +32,11 @@ public final class Programs {
             Thread.currentThread().interrupt();
             throw new IOException(command[0] + ": interrupted", e);
         }
+    }
+
+    /** Runs a program that enforces its own time limit, as systemctl does with the timeouts of a unit. */
+    public static Result runWithoutTimeout(String... command) throws IOException {
+        return run(Long.MAX_VALUE, command);
     }
 
     /** The exit status and output of a program. */

@@ -1,10 +1,13 @@
 package io.dbfs.daemon.process;
 
+import io.dbfs.common.concurrent.DaemonThreads;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.unix.Socket;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,10 +18,44 @@ import org.slf4j.LoggerFactory;
 public final class SystemdNotifier {
     private static final Logger LOG = LoggerFactory.getLogger(SystemdNotifier.class);
 
+    private static final String SOCKET_VARIABLE = "NOTIFY_SOCKET";
+    private static final CountDownLatch READY = new CountDownLatch(1);
+
     private SystemdNotifier() {}
+
+    /** Extends the unit's start timeout for as long as this process makes progress, until it is {@link #ready}. */
+    public static void starting() {
+        if (System.getenv(SOCKET_VARIABLE) != null) {
+            DaemonThreads.start("start progress", SystemdNotifier::reportProgress);
+        }
+    }
+
+    private static void reportProgress() {
+        StartProgress progress = StartProgress.of(ProcessHandle.current());
+        try {
+            extendTimeout();
+            while (!READY.await(StartProgress.INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (progress.advanced()) {
+                    extendTimeout();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void extendTimeout() {
+        notify("EXTEND_TIMEOUT_USEC=" + TimeUnit.MICROSECONDS.convert(StartProgress.STALL_TIMEOUT));
+    }
+
+    /** Changes the line that {@code systemctl status} shows. */
+    public static void status(String status) {
+        notify("STATUS=" + status.replace('\n', ' '));
+    }
 
     /** The service is ready. */
     public static void ready(String status) {
+        READY.countDown();
         notify("READY=1\nSTATUS=" + status.replace('\n', ' '));
     }
 
@@ -33,7 +70,7 @@ public final class SystemdNotifier {
     }
 
     private static void notify(String state) {
-        String socket = System.getenv("NOTIFY_SOCKET");
+        String socket = System.getenv(SOCKET_VARIABLE);
         if (socket == null) {
             return;
         }
