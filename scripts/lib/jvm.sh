@@ -204,7 +204,7 @@ role_of() {
     csi) role=mount ;;
   esac
   for argument in "$@"; do
-    case $argument in -h | --help | -d | --daemon) role=tool ;; esac
+    case $argument in -h | --help | -d | --daemon | --persistent) role=tool ;; esac
   done
   echo "$role"
 }

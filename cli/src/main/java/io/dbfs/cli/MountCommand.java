@@ -2,6 +2,7 @@ package io.dbfs.cli;
 
 import io.dbfs.cli.options.CommonOptions;
 import io.dbfs.cli.options.Logs;
+import io.dbfs.cli.persistent.PersistentMountSetup;
 import io.dbfs.cli.system.Addresses;
 import io.dbfs.cli.system.Background;
 import io.dbfs.cli.system.HostSettings;
@@ -10,15 +11,19 @@ import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.daemon.MountService;
+import io.dbfs.daemon.WaitingMount;
 import io.dbfs.daemon.process.ClientFile;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.ShutdownSequence;
 import io.dbfs.daemon.process.SystemdNotifier;
 import io.dbfs.daemon.process.User;
+import io.dbfs.fuse.mount.MountPoints;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,18 +40,24 @@ import picocli.CommandLine.Spec;
         name = "mount",
         description = {
             "Mounts the filesystem of a running system.",
-            "Without --daemon, the command stays in the foreground until the filesystem is unmounted."
+            "Without --daemon or --persistent, the command stays in the foreground until the filesystem is unmounted."
         },
         footer = {
             "dbfs mount /mnt/dbfs --daemon",
+            "dbfs mount /mnt/dbfs --persistent",
             "dbfs mount host1:7400,host2:7400,host3:7400 /mnt/dbfs -o ro,read_ahead=96MiB"
         },
         customSynopsis = {
-            "dbfs mount [SUPERNODES] DIR [--daemon] [-o OPTION[,...]]",
-            "       dbfs mount -c FILE [--daemon] [-o OPTION[,...]]"
+            "dbfs mount [SUPERNODES] DIR [--daemon] [--wait] [-o OPTION[,...]]",
+            "       dbfs mount [SUPERNODES] DIR --persistent [-o OPTION[,...]]",
+            "       dbfs mount -c FILE [--daemon] [--wait] [-o OPTION[,...]]"
         })
 final class MountCommand implements Runnable {
     private static final String ANY_SOURCE = "dbfs";
+    /** Set by scripts/lib/supervisor.sh for a daemon that replaces one that has died. */
+    private static final String SUCCESSOR_VARIABLE = "DBFS_SUCCESSOR";
+    /** With --wait, the mount is reported as waiting if it has not connected after this time. */
+    private static final Duration CONNECT_GRACE = Duration.ofSeconds(3);
 
     @Spec
     private CommandSpec spec;
@@ -75,24 +86,64 @@ final class MountCommand implements Runnable {
             description = "A configuration file with `role: mount`. Arguments and -o override its values.")
     private @Nullable Path file;
 
+    @Option(
+            names = "--persistent",
+            description =
+                    "Mount now and at every boot: add the mount to /etc/fstab, and start it as with --wait. Requires root.")
+    private boolean persistent;
+
+    @Option(
+            names = "--wait",
+            description =
+                    "Mount even if the servers are unreachable, and wait for them. The daemon is restarted if it dies, and the"
+                            + " directory stays locked while it is unmounted. Mounts at boot use this option.")
+    private boolean waits;
+
     @Mixin
     private MountFlags flags;
 
     @Override
     public void run() {
-        MountPlan plan = plan();
         PrintWriter out = spec.commandLine().getOut();
+        if (persistent) {
+            setUp(out);
+            return;
+        }
+        MountPlan plan = plan();
         try {
             if (flags.daemon()) {
-                MountService.prepare(plan, out);
+                prepare(plan, out);
                 long unused = Background.start(arguments(), errors(plan), out);
-            } else {
+            } else if (!isNeedlessSuccessor(plan)) {
                 serve(plan, out);
             }
         } catch (IOException e) {
             throw CommandFailure.failed(plan.mountPoint() + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void setUp(PrintWriter out) {
+        if (file != null || supernodes == null) {
+            throw CommandFailure.usage("mount --persistent: specify DIR, and not -c FILE (see: dbfs mount --help)");
+        }
+        Logs.ofTool(common);
+        Path mountPoint = directory == null ? Path.of(supernodes) : directory;
+        try {
+            new PersistentMountSetup(mountPoint, out)
+                    .run(
+                            Optional.ofNullable(directory == null ? null : supernodes),
+                            flags.options(),
+                            (source, options) -> {
+                                if (source.equals(ANY_SOURCE)
+                                        && HostSettings.current().supernodes().isEmpty()) {
+                                    throw missingArguments();
+                                }
+                                return plan(source, mountPoint, options);
+                            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -104,46 +155,81 @@ final class MountCommand implements Runnable {
                     Optional.ofNullable(directory),
                     flags.options());
         }
-        HostSettings host = HostSettings.current();
-        boolean isJoined = !host.supernodes().isEmpty();
-        if (supernodes == null || (directory == null && !isJoined)) {
-            throw CommandFailure.usage("mount: specify SUPERNODES and DIR, or -c FILE (see: dbfs mount --help)");
+        if (supernodes == null
+                || (directory == null && HostSettings.current().supernodes().isEmpty())) {
+            throw missingArguments();
         }
-        // One argument is the directory. fstab(5) needs something in place of the supernodes.
-        boolean given = directory != null && !(isJoined && supernodes.equals(ANY_SOURCE));
-        List<String> options = new ArrayList<>(flags.options());
+        // One argument is the directory.
+        return directory == null
+                ? plan(ANY_SOURCE, Path.of(supernodes), flags.options())
+                : plan(supernodes, directory, flags.options());
+    }
+
+    private static MountPlan plan(String source, Path mountPoint, List<String> given) {
+        HostSettings host = HostSettings.current();
+        // fstab(5) needs something in place of the supernodes.
+        boolean fromHost = source.equals(ANY_SOURCE) && !host.supernodes().isEmpty();
+        List<String> options = new ArrayList<>(given);
         host.security().ifPresent(path -> options.add(0, SecurityDirectory.SETTING.key() + "=" + path));
         return MountPlan.of(
                 Optional.empty(),
-                Optional.of(given ? Addresses.parse("SUPERNODES", supernodes) : host.supernodes()),
-                Optional.of(directory == null ? Path.of(supernodes) : directory),
+                Optional.of(fromHost ? host.supernodes() : Addresses.parse("SUPERNODES", source)),
+                Optional.of(mountPoint),
                 options);
     }
 
+    private static CommandFailure missingArguments() {
+        return CommandFailure.usage("mount: specify SUPERNODES and DIR, or -c FILE (see: dbfs mount --help)");
+    }
+
+    /** A waiting mount leaves a dead one in place until the last moment, because it covers the directory underneath. */
+    private void prepare(MountPlan plan, PrintWriter out) {
+        if (!waits) {
+            MountService.prepare(plan, out);
+        }
+    }
+
+    /** Whether the mount of the daemon that has died was unmounted or replaced in the meantime. */
+    private static boolean isNeedlessSuccessor(MountPlan plan) {
+        return System.getenv(SUCCESSOR_VARIABLE) != null
+                && !(MountPoints.typeAt(plan.mountPoint()).isPresent() && MountPoints.isDead(plan.mountPoint()));
+    }
+
     private void serve(MountPlan plan, PrintWriter out) throws IOException, InterruptedException {
+        SystemdNotifier.starting();
         boolean background = Background.isBackground();
         Path log = background ? log(plan) : Path.of("");
         if (background) {
             Logs.toFile(log, common, plan.logs());
         }
-        MountService.prepare(plan, out);
+        prepare(plan, out);
         Run run = Run.ofThisProcess(Run.MOUNT, plan.mountPoint(), plan.config().supernodes(), "", log.toString());
         try (ShutdownSequence lifetime = ShutdownSequence.begin()) {
-            SupernodeAddresses supernode = MountService.start(plan, run, lifetime, new Metrics());
-            Optional<Path> host = HostSettings.of(List.of(HostSettings.FILE)).security();
-            if (User.isRoot() && host.isPresent() && host.equals(plan.security())) {
-                ClientFile.keep(HostSettings.FILE, supernode);
+            String status;
+            if (waits) {
+                WaitingMount mount = MountService.startWaiting(plan, run, lifetime, new Metrics());
+                mount.onConnected(supernode -> keepClientFile(plan, supernode));
+                status = mount.awaitStatus(CONNECT_GRACE);
+            } else {
+                keepClientFile(plan, MountService.start(plan, run, lifetime, new Metrics()));
+                status = "mounted from " + String.join(",", plan.config().supernodes());
             }
             if (!background) {
                 // Not earlier: the command itself reports why a mount failed.
                 Logs.ofServer(common, plan.logs());
             }
-            out.println(plan.mountPoint() + ": mounted from "
-                    + String.join(",", plan.config().supernodes()));
-            SystemdNotifier.ready("serving " + plan.mountPoint());
+            out.println(plan.mountPoint() + ": " + status);
+            SystemdNotifier.ready(waits ? status : "serving " + plan.mountPoint());
             Background.released();
             lifetime.awaitEnd();
             SystemdNotifier.stopping();
+        }
+    }
+
+    private static void keepClientFile(MountPlan plan, SupernodeAddresses supernode) {
+        Optional<Path> host = HostSettings.of(List.of(HostSettings.FILE)).security();
+        if (User.isRoot() && host.isPresent() && host.equals(plan.security())) {
+            ClientFile.keep(HostSettings.FILE, supernode);
         }
     }
 

@@ -6,6 +6,7 @@ import io.dbfs.cli.system.Stopper;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.Run;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,9 +42,13 @@ abstract class StopCommand implements Runnable {
     public void run() {
         Logs.ofTool(common);
         try {
-            Stopper.stop(directory, kind, force, spec.commandLine().getOut());
+            stop(directory, force, spec.commandLine().getOut());
         } catch (IOException e) {
             throw CommandFailure.failed(directory + ": " + e.getMessage());
         }
+    }
+
+    void stop(Path mountPoint, boolean forced, PrintWriter out) throws IOException {
+        Stopper.stop(mountPoint, kind, forced, out);
     }
 }

@@ -63,6 +63,7 @@ final class ManualTest {
             "support-bundle",
             "policy set",
             "health mute",
+            "health forget",
             "health unmute");
 
     @TempDir

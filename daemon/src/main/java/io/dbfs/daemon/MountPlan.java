@@ -79,6 +79,15 @@ public record MountPlan(
         }
     }
 
+    /**
+     * Returns the mount point that a file names.
+     *
+     * @throws io.dbfs.common.config.ConfigException for an invalid key or value
+     */
+    public static Path mountPointOf(Path file) {
+        return MountPoints.locate(MountSettings.SCHEMA.read(file).get(MountSettings.MOUNT_POINT));
+    }
+
     private static MountOptions parse(String text) {
         try {
             return MountOptions.parse(text, KEYS);

@@ -10,6 +10,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.access.ExportedTree;
 import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.metrics.http.MetricsEndpoint;
@@ -75,12 +76,7 @@ public final class MountService {
         Metrics own = metrics.with("role", Role.MOUNT.text());
         TransportSecurity security = protection.identified();
         DbfsFileSystem fileSystem = lifetime.add("write-back", connect(plan, security, own));
-        if (plan.security().isPresent()) {
-            SecurityDirectory host = new SecurityDirectory(plan.security().get());
-            lifetime.add(
-                    "certificate",
-                    CertificateKeeper.start(host, Role.MOUNT, fileSystem.supernodes(), security.system()));
-        }
+        keepCertificate(plan, fileSystem.supernodes(), security, lifetime);
         awaitStatistics(fileSystem, plan);
         Mount mount = lifetime.add("mount " + plan.mountPoint(), mount(fileSystem, plan, own));
         lifetime.add("idle memory", IdleMemory.start(fileSystem::trimBuffers));
@@ -89,17 +85,64 @@ public final class MountService {
         return fileSystem.supernodes();
     }
 
+    /** Mounts at once, and connects as soon as the servers allow it. */
+    public static WaitingMount startWaiting(MountPlan plan, Run run, ShutdownSequence lifetime, Metrics metrics)
+            throws IOException {
+        TransportSecurity protection = security(plan);
+        lifetime.add("metrics", MetricsEndpoint.start(plan.metrics(), protection, metrics));
+        ProcessMetrics.describe(metrics);
+        Metrics own = metrics.with("role", Role.MOUNT.text());
+        TransportSecurity security = protection.identified();
+        SupernodeAddresses supernodes = new SupernodeAddresses(plan.config().supernodes());
+        // Started before the connection, which may need a renewed certificate.
+        keepCertificate(plan, supernodes, security, lifetime);
+        WaitingMount mount =
+                lifetime.add("mount " + plan.mountPoint(), new WaitingMount(plan, operations(own), lifetime::askToEnd));
+        mount.onConnected(current -> current.listen(supernodes::learn));
+        mount.start(() -> {
+            DbfsFileSystem fileSystem = connect(plan, security, own);
+            awaitStatistics(fileSystem, plan);
+            return fileSystem;
+        });
+        lifetime.add("idle memory", IdleMemory.start(mount::trimBuffers));
+        lifetime.add("run record", RunRecord.write(RunDirectory.ofThisUser(), run, supernodes));
+        Rehearsal.start();
+        return mount;
+    }
+
+    /** Connects and disconnects, and fails as {@link #start} would if the system is unreachable or refuses this host. */
+    public static void probe(MountPlan plan) throws IOException {
+        connect(plan, security(plan).identified(), new Metrics()).close();
+    }
+
+    private static void keepCertificate(
+            MountPlan plan, SupernodeAddresses supernodes, TransportSecurity security, ShutdownSequence lifetime)
+            throws IOException {
+        if (plan.security().isPresent()) {
+            SecurityDirectory host = new SecurityDirectory(plan.security().get());
+            lifetime.add("certificate", CertificateKeeper.start(host, Role.MOUNT, supernodes, security.system()));
+        }
+    }
+
     private static Mount mount(DbfsFileSystem fileSystem, MountPlan plan, Metrics metrics) {
+        return Mounts.mount(
+                forKernel(fileSystem),
+                plan.mountPoint(),
+                fileSystem.tree().readOnly() ? plan.options().asReadOnly() : plan.options(),
+                operations(metrics));
+    }
+
+    static FileSystem forKernel(DbfsFileSystem fileSystem) {
+        ExportedTree tree = fileSystem.tree();
+        return tree.squash() == ExportedTree.Squash.NONE
+                ? fileSystem.tracked()
+                : new SquashedFileSystem(fileSystem.tracked(), tree);
+    }
+
+    private static CallTimes operations(Metrics metrics) {
         CallTimes operations = new CallTimes(System::nanoTime);
         operations.describe(metrics, "dbfs_mount_operation", "filesystem operations on the mount", "operation");
-        ExportedTree tree = fileSystem.tree();
-        return Mounts.mount(
-                tree.squash() == ExportedTree.Squash.NONE
-                        ? fileSystem.tracked()
-                        : new SquashedFileSystem(fileSystem.tracked(), tree),
-                plan.mountPoint(),
-                tree.readOnly() ? plan.options().asReadOnly() : plan.options(),
-                operations);
+        return operations;
     }
 
     /** Programs check the free space before they write. A system without nodes can be mounted too, after the timeout. */
@@ -127,8 +170,8 @@ public final class MountService {
         try {
             renewIfInvalid(plan, security);
             Channels channels = new Channels(security);
-            channels.describe(metrics);
             DbfsFileSystem fileSystem = DbfsFileSystem.connect(plan.config(), channels);
+            channels.describe(metrics);
             fileSystem.describe(metrics);
             return fileSystem;
         } catch (FsException e) {

@@ -111,6 +111,17 @@ public record MountOptions(
         List<String> all = new ArrayList<>(flags);
         all.removeAll(List.of("ro", "rw"));
         all.add("ro");
+        return withFlags(all);
+    }
+
+    /** Returns these options for a mount point that contains files, which libfuse refuses by default. */
+    public MountOptions overFiles() {
+        List<String> all = new ArrayList<>(flags);
+        all.add("nonempty");
+        return withFlags(all);
+    }
+
+    private MountOptions withFlags(List<String> all) {
         return new MountOptions(
                 source,
                 adapter,

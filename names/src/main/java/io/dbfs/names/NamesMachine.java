@@ -62,6 +62,7 @@ public final class NamesMachine implements StateMachine {
                     CHANGE_SUPERNODES,
                     PUT_PAIR,
                     MUTE_FINDINGS,
+                    EXPECT_MOUNT,
                     ASSIGN_SYSTEM_ID,
                     SKIP_INODES,
                     SET_POLICY -> NameOutcome.getDefaultInstance();
@@ -184,6 +185,7 @@ public final class NamesMachine implements StateMachine {
             case CHANGE_SUPERNODES -> SupernodeCommands.change(transaction, command.getChangeSupernodes());
             case PUT_PAIR -> ClusterCommands.putPair(transaction, command.getPutPair());
             case MUTE_FINDINGS -> FindingMutes.mute(transaction, command.getMuteFindings());
+            case EXPECT_MOUNT -> ExpectedMounts.change(transaction, command.getExpectMount());
             case SET_POLICY -> new SetPolicy(command.getSetPolicy()).apply(transaction);
             case DELETE_ORPHANS ->
                 command.getDeleteOrphans()

@@ -8,6 +8,7 @@ import io.dbfs.proto.AddSupernodeRequest;
 import io.dbfs.proto.BackupGrpc;
 import io.dbfs.proto.BeginProfileReply;
 import io.dbfs.proto.ChangeMirrorReply;
+import io.dbfs.proto.ExpectMountReply;
 import io.dbfs.proto.FinalizeUpgradeReply;
 import io.dbfs.proto.HealthChecksGrpc;
 import io.dbfs.proto.MuteFindingsReply;
@@ -17,6 +18,7 @@ import io.dbfs.proto.PromoteSupernodeReply;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.RemoveSupernodeReply;
 import io.dbfs.proto.RemoveSupernodeRequest;
+import io.dbfs.proto.SessionsGrpc;
 import io.dbfs.proto.SetPolicyReply;
 import io.dbfs.proto.StrayReply;
 import io.dbfs.supernode.authority.AuthorityFiles;
@@ -106,6 +108,12 @@ final class SecurityParts {
                         "mute findings",
                         request -> (request.getCode() + " " + request.getSubject()).strip(),
                         MuteFindingsReply::getRefusal)
+                .with(
+                        SessionsGrpc.getExpectMountMethod(),
+                        "change persistent mounts",
+                        request -> (request.getExpected() ? "add " : "remove ") + request.getHost() + ":"
+                                + request.getMountPoint(),
+                        ExpectMountReply::getRefusal)
                 .with(
                         RegistryGrpc.getPromoteSupernodeMethod(),
                         "promote supernode",

@@ -229,7 +229,8 @@ final class Supernode implements AutoCloseable {
                 ServerInterceptors.intercept(watching, new ExportedStreams(namespace)),
                 directoryLeases.bindService(),
                 changeLog.bindService(),
-                new SessionsService(namespace, leases, keeper, orphans, owners, profiles).bindService(),
+                ServerInterceptors.intercept(
+                        new SessionsService(namespace, leases, keeper, orphans, owners, profiles), audit),
                 ServerInterceptors.intercept(
                         new RegistryService(
                                 namespace,

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
             "2:There are errors, or the arguments are invalid.",
             "3:The system is not running or cannot be reached."
         },
-        subcommands = {HealthMuteCommand.class, HealthUnmuteCommand.class})
+        subcommands = {HealthMuteCommand.class, HealthUnmuteCommand.class, HealthForgetCommand.class})
 public final class HealthCommand implements Callable<Integer> {
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 

@@ -5,6 +5,7 @@ import io.dbfs.cli.local.NodeSettings;
 import io.dbfs.cli.local.SupernodeSettings;
 import io.dbfs.cli.member.ClusterNode;
 import io.dbfs.cli.options.CliError;
+import io.dbfs.cli.persistent.PersistentMountRemoval;
 import io.dbfs.cli.system.HostSettings;
 import io.dbfs.cli.system.Stopper;
 import io.dbfs.cli.system.SystemAccess;
@@ -14,6 +15,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.daemon.PersistentMountRecord;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
@@ -22,6 +24,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,6 +88,11 @@ final class HostDeparture {
             // Not synced again: the last servers may have left.
             Stopper.stop(mount.mountPoint(), Run.MOUNT, true, new PrintWriter(Writer.nullWriter()));
             steps.add("stopped", "the mount " + mount.mountPoint());
+            if (PersistentMountRecord.find(mount.mountPoint()).isPresent()) {
+                StringWriter report = new StringWriter();
+                PersistentMountRemoval.run(mount.mountPoint(), true, new PrintWriter(report));
+                report.toString().lines().forEach(line -> steps.add("changed", line));
+            }
         }
         for (ServiceFile service : services) {
             service.stop();

@@ -15,6 +15,8 @@ import io.dbfs.proto.Activity;
 import io.dbfs.proto.ActivitySample;
 import io.dbfs.proto.CloseSessionReply;
 import io.dbfs.proto.CloseSessionRequest;
+import io.dbfs.proto.ExpectMountReply;
+import io.dbfs.proto.ExpectMountRequest;
 import io.dbfs.proto.ExportRules;
 import io.dbfs.proto.ExportView;
 import io.dbfs.proto.KeepAliveReply;
@@ -146,6 +148,18 @@ public final class SessionCalls {
                 .ifPresent(
                         holder -> operation.setHolderSession(holder.session()).setHolderPid(holder.pid()));
         return operation.build();
+    }
+
+    /** Records a persistent mount, or removes the record. An empty mount point removes all records of the host. */
+    public static RemoteCall<?> expectMount(String host, String mountPoint, boolean expected) {
+        return RemoteCall.of(
+                SessionsGrpc.getExpectMountMethod(),
+                ExpectMountRequest.newBuilder()
+                        .setHost(host)
+                        .setMountPoint(mountPoint)
+                        .setExpected(expected)
+                        .build(),
+                ExpectMountReply::getRefusal);
     }
 
     public static RemoteCall<?> close(long session) {

@@ -84,6 +84,7 @@ public final class RoleTable {
                     row("Sessions/OpenSession", MOUNT, GATEWAY),
                     row("Sessions/KeepAlive", MOUNT, GATEWAY),
                     row("Sessions/CloseSession", MOUNT, GATEWAY),
+                    row("Sessions/ExpectMount", MOUNT, ADMIN),
                     row("Leases/OpenJournal", MOUNT),
                     row("Leases/AcquireLease", MOUNT),
                     row("Leases/ShipJournal", MOUNT),
@@ -160,6 +161,7 @@ public final class RoleTable {
                     "Sessions/OpenSession",
                     "Sessions/KeepAlive",
                     "Sessions/CloseSession",
+                    "Sessions/ExpectMount",
                     "Changes/Watch",
                     "Contents/Execute",
                     "Contents/Stat",
@@ -191,6 +193,7 @@ public final class RoleTable {
             "Members/Maintain",
             "Scrub/",
             "ContentsChecks/CollectChunks",
+            "Sessions/ExpectMount",
             "HealthChecks/BeginProfile",
             "HealthChecks/MuteFindings");
 

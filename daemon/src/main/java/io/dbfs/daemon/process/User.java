@@ -59,6 +59,11 @@ public final class User {
                 .resolve("dbfs");
     }
 
+    /** The directory for what persistent mounts remember across reboots. */
+    public static Path mountCacheDirectory() {
+        return isRoot() ? Path.of("/var/cache/dbfs/mounts") : logDirectory().resolve("mounts");
+    }
+
     private static Path home() {
         return Path.of(System.getProperty("user.home"));
     }

@@ -13,6 +13,10 @@ public final class LibC {
     private static final Runtime RUNTIME = Runtime.getRuntime(FUNCTIONS);
 
     private static final int MFD_CLOEXEC = 1;
+    private static final long FS_IOC_GETFLAGS = 0x80086601L;
+    private static final long FS_IOC_SETFLAGS = 0x40086602L;
+    private static final int FS_IMMUTABLE_FL = 0x10;
+    private static final int O_RDONLY = 0;
     private static final int O_WRONLY = 1;
     private static final int O_APPEND = 0x400;
     /** PROT_READ | PROT_WRITE. */
@@ -58,6 +62,25 @@ public final class LibC {
     /** close(2). */
     static void close(int descriptor) {
         FUNCTIONS.close(descriptor);
+    }
+
+    /** Sets or clears the immutable attribute of a directory, as chattr(1) does: 0, or the negated errno. */
+    public static int setImmutable(String directory, boolean immutable) {
+        int descriptor = FUNCTIONS.open(directory, O_RDONLY);
+        if (descriptor < 0) {
+            return -LastError.getLastError(RUNTIME);
+        }
+        try {
+            int[] flags = new int[1];
+            int result = FUNCTIONS.ioctl(descriptor, FS_IOC_GETFLAGS, flags);
+            if (result == 0 && ((flags[0] & FS_IMMUTABLE_FL) != 0) != immutable) {
+                flags[0] ^= FS_IMMUTABLE_FL;
+                result = FUNCTIONS.ioctl(descriptor, FS_IOC_SETFLAGS, flags);
+            }
+            return result == 0 ? 0 : -LastError.getLastError(RUNTIME);
+        } finally {
+            close(descriptor);
+        }
     }
 
     /** umount2(2): 0, or the negated errno. */
@@ -127,6 +150,8 @@ public final class LibC {
         int mount(String source, String directory, @Nullable String type, long flags, @Nullable Pointer data);
 
         int open(String path, int flags);
+
+        int ioctl(int descriptor, long request, int[] argument);
 
         int dup(int descriptor);
 

@@ -7,6 +7,7 @@ import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.fuse.libfuse.LibC;
 import io.dbfs.fuse.libfuse.Unmounter;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
@@ -128,7 +129,11 @@ public final class MountPoints {
             return true;
         }
         try {
-            Files.readAttributes(directory, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            if (Files.readAttributes(directory, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                    .isDirectory()) {
+                // The kernel may have answered from its cache, but it passes every open to the daemon.
+                FileChannel.open(directory).close();
+            }
             return false;
         } catch (FileSystemException e) {
             return NOT_CONNECTED.equals(e.getReason());
@@ -138,6 +143,13 @@ public final class MountPoints {
     }
 
     private static void requireEmptyDirectory(Path directory) {
+        if (!isEmptyDirectory(directory)) {
+            throw new MountException("mount point " + directory + " is not empty");
+        }
+    }
+
+    /** @throws MountException if the path is not a readable directory */
+    static boolean isEmptyDirectory(Path directory) {
         if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             throw new MountException("mount point " + directory + " does not exist");
         }
@@ -145,15 +157,13 @@ public final class MountPoints {
             throw new MountException("mount point " + directory + " is not a directory");
         }
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
-            if (entries.iterator().hasNext()) {
-                throw new MountException("mount point " + directory + " is not empty");
-            }
+            return !entries.iterator().hasNext();
         } catch (IOException e) {
             throw new MountException("mount point " + directory + " cannot be read: " + e.getMessage(), e);
         }
     }
 
-    private static void requirePermission(Path directory, MountOptions options) {
+    static void requirePermission(Path directory, MountOptions options) {
         if (!Files.exists(DEVICE)) {
             throw new MountException(
                     DEVICE + " is missing: load the kernel's fuse module, or give the container the device");

@@ -8,11 +8,16 @@ import io.dbfs.fuse.MountOptions;
 import io.dbfs.fuse.MountTable;
 import io.dbfs.fuse.jnr.JnrMounter;
 import io.dbfs.fuse.kernel.KernelMounter;
+import io.dbfs.fuse.libfuse.LibFuse;
 import io.dbfs.fuse.libfuse.Unmounter;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Mounts and unmounts filesystems. */
 public final class Mounts {
+    private static final Logger LOG = LoggerFactory.getLogger(Mounts.class);
+
     private Mounts() {}
 
     /** As {@link #mount(FileSystem, Path, MountOptions, CallTimes)}, where nobody asks how long the operations took. */
@@ -28,7 +33,35 @@ public final class Mounts {
      * @throws MountException if the mount fails
      */
     public static Mount mount(FileSystem fileSystem, Path mountPoint, MountOptions options, CallTimes operations) {
-        Path directory = MountPoints.prepare(mountPoint, options);
+        return mountOn(fileSystem, MountPoints.prepare(mountPoint, options), options, operations);
+    }
+
+    /**
+     * Mounts a filesystem whose mount point programs must never write to. An empty mount point is {@link MountPointLock locked}. One
+     * that contains files is covered, because a refusal would leave it open to further writes.
+     *
+     * @throws MountException if the mount fails
+     */
+    public static Mount mountPersistently(
+            FileSystem fileSystem, Path mountPoint, MountOptions options, CallTimes operations) {
+        // Loaded first, to keep the time between a dead mount and its replacement short.
+        LibFuse unused = LibFuse.instance();
+        Path directory = MountPoints.locate(mountPoint);
+        MountPoints.clearDeadMount(directory);
+        boolean empty = MountPoints.isEmptyDirectory(directory);
+        MountPoints.requirePermission(directory, options);
+        if (empty) {
+            MountPointLock.lock(directory);
+        } else {
+            LOG.warn(
+                    "mount point {} is not empty: the mount hides its files, and it stays writable while unmounted;"
+                            + " unmount it and move the files away",
+                    directory);
+        }
+        return mountOn(fileSystem, directory, empty ? options : options.overFiles(), operations);
+    }
+
+    private static Mount mountOn(FileSystem fileSystem, Path directory, MountOptions options, CallTimes operations) {
         return switch (options.adapter()) {
             case KERNEL -> KernelMounter.mount(fileSystem, directory, options, operations);
             case JNR -> JnrMounter.mount(fileSystem, directory, options, operations);

@@ -18,6 +18,8 @@ import io.dbfs.proto.ChangePin;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.ClusterPairsRecord;
 import io.dbfs.proto.EntryRecord;
+import io.dbfs.proto.ExpectedMount;
+import io.dbfs.proto.ExpectedMountsRecord;
 import io.dbfs.proto.FindingMute;
 import io.dbfs.proto.FindingMutesRecord;
 import io.dbfs.proto.Inode;
@@ -265,6 +267,14 @@ public final class NamesReader {
         return NamesTables.FINDING_MUTES
                 .get(state)
                 .map(FindingMutesRecord::getMutesList)
+                .orElse(List.of());
+    }
+
+    /** Returns the persistent mounts. */
+    public List<ExpectedMount> expectedMounts() {
+        return NamesTables.EXPECTED_MOUNTS
+                .get(state)
+                .map(ExpectedMountsRecord::getMountsList)
                 .orElse(List.of());
     }
 

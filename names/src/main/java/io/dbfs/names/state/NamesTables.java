@@ -11,6 +11,7 @@ import io.dbfs.machine.table.Table;
 import io.dbfs.proto.ClusterPairsRecord;
 import io.dbfs.proto.DirectoryLeaseRecord;
 import io.dbfs.proto.EntryRecord;
+import io.dbfs.proto.ExpectedMountsRecord;
 import io.dbfs.proto.FindingMutesRecord;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.JournalState;
@@ -74,6 +75,10 @@ public final class NamesTables {
     /** Findings of the health checks that are hidden for some time. */
     public static final Singleton<FindingMutesRecord> FINDING_MUTES =
             new Singleton<>(17, Codec.of(FindingMutesRecord.parser()));
+
+    /** The persistent mounts, which the health checks expect to have a session. */
+    public static final Singleton<ExpectedMountsRecord> EXPECTED_MOUNTS =
+            new Singleton<>(50, Codec.of(ExpectedMountsRecord.parser()));
 
     /** Of mounts that hold leases, by id. */
     public static final Table<Long, JournalState> JOURNALS = new Table<>(18, ID, Codec.of(JournalState.parser()));

@@ -7,6 +7,10 @@ import io.dbfs.common.SessionId;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.CloseSessionReply;
 import io.dbfs.proto.CloseSessionRequest;
+import io.dbfs.proto.ExpectMountCommand;
+import io.dbfs.proto.ExpectMountReply;
+import io.dbfs.proto.ExpectMountRequest;
+import io.dbfs.proto.ExpectedMount;
 import io.dbfs.proto.KeepAliveReply;
 import io.dbfs.proto.KeepAliveRequest;
 import io.dbfs.proto.OpenSessionReply;
@@ -109,6 +113,25 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
                         .toList())
                 .addAllSupernodes(Membership.addresses(names))
                 .build();
+    }
+
+    @Override
+    public void expectMount(ExpectMountRequest request, StreamObserver<ExpectMountReply> client) {
+        ExpectedMount.Builder mount =
+                ExpectedMount.newBuilder().setHost(request.getHost()).setMountPoint(request.getMountPoint());
+        ExportScope.holder()
+                .ifPresent(limited -> mount.setHolder(limited.identity().name()));
+        NamesReplies.send(
+                namespace
+                        .expectMount(ExpectMountCommand.newBuilder()
+                                .setMount(mount)
+                                .setExpected(request.getExpected())
+                                .build())
+                        .thenApply(changed -> ExpectMountReply.getDefaultInstance()),
+                client,
+                failure -> ExpectMountReply.newBuilder()
+                        .setRefusal(namespace.refusal("record a persistent mount", failure))
+                        .build());
     }
 
     @Override

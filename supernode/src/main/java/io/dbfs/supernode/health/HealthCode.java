@@ -166,6 +166,11 @@ public enum HealthCode {
             Duration.ZERO,
             "a mount has not reported for more than 10 seconds; its locks and unflushed data are at risk",
             "check its host and the network; its session expires after `session_lease`"),
+    MOUNT_MISSING(
+            Severity.SEVERITY_WARNING,
+            Duration.ofMinutes(1),
+            "a persistent mount has not been connected for more than a minute",
+            "start its host, or run `mount DIR` there; if the host is retired, run: dbfs health forget HOST"),
     MOUNT_STALLED(
             Severity.SEVERITY_WARNING,
             Duration.ZERO,

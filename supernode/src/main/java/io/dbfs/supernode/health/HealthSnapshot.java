@@ -2,6 +2,7 @@ package io.dbfs.supernode.health;
 
 import io.dbfs.common.rpc.HostPort;
 import io.dbfs.proto.CertificateRecord;
+import io.dbfs.proto.ExpectedMount;
 import io.dbfs.proto.FindingMute;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.RecoveryDirectory;
@@ -17,6 +18,7 @@ import java.util.List;
  * @param mutes what administrators have hidden; some may be over
  * @param recovered directories below /lost+found that contain files
  * @param unrenewed certificates of administrators and clients whose renewal is overdue
+ * @param expectedMounts the persistent mounts
  */
 public record HealthSnapshot(
         GetStatusReply status,
@@ -24,12 +26,14 @@ public record HealthSnapshot(
         List<SlowMount> slow,
         List<FindingMute> mutes,
         List<RecoveryDirectory> recovered,
-        List<CertificateRecord> unrenewed) {
+        List<CertificateRecord> unrenewed,
+        List<ExpectedMount> expectedMounts) {
     public HealthSnapshot {
         slow = List.copyOf(slow);
         mutes = List.copyOf(mutes);
         unrenewed = List.copyOf(unrenewed);
         recovered = List.copyOf(recovered);
+        expectedMounts = List.copyOf(expectedMounts);
     }
 
     /** Whether it is a system for one host, as {@code dbfs up} makes: it can have neither copies nor guests elsewhere. */

@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Of mounts, and of what they wait for. */
 final class MountRules {
@@ -38,12 +40,25 @@ final class MountRules {
                         stalled + " operations"));
             }
         }
+        missingMounts(system, found);
         slowNodes(system, found);
         system.recovered()
                 .forEach(directory -> found.accept(new Finding(
                         HealthCode.FILES_RECOVERED,
                         "directory " + directory.getPath(),
                         "contains files of user " + Integer.toUnsignedString(directory.getOwner()))));
+    }
+
+    private static void missingMounts(HealthSnapshot system, Consumer<Finding> found) {
+        Set<String> connected = system.status().getMountsList().stream()
+                .map(ProcessRules::subject)
+                .collect(Collectors.toSet());
+        system.expectedMounts().stream()
+                .map(mount -> "mount " + mount.getHost() + ":" + mount.getMountPoint())
+                .distinct()
+                .filter(subject -> !connected.contains(subject))
+                .forEach(subject -> found.accept(new Finding(
+                        HealthCode.MOUNT_MISSING, subject, "not mounted, or still waiting for the servers")));
     }
 
     /** A program may have a lock for as long as it likes. */

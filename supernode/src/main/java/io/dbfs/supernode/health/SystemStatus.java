@@ -69,7 +69,8 @@ public final class SystemStatus {
                             slowOperations(names),
                             names.findingMutes(),
                             names.recoveryDirectories(),
-                            unrenewed.find(names.security(), clock.instant())));
+                            unrenewed.find(names.security(), clock.instant()),
+                            names.expectedMounts()));
         });
     }
 

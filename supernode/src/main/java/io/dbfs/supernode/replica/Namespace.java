@@ -30,6 +30,7 @@ import io.dbfs.proto.ConfirmReleasedCommand;
 import io.dbfs.proto.DeleteOrphansCommand;
 import io.dbfs.proto.EndSessionCommand;
 import io.dbfs.proto.EndSessionOutcome;
+import io.dbfs.proto.ExpectMountCommand;
 import io.dbfs.proto.IndexNamesCommand;
 import io.dbfs.proto.IndexNamesOutcome;
 import io.dbfs.proto.JournalBatch;
@@ -290,6 +291,17 @@ public final class Namespace {
                     Errno.EOPNOTSUPP, "muting findings requires a finalized upgrade: dbfs upgrade finalize"));
         }
         return propose(NamesCommand.newBuilder().setMuteFindings(mute), NameOutcome.getDefaultInstance())
+                .thenAccept(outcome -> Refusals.check(outcome.getRefusal()));
+    }
+
+    /** Adds or removes a persistent mount. A refusal fails the future with an {@link FsException}. */
+    public CompletableFuture<Void> expectMount(ExpectMountCommand change) {
+        if (featureLevel() < FeatureLevel.RELEASE_0_3) {
+            return CompletableFuture.failedFuture(new FsException(
+                    Errno.EOPNOTSUPP,
+                    "tracking persistent mounts requires a finalized upgrade: dbfs upgrade finalize"));
+        }
+        return propose(NamesCommand.newBuilder().setExpectMount(change), NameOutcome.getDefaultInstance())
                 .thenAccept(outcome -> Refusals.check(outcome.getRefusal()));
     }
 

@@ -22,7 +22,13 @@ class HealthMonitorTest {
     private final HealthMonitor monitor = new HealthMonitor(
             () -> leads
                     ? Optional.of(new HealthSnapshot(
-                            GetStatusReply.getDefaultInstance(), now, List.of(), mutes, List.of(), List.of()))
+                            GetStatusReply.getDefaultInstance(),
+                            now,
+                            List.of(),
+                            mutes,
+                            List.of(),
+                            List.of(),
+                            List.of()))
                     : Optional.empty(),
             List.of((system, found) -> wrong.forEach(found)));
 

@@ -7,6 +7,7 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.CertificateRecord;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.ExpectedMount;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.HostLoad;
@@ -104,7 +105,11 @@ class HealthRulesTest {
                         .build()),
                 List.of(),
                 recovered,
-                unrenewed);
+                unrenewed,
+                List.of(ExpectedMount.newBuilder()
+                        .setHost("d")
+                        .setMountPoint("/mnt")
+                        .build()));
         Set<HealthCode> codes = EnumSet.noneOf(HealthCode.class);
         HealthRules.ALL.forEach(rule -> rule.check(system, finding -> {
             assertFalse(finding.subject().isEmpty() || finding.detail().isEmpty(), finding::toString);
@@ -223,6 +228,7 @@ class HealthRulesTest {
         faults.put(
                 HealthCode.MOUNT_SILENT,
                 system -> system.status.getMountsBuilder(0).setSilentMillis(10_001));
+        faults.put(HealthCode.MOUNT_MISSING, system -> system.status.clearMounts());
         faults.put(
                 HealthCode.MOUNT_STALLED,
                 system -> system.slow.add(SlowOperation.newBuilder()

@@ -1,0 +1,114 @@
+package io.dbfs.cli.persistent;
+
+import io.dbfs.cli.system.Stopper;
+import io.dbfs.daemon.MountPlan;
+import io.dbfs.daemon.MountService;
+import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.daemon.process.Programs;
+import io.dbfs.daemon.process.Run;
+import io.dbfs.fuse.mount.MountPointLock;
+import io.dbfs.fuse.mount.MountPoints;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** Implements {@code dbfs mount --persistent}: adds an entry to {@code /etc/fstab}, and mounts it as the next boot will. */
+public final class PersistentMountSetup {
+    /** The mount follows the network, never fails the boot, and ends before this host's servers stop. */
+    private static final List<String> BOOT_OPTIONS =
+            List.of("_netdev", "nofail", "x-systemd.after=dbfs-servers.target");
+
+    private static final Path HELPER = Path.of("/sbin/mount.dbfs");
+
+    private final Path mountPoint;
+    private final PrintWriter out;
+
+    /** @throws CommandFailure if this user or this installation cannot set up a persistent mount */
+    public PersistentMountSetup(Path directory, PrintWriter out) {
+        HostFstab.requireRoot();
+        if (!Files.isExecutable(HELPER)) {
+            throw CommandFailure.failed("--persistent requires the mount helper " + HELPER
+                    + "; install the dbfs package, or run scripts/install");
+        }
+        this.mountPoint = MountPoints.locate(directory);
+        this.out = out;
+    }
+
+    /**
+     * Sets up the mount. An existing entry keeps its source and its options, unless new ones are given. If the mount fails, the entry is
+     * restored.
+     *
+     * @param planner returns the plan for the source and the options of an entry, or fails if they are invalid
+     */
+    public void run(Optional<String> source, List<String> options, BiFunction<String, List<String>, MountPlan> planner)
+            throws IOException {
+        if (!PersistentMountRemoval.unitsOf(mountPoint).isEmpty()) {
+            throw CommandFailure.failed(mountPoint + ": is mounted by a dbfs-mount@ unit; to replace that, first run:"
+                    + " dbfs umount --persistent " + mountPoint);
+        }
+        Optional<Fstab.Entry> before = Fstab.read(HostFstab.FILE).find(mountPoint);
+        Fstab.Entry entry = entry(before, source, options);
+        MountPlan plan = planner.apply(entry.source(), entry.options());
+        boolean mounted =
+                MountPoints.typeAt(mountPoint).equals(Optional.of(MountPoints.DBFS)) && !MountPoints.isDead(mountPoint);
+        if (mounted && before.equals(Optional.of(entry))) {
+            HostFstab.reload();
+            out.println(mountPoint + ": is already mounted persistently");
+            return;
+        }
+        MountService.probe(plan);
+        if (mounted) {
+            Stopper.stop(mountPoint, Run.MOUNT, false, out);
+        }
+        if (MountPoints.typeAt(mountPoint).isEmpty() && Files.notExists(mountPoint)) {
+            Files.createDirectory(mountPoint);
+        }
+        MountService.prepare(plan, out);
+        HostFstab.change(fstab -> fstab.with(mountPoint, entry));
+        try {
+            HostFstab.reload();
+            mount();
+        } catch (CommandFailure | IOException e) {
+            restore(before);
+            throw e;
+        }
+        out.println(mountPoint + ": mounted from "
+                + String.join(",", plan.config().supernodes()) + ", and listed in " + HostFstab.FILE);
+    }
+
+    static Fstab.Entry entry(Optional<Fstab.Entry> before, Optional<String> source, List<String> options) {
+        List<String> all = new ArrayList<>(
+                options.isEmpty()
+                        ? before.map(Fstab.Entry::options).orElse(List.of())
+                        : List.of(String.join(",", options).split(",", -1)));
+        all.removeAll(List.of("", "noauto"));
+        all.addAll(BOOT_OPTIONS.stream().filter(option -> !all.contains(option)).toList());
+        return new Fstab.Entry(source.or(() -> before.map(Fstab.Entry::source)).orElse("dbfs"), List.copyOf(all));
+    }
+
+    /** Under systemd the daemon must belong to the mount unit, so that it outlives the caller's login session. */
+    private void mount() throws IOException {
+        String path = mountPoint.toString();
+        Programs.Result result = HostFstab.hasSystemd()
+                ? Programs.runWithoutTimeout("systemctl", "start", path)
+                : Programs.runWithoutTimeout("mount", path);
+        if (result.exitCode() != 0) {
+            String hint = HostFstab.hasSystemd() ? " (see: journalctl -u " + path + ")" : "";
+            throw CommandFailure.failed(path + ": not mounted: " + result.firstLine() + hint);
+        }
+    }
+
+    private void restore(Optional<Fstab.Entry> before) throws IOException {
+        HostFstab.change(
+                fstab -> before.map(entry -> fstab.with(mountPoint, entry)).orElseGet(() -> fstab.without(mountPoint)));
+        if (before.isEmpty() && MountPoints.typeAt(mountPoint).isEmpty()) {
+            MountPointLock.unlock(mountPoint);
+        }
+        HostFstab.reload();
+    }
+}
