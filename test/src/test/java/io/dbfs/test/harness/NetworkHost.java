@@ -1,5 +1,6 @@
 package io.dbfs.test.harness;
 
+import io.dbfs.fuse.mount.MountPointLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -233,6 +234,8 @@ public final class NetworkHost implements AutoCloseable {
                 first.destroyForcibly();
                 throw new AssertionError("processes of " + directory.getFileName() + " do not end");
             }
+            // A mount with --wait leaves its directory immutable, so that it could not be deleted.
+            MountPointLock.unlock(mount());
         } catch (IOException e) {
             throw new AssertionError("cannot end " + directory.getFileName(), e);
         } catch (InterruptedException e) {
