@@ -1,147 +1,148 @@
 package io.dbfs.cluster.chunk.store;
 
+import com.google.common.base.Throwables;
+import com.google.common.collect.Comparators;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.DaemonThreads;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recovers a store at its start: deletes unfinished files and counts the others.
- *
- * <p>Only chunks sealed shortly before the newest can be torn, because older ones were durable long before the crash; so only
- * those are opened. A torn block in a file with a valid trailer is detected by its checksum when it is read.
+ * Recovers the folders of a store in the background, so that the time to start does not depend on the number of chunks. A folder
+ * is recovered ahead of its turn when one of its chunks is to be created, deleted or synced. Reads need not wait, because they
+ * verify checksums. Thread-safe.
  */
-final class ChunkRecovery {
+final class ChunkRecovery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkRecovery.class);
-    private static final Duration AT_RISK = Duration.ofMinutes(10);
-    private static final int RECENT_BEFORE_PRUNING = 4096;
 
     private final ChunkFiles files;
-    private final ChunkSyncer syncer;
-    private final Opener opener;
-    private final List<ChunkEntry> recent = new ArrayList<>();
-    private Instant newest = Instant.MIN;
-    private int pruneAt = RECENT_BEFORE_PRUNING;
-    private long chunks;
-    private long bytes;
+    private final FolderRecovery folders;
+    private final Consumer<List<ChunkEntry>> found;
 
-    /** Opens the file of a chunk for reading and syncing. */
-    interface Opener {
-        FileChannel open(Path file) throws IOException;
-    }
+    /** A lock for each folder that has not been recovered, the newest first. */
+    private final Map<Path, Object> pending = new ConcurrentSkipListMap<>(Comparator.reverseOrder());
 
-    ChunkRecovery(ChunkFiles files, ChunkSyncer syncer) {
-        this(files, syncer, file -> FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE));
-    }
+    /** One thread for the sweep, and one for folders that a caller waits for. */
+    private final ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.factory("chunk-recovery"));
 
-    ChunkRecovery(ChunkFiles files, ChunkSyncer syncer, Opener opener) {
-        this.opener = opener;
+    private final Instant lastChange;
+    private volatile boolean closed;
+
+    /** @param found is given the chunks of each folder, once */
+    ChunkRecovery(ChunkFiles files, FolderRecovery folders, Consumer<List<ChunkEntry>> found, Instant now)
+            throws IOException {
         this.files = files;
-        this.syncer = syncer;
-    }
-
-    /** Runs the recovery. Chunks that may not be durable are queued for a sync. */
-    void run() throws IOException {
-        Files.createDirectories(files.root());
-        try (DirectoryStream<Path> folders = Files.newDirectoryStream(files.root())) {
-            for (Path folder : folders) {
-                if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
-                    visit(folder);
+        this.folders = folders;
+        this.found = found;
+        Instant newest = Instant.MIN;
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(files.root())) {
+            for (Path folder : all) {
+                BasicFileAttributes attributes =
+                        Files.readAttributes(folder, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+                if (attributes.isDirectory()) {
+                    pending.put(folder, new Object());
+                    // A folder that changed while the clock was ahead must not hide the chunks that are at risk.
+                    Instant changed = attributes.lastModifiedTime().toInstant();
+                    newest = changed.isAfter(now) ? newest : Comparators.max(newest, changed);
                 }
             }
         }
-        pruneRecent();
-        for (ChunkEntry entry : recent) {
-            examine(entry);
-        }
+        lastChange = newest;
     }
 
-    /** Number of sealed chunks. */
-    long chunks() {
-        return chunks;
-    }
-
-    /** Total length of the sealed chunks. */
-    long bytes() {
-        return bytes;
-    }
-
-    private void visit(Path folder) throws IOException {
-        try (DirectoryStream<Path> content = Files.newDirectoryStream(folder)) {
-            for (Path file : content) {
-                Optional<ChunkFiles.Sealed> chunk = files.sealedIn(file);
-                if (chunk.isPresent()) {
-                    count(chunk.get());
-                } else if (ChunkFiles.isUnsealed(file)) {
-                    Files.delete(file);
-                }
-            }
-        }
-    }
-
-    private void count(ChunkFiles.Sealed chunk) throws IOException {
-        ChunkId id = chunk.id();
-        Path file = chunk.path();
-        if (!files.find(id).path().equals(file)) {
-            // It was replaced by one of a newer format, and the process ended before it was deleted.
-            Files.delete(file);
-            return;
-        }
-        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-        OptionalInt length = chunk.lengthInFileOf(attributes.size());
-        if (length.isEmpty()) {
-            LOG.warn("chunk {}: deleted its file of {} bytes, which was torn by a crash", id, attributes.size());
-            Files.delete(file);
-            return;
-        }
-        chunks++;
-        bytes += length.getAsInt();
-        Instant sealedAt = attributes.lastModifiedTime().toInstant();
-        newest = sealedAt.isAfter(newest) ? sealedAt : newest;
-        recent.add(new ChunkEntry(id, length.getAsInt(), sealedAt));
-        if (recent.size() >= pruneAt) {
-            pruneRecent();
-            pruneAt = recent.size() + RECENT_BEFORE_PRUNING;
-        }
-    }
-
-    private void pruneRecent() {
-        recent.removeIf(entry -> entry.sealedAt().plus(AT_RISK).isBefore(newest));
-    }
-
-    private void examine(ChunkEntry entry) throws IOException {
-        ChunkFiles.Sealed chunk = files.find(entry.id());
-        Path path = chunk.path();
-        FileChannel file = opener.open(path);
+    /** Starts to recover all folders, and waits a short time for that, which is enough for a small store. */
+    void start(Duration patience) throws IOException {
         try {
-            ChunkTrailer.read(file, chunk.format(), entry.id());
-        } catch (ChunkTrailer.DamagedException e) {
-            LOG.warn("deleted a torn chunk: {}", e.getMessage());
-            file.close();
-            Files.delete(path);
-            chunks--;
-            bytes -= entry.length();
-            return;
-        } catch (IOException e) {
-            // The error may be temporary, and this may be the last replica. The scrub reports it if it stays
-            // unreadable.
-            LOG.warn("chunk {} cannot be read and is kept: {}", entry.id(), e.toString());
-            file.close();
+            CompletableFuture.runAsync(this::recoverAll, threads).get(patience.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException large) {
+            LOG.info("{} chunk folders are still being checked in the background", pending.size());
+        } catch (ExecutionException e) {
+            throw new IOException("cannot check the chunks in " + files.root() + ": " + Throwables.getRootCause(e), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while checking the chunks in " + files.root(), e);
+        }
+    }
+
+    boolean isComplete() {
+        return pending.isEmpty();
+    }
+
+    /** Recovers every folder that is left. A folder that fails is tried again when it is needed. */
+    void recoverAll() {
+        FsException first = null;
+        for (Path folder : pending.keySet()) {
+            try {
+                if (!closed) {
+                    recover(folder);
+                }
+            } catch (FsException failure) {
+                LOG.warn("{}", failure.getMessage());
+                first = first == null ? failure : first;
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
+    }
+
+    /** Returns when the folder of a chunk has been recovered. */
+    void require(ChunkId id) {
+        if (!isComplete()) {
+            recover(files.folder(id));
+        }
+    }
+
+    /** As {@link #require}, without blocking. */
+    CompletableFuture<Void> recovered(ChunkId id) {
+        return isComplete() || !pending.containsKey(files.folder(id))
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.runAsync(() -> require(id), threads);
+    }
+
+    private void recover(Path folder) {
+        Object lock = pending.get(folder);
+        // A failed sync deletes its chunk, which can happen on the thread that is recovering the folder.
+        if (lock == null || Thread.holdsLock(lock)) {
             return;
         }
-        syncer.add(entry.id(), file);
+        synchronized (lock) {
+            if (pending.containsKey(folder)) {
+                try {
+                    found.accept(folders.recover(folder, lastChange));
+                } catch (IOException e) {
+                    throw DiskErrors.of("recovery of " + folder, e);
+                }
+                pending.remove(folder);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        if (!DaemonThreads.finish(threads)) {
+            LOG.warn("a chunk folder is still being checked after shutdown");
+        }
     }
 }

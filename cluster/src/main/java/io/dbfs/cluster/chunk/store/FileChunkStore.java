@@ -6,6 +6,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.host.FilesystemId;
 import io.dbfs.common.metrics.Metrics;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -14,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -28,11 +30,14 @@ public final class FileChunkStore implements ChunkStore {
     /** Below this, copying is cheaper than a sendfile(2) call of its own, which wakes the receiver twice. */
     private static final int RANGE_BYTES_MIN = 256 << 10;
 
+    private static final Duration RECOVERY_PATIENCE = Duration.ofSeconds(2);
+
     private final ChunkStoreOptions options;
     private final ChunkFiles files;
     private final ChunkListing listing;
     private final OpenChunks open;
     private final ChunkSyncer syncer;
+    private final ChunkRecovery recovery;
     private final String filesystem;
     private final AtomicLong chunks = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
@@ -49,20 +54,24 @@ public final class FileChunkStore implements ChunkStore {
         this.listing = new ChunkListing(files);
         this.open = new OpenChunks(files, options.openFilesMax());
         this.syncer = new ChunkSyncer(files, options.syncThreads(), options.pendingSyncsMax(), this::delete);
+        this.recovery = new ChunkRecovery(
+                files,
+                new FolderRecovery(files, syncer),
+                found -> count(
+                        found.size(),
+                        found.stream().mapToLong(ChunkEntry::length).sum()),
+                InstantSource.system().instant());
     }
 
     /**
-     * Opens the store and recovers it after a crash.
+     * Opens the store. The recovery after a crash continues in the background if the store is large.
      *
      * @throws IOException if the directory cannot be created, read or cleaned
      */
     public static FileChunkStore open(ChunkStoreOptions options) throws IOException {
         FileChunkStore store = new FileChunkStore(options);
         try {
-            ChunkRecovery recovery = new ChunkRecovery(store.files, store.syncer);
-            recovery.run();
-            store.chunks.addAndGet(recovery.chunks());
-            store.bytes.addAndGet(recovery.bytes());
+            store.recovery.start(RECOVERY_PATIENCE);
             return store;
         } catch (IOException | RuntimeException e) {
             store.close();
@@ -84,6 +93,7 @@ public final class FileChunkStore implements ChunkStore {
 
     @Override
     public WritableChunk create(ChunkId id, int bytesMax) {
+        recovery.require(id);
         if (Files.exists(files.find(id).path())) {
             throw new FsException(Errno.EEXIST, "chunk " + id + " already exists");
         }
@@ -93,6 +103,7 @@ public final class FileChunkStore implements ChunkStore {
 
     @Override
     public WritableChunk replace(ChunkId id, int bytesMax) {
+        recovery.require(id);
         // Never an older one than that of the damaged file, which would be found in its place.
         ChunkFormat current = Files.exists(files.sealed(id, ChunkFormat.PAGES)) ? ChunkFormat.PAGES : format;
         return begin(id, bytesMax, current, (chunk, length, file) -> replace(chunk, current, length, file));
@@ -173,7 +184,9 @@ public final class FileChunkStore implements ChunkStore {
 
     @Override
     public CompletableFuture<Void> sync(Collection<ChunkId> ids) {
-        return CompletableFuture.allOf(ids.stream().map(this::durable).toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(ids.stream()
+                .map(id -> recovery.recovered(id).thenCompose(done -> durable(id)))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     private CompletableFuture<Void> durable(ChunkId id) {
@@ -188,6 +201,7 @@ public final class FileChunkStore implements ChunkStore {
 
     @Override
     public boolean delete(ChunkId id) {
+        recovery.require(id);
         try {
             ChunkFiles.Sealed chunk = files.find(id);
             long size = Files.size(chunk.path());
@@ -207,6 +221,7 @@ public final class FileChunkStore implements ChunkStore {
 
     @Override
     public void scan(Consumer<ChunkEntry> visitor) {
+        recovery.recoverAll();
         listing.scan(visitor);
     }
 
@@ -231,7 +246,13 @@ public final class FileChunkStore implements ChunkStore {
 
     @Override
     public ChunkUsage usage() {
-        return new ChunkUsage(chunks.get(), bytes.get(), Math.max(0, usableFreeBytes() - promisedBytes.get()));
+        return new ChunkUsage(chunks.get(), storedBytes(), Math.max(0, usableFreeBytes() - promisedBytes.get()));
+    }
+
+    /** Until all chunks are counted, the used space of the disk stands in, so that the node does not appear empty. */
+    private long storedBytes() {
+        File disk = options.root().toFile();
+        return recovery.isComplete() ? bytes.get() : disk.getTotalSpace() - disk.getFreeSpace();
     }
 
     @Override
@@ -246,6 +267,7 @@ public final class FileChunkStore implements ChunkStore {
 
     @Override
     public void close() {
+        recovery.close();
         syncer.close();
         open.close();
     }

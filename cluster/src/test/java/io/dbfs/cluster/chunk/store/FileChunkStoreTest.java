@@ -15,6 +15,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -203,15 +205,41 @@ class FileChunkStoreTest extends ChunkStoreContract {
         ChunkFiles files = new ChunkFiles(root);
         try (ChunkSyncer syncer = new ChunkSyncer(files, 1, 1, id -> {})) {
             // Reads of a closed channel fail, as those of a failing disk do.
-            new ChunkRecovery(files, syncer, file -> {
+            new FolderRecovery(files, syncer, file -> {
                         FileChannel unreadable = FileChannel.open(file);
                         unreadable.close();
                         return unreadable;
                     })
-                    .run();
+                    .recover(files.folder(ID), Instant.EPOCH);
         }
         store = FileChunkStore.open(ChunkStoreOptions.of(root, 0));
         assertEquals(BLOCK, store.length(ID));
+    }
+
+    @Test
+    void aStartOpensNoChunkAndEachFolderIsRecoveredOnceWhenItIsNeeded() throws IOException {
+        ChunkId far = new ChunkId(1 << 20);
+        for (ChunkId id : List.of(ID, new ChunkId(8), far)) {
+            ChunkBytes.write(store, id, new byte[100]);
+        }
+        store.close();
+        ChunkFiles files = new ChunkFiles(root);
+        Path unfinished = Files.createFile(files.unsealed(new ChunkId(9)));
+        List<Integer> counted = new ArrayList<>();
+        try (ChunkSyncer syncer = new ChunkSyncer(files, 1, 8, id -> {});
+                ChunkRecovery recovery = new ChunkRecovery(
+                        files, new FolderRecovery(files, syncer), found -> counted.add(found.size()), Instant.MAX)) {
+            assertEquals(List.of(), counted);
+
+            recovery.recovered(far).join();
+            assertEquals(List.of(1), counted);
+            assertTrue(Files.exists(unfinished));
+
+            recovery.recoverAll();
+            recovery.require(ID);
+            assertEquals(List.of(1, 2), counted);
+            assertTrue(recovery.isComplete() && Files.notExists(unfinished));
+        }
     }
 
     @Test
