@@ -100,6 +100,22 @@ final class LimitedMountTest {
     }
 
     @Test
+    void packedFilesAreReadAndChanged() {
+        byte[] small = random(20_000);
+        unlimited.put("small", small);
+        system.pack(unlimited.inode("small"));
+
+        assertArrayEquals(small, limited.get("small"));
+        Fd fd = limited.open("small", TestMount.READ_WRITE);
+        limited.write(fd, 100, new byte[7]);
+        limited.fsync(fd);
+        limited.close(fd);
+
+        Arrays.fill(small, 100, 107, (byte) 0);
+        assertArrayEquals(small, unlimited.get("small"));
+    }
+
+    @Test
     void ownFilesAreWrittenAppendedClonedAndListed() {
         byte[] data = random(LARGE_BYTES);
         limited.put("made", data);

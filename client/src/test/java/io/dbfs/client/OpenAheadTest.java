@@ -54,6 +54,19 @@ final class OpenAheadTest {
     }
 
     @Test
+    void packedFilesShareRequests() throws IOException {
+        try (TestSystem packing = new TestSystem()) {
+            TestMount writer = packing.patientMount().in("files");
+            IntStream.range(0, FILES).forEach(i -> writer.put("f" + i, contents(i)));
+            packing.pack(writer.inode("f" + (FILES - 1)));
+            TestMount reader = packing.patientMount().in("files");
+            reader.list();
+
+            assertFew(reader.calls(() -> read(reader, FILES)));
+        }
+    }
+
+    @Test
     void filesThatAreOpenedByNameShareRequests() {
         TestMount reader = system.patientMount().in("files");
         assertFew(reader.calls(() -> read(reader, FILES)));

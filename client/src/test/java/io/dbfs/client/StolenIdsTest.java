@@ -19,6 +19,7 @@ import io.dbfs.common.capability.CapabilityKeys;
 import io.dbfs.common.capability.CapabilitySubject;
 import io.dbfs.common.capability.SignedCapability;
 import io.dbfs.common.rpc.Channels;
+import io.dbfs.common.rpc.Refusals;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.TransportSecurity;
@@ -33,7 +34,9 @@ import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.ChunkWriteBegin;
 import io.dbfs.proto.ChunkWriteReply;
 import io.dbfs.proto.CloneOperation;
+import io.dbfs.proto.CollectChunksRequest;
 import io.dbfs.proto.CommitOperation;
+import io.dbfs.proto.ContentsChecksGrpc;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ContentsGrpc.ContentsBlockingStub;
 import io.dbfs.proto.ContentsOperation;
@@ -102,6 +105,7 @@ final class StolenIdsTest {
     private static MemoryCluster otherCluster;
     private static Channels victims;
     private static Channels thieves;
+    private static Channels administrators;
     /** As the supernode signs. */
     private static CapabilityKeys keys;
 
@@ -121,6 +125,7 @@ final class StolenIdsTest {
                 MemoryCluster.start("other", 1, List.of(supernode.address()), LeaderSettings.of(1, 1, 1 << 20), node);
         victims = new Channels(certificates.of(TestCertificates.identity(Role.MOUNT, "victim")));
         thieves = new Channels(certificates.of(THIEF));
+        administrators = new Channels(certificates.of(TestCertificates.identity(Role.ADMIN, "alice")));
         keys = keys(node);
         secretChunk = write(victims, SECRET, "secret");
         ownChunk = write(thieves, OWN, "own");
@@ -146,6 +151,7 @@ final class StolenIdsTest {
     static void stop() {
         victims.close();
         thieves.close();
+        administrators.close();
         cluster.close();
         otherCluster.close();
         supernode.close();
@@ -499,5 +505,43 @@ final class StolenIdsTest {
                         .build());
         assertEquals(9, outcome.getAttributes().getInode());
         assertEquals(5, outcome.getAttributes().getSize());
+    }
+
+    @Test
+    void aPackThatHoldsAnOwnFileRevealsNoOther() {
+        ByteString bytes = ByteString.copyFrom(new byte[1000]);
+        for (long inode : List.of(100L, 101L)) {
+            Refusals.check(contents(victims)
+                    .execute(ContentsOperation.newBuilder()
+                            .setCommit(CommitOperation.newBuilder()
+                                    .setInode(inode)
+                                    .addExtents(
+                                            Extent.newBuilder().setLength(1000).setInline(bytes)))
+                            .build())
+                    .getRefusal());
+        }
+        Refusals.check(ContentsChecksGrpc.newBlockingStub(administrators.control(cluster.leaderAddress()))
+                .collectChunks(CollectChunksRequest.newBuilder().setStart(true).build())
+                .getRefusal());
+        GetExtentsRequest.Builder request =
+                GetExtentsRequest.newBuilder().setInode(100).setLength(1000).setCapability(file(100, false, THIEF));
+        GetExtentsRequest located = request.clone().setLocatePacks(true).build();
+        Await.until(
+                "the file is packed",
+                () -> contents(thieves).getExtents(located).getChunksCount() > 0);
+
+        ChunkInfo pack = contents(thieves).getExtents(located).getChunks(0);
+        ContentsOutcome stolen = contents(thieves)
+                .execute(ContentsOperation.newBuilder()
+                        .setCommit(commit(100, pack, false))
+                        .addCapabilities(file(100, true, THIEF))
+                        .build());
+
+        assertEquals(2000, pack.getLength());
+        assertEquals(ByteString.EMPTY, pack.getCapability());
+        assertEquals(Errno.EACCES.code(), stolen.getRefusal().getErrno());
+        assertEquals(
+                bytes,
+                contents(thieves).getExtents(request.build()).getExtents(0).getInline());
     }
 }

@@ -14,9 +14,13 @@ import io.dbfs.common.security.Role;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.ChangeMirrorReply;
 import io.dbfs.proto.ChangeMirrorRequest;
+import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.CollectChunksRequest;
+import io.dbfs.proto.ContentsChecksGrpc;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.FileAttributes;
+import io.dbfs.proto.GetExtentsReply;
 import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.GetStatusRequest;
 import io.dbfs.proto.ListTokensRequest;
@@ -28,6 +32,7 @@ import io.dbfs.proto.SecurityGrpc.SecurityBlockingStub;
 import io.dbfs.proto.StatRequest;
 import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.testing.Await;
+import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
@@ -177,6 +183,26 @@ public final class TestSystem implements AutoCloseable {
                     .stat(StatRequest.newBuilder().addInodes(inode).build())
                     .getFiles(0)
                     .getExists();
+        }
+    }
+
+    /** Has the cluster pack its small files, and waits until this one is in a pack. Returns the pack. */
+    ChunkInfo pack(InodeId file) {
+        try (Channels admin = channels(ADMIN)) {
+            Channel leader = admin.control(cluster().leaderAddress());
+            Refusals.check(ContentsChecksGrpc.newBlockingStub(leader)
+                    .collectChunks(
+                            CollectChunksRequest.newBuilder().setStart(true).build())
+                    .getRefusal());
+            GetExtentsRequest request = GetExtentsRequest.newBuilder()
+                    .setInode(file.value())
+                    .setLength(Long.MAX_VALUE)
+                    .setLocatePacks(true)
+                    .build();
+            Supplier<GetExtentsReply> extents =
+                    () -> ContentsGrpc.newBlockingStub(leader).getExtents(request);
+            Await.until("the file is packed", () -> extents.get().getChunksCount() > 0);
+            return extents.get().getChunks(0);
         }
     }
 

@@ -92,6 +92,12 @@ public interface ReplicatedGroup extends AutoCloseable {
      */
     default void verifyState() {}
 
+    /**
+     * Frees the disk space of this replica's overwritten and deleted records, if its state is larger than expected. Blocks, for
+     * minutes if the state is large.
+     */
+    default void compactState(long expectedBytes) {}
+
     /** Transfers leadership to another replica if this one is the leader. */
     void stepDown();
 

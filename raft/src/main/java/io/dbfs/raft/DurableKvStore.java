@@ -23,6 +23,12 @@ public interface DurableKvStore extends KvStore {
      */
     default void verify() {}
 
+    /**
+     * Frees the disk space of overwritten and deleted records, if the store is larger than expected. Blocks until that is done or
+     * the store is closed.
+     */
+    default void compact(long expectedBytes) {}
+
     /** Writes a durable copy of the state into a directory that must not exist. */
     void checkpoint(Path directory) throws IOException;
 

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
         name = "gc",
         description = {
             "Shows deleted data that still uses space, and starts garbage collection.",
-            "Garbage collection runs automatically. Use this command to reclaim space sooner."
+            "Garbage collection runs automatically. Use this command to reclaim space sooner. It also compacts partly"
+                    + " overwritten chunks and packs small files without waiting for them to stop changing."
         },
         footer = "dbfs gc --dry-run")
 public final class GcCommand implements Runnable {

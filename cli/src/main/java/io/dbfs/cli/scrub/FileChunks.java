@@ -74,6 +74,7 @@ public record FileChunks(
                     ContentsGrpc.getGetExtentsMethod(),
                     GetExtentsRequest.newBuilder()
                             .setInode(inode)
+                            .setLocatePacks(true)
                             .setOffset(offset)
                             .setLength(Long.MAX_VALUE - offset)
                             .build(),

@@ -125,6 +125,7 @@ public final class StatusJson {
                         .mapToLong(NodeStatus::getChunkBytes)
                         .sum(),
                 figures == null ? null : figures.getReferencedBytes(),
+                figures == null ? null : figures.getReclaimableBytes(),
                 mirror(cluster.getPair()),
                 cluster.getNodesList().stream().map(StatusJson::node).toList());
     }
@@ -224,6 +225,7 @@ public final class StatusJson {
             @Nullable List<Long> chunksByCopies,
             long storedBytes,
             @Nullable Long referencedBytes,
+            @Nullable Long reclaimableBytes,
             @Nullable MirrorView mirror,
             List<NodeView> nodes) {}
 

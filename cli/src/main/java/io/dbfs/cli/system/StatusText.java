@@ -125,7 +125,12 @@ public record StatusText(Ansi colours) {
                         : ", " + lost + " " + Verdict.PROBLEM.paint("LOST", colours) + " (see: dbfs status --lost)")
                 + (misplaced == 0 ? "" : ", " + misplaced + " on too few hosts") + "\nAll replicas: "
                 + Quantities.describeBytes(stored(cluster)) + " on disk, "
-                + Quantities.describeBytes(figures.getReferencedBytes()) + " of it referenced by files\n";
+                + Quantities.describeBytes(figures.getReferencedBytes()) + " of it referenced by files"
+                + (figures.getReclaimableBytes() == 0
+                        ? ""
+                        : ", " + Quantities.describeBytes(figures.getReclaimableBytes())
+                                + " reclaimable (see: dbfs gc)")
+                + "\n";
     }
 
     /** Size of all replicas; what files do not reference is garbage. */

@@ -7,7 +7,7 @@ import io.dbfs.common.InodeId;
 @FunctionalInterface
 public interface ChunkReferences {
     /**
-     * Whether a file refers to a chunk.
+     * Whether a file refers to a chunk that holds no bytes of unrelated files.
      *
      * @throws io.dbfs.machine.NotLeaderException if this process does not lead, so that it may not know
      */

@@ -232,11 +232,14 @@ final class ContentsRules {
                 .build();
     }
 
+    /** A pack also holds files outside the export, so only the leader reads it. */
     private static List<ChunkInfo> readable(List<ChunkInfo> chunks, LimitedCaller caller) {
         return chunks.stream()
-                .map(chunk -> chunk.toBuilder()
-                        .setCapability(caller.signChunk(chunk.getId(), false))
-                        .build())
+                .map(chunk -> chunk.getPack()
+                        ? chunk
+                        : chunk.toBuilder()
+                                .setCapability(caller.signChunk(chunk.getId(), false))
+                                .build())
                 .toList();
     }
 

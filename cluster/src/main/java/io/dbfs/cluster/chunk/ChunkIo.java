@@ -22,14 +22,21 @@ import java.util.List;
 import java.util.function.IntConsumer;
 
 /** Reads and writes chunks of a cluster, for compaction and mirrors. Blocks for a bounded time. Thread-safe. */
-public final class ChunkIo {
+public final class ChunkIo implements ReplicaIo {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final WirePool pool;
     private final IntConsumer charge;
+    private final Duration readTimeout;
 
     /** {@code charge}: is given the length of each chunk that is written; does not block. */
     public ChunkIo(WirePool pool, IntConsumer charge) {
+        this(pool, charge, TIMEOUT);
+    }
+
+    /** The same with another timeout for each read from a replica. */
+    public ChunkIo(WirePool pool, IntConsumer charge, Duration readTimeout) {
+        this.readTimeout = readTimeout;
         this.pool = pool;
         this.charge = charge;
     }
@@ -59,6 +66,7 @@ public final class ChunkIo {
      *
      * @throws FsException if the chain failed
      */
+    @Override
     public ChunkInfo write(Placement placement, byte[] bytes) {
         charge.accept(bytes.length);
         NodeAddress first = placement.getChain(0);
@@ -88,9 +96,10 @@ public final class ChunkIo {
                 .build();
     }
 
-    private ByteString read(ChunkId chunk, int offset, int length, NodeAddress node) {
+    @Override
+    public ByteString read(ChunkId chunk, int offset, int length, NodeAddress node) {
         ByteBuffer bytes = ByteBuffer.allocate(length);
-        new ChunkRead(pool, new NodeId(node.getNodeId()), node.getAddress(), TIMEOUT).read(chunk, offset, bytes);
+        new ChunkRead(pool, new NodeId(node.getNodeId()), node.getAddress(), readTimeout).read(chunk, offset, bytes);
         return UnsafeByteOperations.unsafeWrap(bytes.flip());
     }
 }

@@ -12,6 +12,7 @@ import io.dbfs.cluster.contents.operation.RewriteFile;
 import io.dbfs.cluster.contents.operation.SetContents;
 import io.dbfs.cluster.contents.operation.Touch;
 import io.dbfs.cluster.contents.state.ContentsState;
+import io.dbfs.cluster.contents.state.SpaceIndex;
 import io.dbfs.common.FsException;
 import io.dbfs.common.rpc.Refusals;
 import io.dbfs.machine.ApplyContext;
@@ -69,6 +70,13 @@ public final class ContentsMachine implements StateMachine {
     }
 
     @Override
+    public void upgrade(Transaction changes, int previousLevel) {
+        ContentsState state = new ContentsState(changes);
+        SpaceIndex.skipIfEmpty(state);
+        state.flush();
+    }
+
+    @Override
     public void restored(Transaction changes) {
         ContentsState state = new ContentsState(changes);
         ClusterRecordCommands.restored(state);
@@ -113,6 +121,8 @@ public final class ContentsMachine implements StateMachine {
             case CONFIRM_DROPPED -> ReplicaCommands.confirmDropped(state, command.getConfirmDropped());
             case RELEASE_EXTENTS -> Drop.apply(state, command.getReleaseExtents());
             case REWRITE_EXTENTS -> RewriteFile.apply(state, command.getRewriteExtents());
+            case COMMIT_PACK -> RewriteFile.apply(state, command.getCommitPack());
+            case INDEX_SPACE -> SpaceIndex.advance(state);
             case ABANDON_CHUNKS -> Abandon.apply(state, command.getAbandonChunks());
             case FORGET_ABANDONED -> Abandon.forget(state);
             case SET_DUTY -> MirrorCommands.setDuty(state, command.getSetDuty());

@@ -13,11 +13,17 @@ import io.dbfs.cluster.leader.member.NodeKeeper;
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.cluster.leader.member.ReturnedNodes;
 import io.dbfs.cluster.leader.member.VoterPolicy;
+import io.dbfs.cluster.leader.pack.PackPorts;
+import io.dbfs.cluster.leader.pack.PackReader;
+import io.dbfs.cluster.leader.pack.PackWriter;
+import io.dbfs.cluster.leader.pack.PackedReplies;
+import io.dbfs.cluster.leader.pack.Packer;
 import io.dbfs.cluster.leader.placement.Allocator;
 import io.dbfs.cluster.leader.placement.ChainPolicy;
 import io.dbfs.cluster.leader.work.CompactPlanner;
 import io.dbfs.cluster.leader.work.CopyPlanner;
 import io.dbfs.cluster.leader.work.NodeWork;
+import io.dbfs.cluster.leader.work.SettlePolicy;
 import io.dbfs.cluster.leader.work.SpaceReclaimer;
 import io.dbfs.cluster.leader.work.SpreadKeeper;
 import io.dbfs.cluster.leader.work.VerifyQueue;
@@ -78,6 +84,8 @@ public final class ClusterLeader implements AutoCloseable {
     private final CompactPlanner compactions;
     private final VerifyQueue verify = new VerifyQueue();
     private final NodeWork work;
+    private final Packer packer;
+    private volatile boolean closed;
     private final NodeKeeper keeper;
     private final Maintenance maintenance;
     private final SpreadKeeper spread;
@@ -110,6 +118,7 @@ public final class ClusterLeader implements AutoCloseable {
             ApiLocator locator,
             BooleanSupplier room,
             Executor background,
+            PackPorts packPorts,
             TimeSource time,
             RandomGenerator random,
             Supplier<UUID> uuids,
@@ -125,7 +134,8 @@ public final class ClusterLeader implements AutoCloseable {
         watermark = new AbandonedChunkWatermark(settings.voidAfter());
         backoff = new WorkBackoff(nanoClock);
         copies = new CopyPlanner(nodes, backoff, nanoClock);
-        compactions = new CompactPlanner(nodes, backoff, nanoClock);
+        SettlePolicy settling = new SettlePolicy(nodes, time.wallClock());
+        compactions = new CompactPlanner(nodes, backoff, settling, nanoClock);
         work = new NodeWork(copies, compactions, verify, backoff, nanoClock, settings.checkChunksEvery());
         ReturnedNodes returned = new ReturnedNodes();
         keeper = new NodeKeeper(group, nodes, returned);
@@ -138,7 +148,11 @@ public final class ClusterLeader implements AutoCloseable {
                 new ChainPolicy(random),
                 settings,
                 () -> group.readNow(ContentsView::cluster),
-                new SpaceReclaimer(group, nodes, work, nanoClock)::reclaim);
+                new SpaceReclaimer(group, nodes, work, settling, nanoClock)::reclaim);
+        PackReader packs = new PackReader(packPorts.io(), nodes, (chunk, node) -> verify(node, chunk));
+        PackedReplies packed = new PackedReplies(packs, packPorts.readers());
+        PackWriter packWriter = new PackWriter(group, allocator::allocate, packs, packPorts.io());
+        packer = new Packer(group, nodes, settling, packWriter, settings.chunkSizeBytes(), () -> mayPack(packPorts));
         subscribers = new InvalidationSubscribers(nanoClock);
         watching = new WatchService(
                 subscribers,
@@ -150,11 +164,11 @@ public final class ClusterLeader implements AutoCloseable {
                 group.group(), failure -> replies.refusal("backup", failure), ReleasePause.NONE, nanoClock);
         ContentsQueries queries = new ContentsQueries(nodes);
         copied = new CopiedChanges(group, nanoClock);
-        contentsService = new ContentsService(group, this, replies, queries, allocator, subscribers);
-        mirrorSource = new MirrorSourceService(group, replies, queries, nodes, copied);
+        contentsService = new ContentsService(group, this, replies, queries, packed, allocator, subscribers);
+        mirrorSource = new MirrorSourceService(group, replies, queries, packed, nodes, copied);
         membersService = new MembersService(group, this, replies, nodes, returned, work, maintenance);
         locksService = new LocksService(group, replies, settings.lockLease(), nanoClock);
-        checksService = new ContentsChecksService(group, replies, nodes, work);
+        checksService = new ContentsChecksService(group, replies, nodes, work, settling);
         group.group().addListener(this::takeOver);
         group.group().addListener(now -> background.execute(() -> onLeadership(now)));
     }
@@ -198,6 +212,19 @@ public final class ClusterLeader implements AutoCloseable {
         if (group.readNow(view -> view.hasAbandonedBelow(view.cluster().getVoidBelow()))) {
             propose(LeaderCommands.forgetAbandoned());
         }
+    }
+
+    /** Packs small files if that is due. Called about once a second by one thread, which it may block for a long time. */
+    public void pack() {
+        packer.tick();
+    }
+
+    private boolean mayPack(PackPorts ports) {
+        if (closed || !ready()) {
+            return false;
+        }
+        ports.throttle().run();
+        return ready();
     }
 
     /** The next membership change, if this process leads and one is due. */
@@ -326,6 +353,7 @@ public final class ClusterLeader implements AutoCloseable {
     /** Ends the streams, which last as long as their clients, and pending lock polls. */
     @Override
     public void close() {
+        closed = true;
         watching.close();
         changeLog.close();
         backup.close();

@@ -28,8 +28,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Answers clients' reads from a view of the state. */
 final class ContentsQueries {
@@ -119,20 +122,21 @@ final class ContentsQueries {
     }
 
     private static int inlineBytes(OpenReply map) {
+        Set<Long> packs = map.getChunksList().stream()
+                .filter(ChunkInfo::getPack)
+                .map(ChunkInfo::getId)
+                .collect(Collectors.toSet());
         return map.getExtentsList().stream()
-                .mapToInt(extent -> extent.getInline().size())
+                .filter(extent ->
+                        extent.hasInline() || packs.contains(extent.getChunk().getChunkId()))
+                .mapToInt(Extent::getLength)
                 .sum();
     }
 
     private Extents extents(ContentsView view, InodeId inode, long from, long to, int limit) {
         int most = limit <= 0 ? ContentsLimits.REPLY_ENTRIES_MAX : Math.min(limit, ContentsLimits.REPLY_ENTRIES_MAX);
         Extents found = new Extents(most);
-        view.extents(inode, from, extent -> extent.getOffset() < to && found.add(extent));
-        for (Extent extent : found.extents) {
-            if (extent.hasChunk()) {
-                found.chunks.computeIfAbsent(extent.getChunk().getChunkId(), id -> chunk(view, new ChunkId(id)));
-            }
-        }
+        view.extents(inode, from, extent -> extent.getOffset() < to && found.add(extent, id -> chunk(view, id)));
         return found;
     }
 
@@ -150,6 +154,7 @@ final class ContentsQueries {
     private ChunkInfo chunk(ContentsView view, ChunkId id) {
         return view.chunk(id)
                 .map(record -> nodes.chunk(id, record.getLength(), WholeReplicas.wholeFirst(record))
+                        .setPack(record.getPack())
                         .build())
                 .orElseThrow(() ->
                         new IllegalStateException("an extent names unknown chunk " + Long.toHexString(id.value())));
@@ -166,9 +171,13 @@ final class ContentsQueries {
             this.limit = limit;
         }
 
-        /** Adds an extent unless the reply is full; the first always fits. */
-        boolean add(Extent extent) {
-            int bytes = extent.getInline().size();
+        /** Adds an extent unless the reply is full; the first always fits. Packed bytes count, because they are sent inline. */
+        boolean add(Extent extent, Function<ChunkId, ChunkInfo> lookup) {
+            long id = extent.getChunk().getChunkId();
+            ChunkInfo chunk = extent.hasChunk()
+                    ? Objects.requireNonNullElseGet(chunks.get(id), () -> lookup.apply(new ChunkId(id)))
+                    : null;
+            int bytes = chunk == null || chunk.getPack() ? extent.getLength() : 0;
             if (extents.size() == limit
                     || (!extents.isEmpty() && inlineBytes + bytes > ContentsLimits.REPLY_INLINE_BYTES_MAX)) {
                 complete = false;
@@ -176,6 +185,9 @@ final class ContentsQueries {
             }
             inlineBytes += bytes;
             extents.add(extent);
+            if (chunk != null) {
+                chunks.put(id, chunk);
+            }
             return true;
         }
 

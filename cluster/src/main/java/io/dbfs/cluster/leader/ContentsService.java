@@ -3,6 +3,7 @@ package io.dbfs.cluster.leader;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.group.ContentsReplies;
 import io.dbfs.cluster.leader.group.LeaderCommands;
+import io.dbfs.cluster.leader.pack.PackedReplies;
 import io.dbfs.cluster.leader.placement.Allocator;
 import io.dbfs.cluster.leader.work.LostChunks;
 import io.dbfs.common.ChunkId;
@@ -46,6 +47,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
     private final ClusterLeader leader;
     private final ContentsReplies replies;
     private final ContentsQueries queries;
+    private final PackedReplies packed;
     private final Allocator allocator;
     private final InvalidationSubscribers subscribers;
 
@@ -54,12 +56,14 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
             ClusterLeader leader,
             ContentsReplies replies,
             ContentsQueries queries,
+            PackedReplies packed,
             Allocator allocator,
             InvalidationSubscribers subscribers) {
         this.group = group;
         this.leader = leader;
         this.replies = replies;
         this.queries = queries;
+        this.packed = packed;
         this.allocator = allocator;
         this.subscribers = subscribers;
     }
@@ -89,7 +93,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
         subscribers.watch(request.getWatchedBy(), List.of(request.getInode()));
         replies.send(
                 "open",
-                group.readForClient(view -> queries.open(view, request)),
+                group.readForClient(view -> queries.open(view, request)).thenCompose(packed::open),
                 refusal -> OpenReply.newBuilder().setRefusal(refusal).build(),
                 observer);
     }
@@ -97,11 +101,12 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
     @Override
     public void getExtents(GetExtentsRequest request, StreamObserver<GetExtentsReply> observer) {
         subscribers.watch(request.getWatchedBy(), List.of(request.getInode()));
+        CompletableFuture<GetExtentsReply> stored = request.getFromMirror()
+                ? group.read(view -> queries.extents(view, request))
+                : group.readForClient(view -> queries.extents(view, request));
         replies.send(
                 "getExtents",
-                request.getFromMirror()
-                        ? group.read(view -> queries.extents(view, request))
-                        : group.readForClient(view -> queries.extents(view, request)),
+                request.getLocatePacks() ? stored : stored.thenCompose(packed::extents),
                 refusal -> GetExtentsReply.newBuilder().setRefusal(refusal).build(),
                 observer);
     }
@@ -111,7 +116,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
         subscribers.watch(request.getWatchedBy(), request.getInodesList());
         replies.send(
                 "stat",
-                group.readForClient(view -> queries.stat(view, request)),
+                group.readForClient(view -> queries.stat(view, request)).thenCompose(packed::stat),
                 refusal -> StatReply.newBuilder().setRefusal(refusal).build(),
                 observer);
     }

@@ -5,9 +5,13 @@ import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.group.ContentsReplies;
 import io.dbfs.cluster.leader.member.NodeWatch;
+import io.dbfs.cluster.leader.pack.PackedReplies;
+import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
+import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ConfirmCopiesReply;
 import io.dbfs.proto.ConfirmCopiesRequest;
+import io.dbfs.proto.Extent;
 import io.dbfs.proto.ListFilesReply;
 import io.dbfs.proto.ListFilesRequest;
 import io.dbfs.proto.MirrorSourceGrpc;
@@ -21,6 +25,7 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
     private final ContentsGroup group;
     private final ContentsReplies replies;
     private final ContentsQueries queries;
+    private final PackedReplies packed;
     private final NodeWatch nodes;
     private final CopiedChanges copied;
 
@@ -28,12 +33,14 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
             ContentsGroup group,
             ContentsReplies replies,
             ContentsQueries queries,
+            PackedReplies packed,
             NodeWatch nodes,
             CopiedChanges copied) {
         this.copied = copied;
         this.group = group;
         this.replies = replies;
         this.queries = queries;
+        this.packed = packed;
         this.nodes = nodes;
     }
 
@@ -72,7 +79,7 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
     public void readFile(ReadFileRequest request, StreamObserver<ReadFileReply> observer) {
         replies.send(
                 "readFile",
-                group.read(view -> read(view, request)),
+                group.read(view -> read(view, request)).thenCompose(packed::file),
                 refusal -> ReadFileReply.newBuilder().setRefusal(refusal).build(),
                 observer);
     }
@@ -88,7 +95,12 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
                 reply.setEnd(false);
                 return false;
             }
-            inlineBytes[0] += piece.getExtent().getInline().size();
+            Extent extent = piece.getExtent();
+            boolean isSentInline = extent.hasInline()
+                    || view.chunk(new ChunkId(extent.getChunk().getChunkId()))
+                            .filter(ChunkRecord::getPack)
+                            .isPresent();
+            inlineBytes[0] += isSentInline ? extent.getLength() : 0;
             reply.addExtents(piece);
             return true;
         });

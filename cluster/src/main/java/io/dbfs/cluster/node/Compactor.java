@@ -1,6 +1,7 @@
 package io.dbfs.cluster.node;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.cluster.chunk.BackgroundBandwidth;
 import io.dbfs.cluster.chunk.ChunkIo;
 import io.dbfs.cluster.task.ParallelParts;
 import io.dbfs.common.ChunkId;
@@ -44,10 +45,12 @@ final class Compactor {
 
     private final LeaderCalls leader;
     private final ChunkIo chunks;
+    private final BackgroundBandwidth bandwidth;
     private final Executor threads;
 
     /** {@code threads}: rewrite parts of files. */
-    Compactor(LeaderCalls leader, ChunkIo chunks, Executor threads) {
+    Compactor(LeaderCalls leader, ChunkIo chunks, BackgroundBandwidth bandwidth, Executor threads) {
+        this.bandwidth = bandwidth;
         this.threads = threads;
         this.leader = leader;
         this.chunks = chunks;
@@ -88,6 +91,10 @@ final class Compactor {
                         packing = null;
                     }
                     if (packing == null) {
+                        if (task.getBackground()) {
+                            // Waits for what has been written so far; ChunkIo charges each chunk.
+                            bandwidth.take(0);
+                        }
                         packing = new Packing(
                                 allocate(bytes.size()), page.getAttributes().getVersion());
                     }
@@ -182,7 +189,7 @@ final class Compactor {
             abandon(packing.placement());
             throw failure;
         }
-        LOG.info(
+        LOG.debug(
                 "rewrote {} extents of inode {}, {} bytes, into chunk {}",
                 rewrite.getExtentsCount(),
                 inode,

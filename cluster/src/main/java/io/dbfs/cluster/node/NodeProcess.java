@@ -12,6 +12,7 @@ import io.dbfs.cluster.leader.ClusterLeader;
 import io.dbfs.cluster.leader.group.ApiLocator;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.member.VoterPolicy;
+import io.dbfs.cluster.leader.pack.PackPorts;
 import io.dbfs.cluster.mirror.LocalMirrorStore;
 import io.dbfs.cluster.mirror.MirrorPorts;
 import io.dbfs.cluster.mirror.MirrorWorker;
@@ -59,6 +60,9 @@ final class NodeProcess implements AutoCloseable {
     private static final String REPORT = "report to the supernode";
     /** Timeout for copying one MiB. */
     private static final Duration COPY_TIMEOUT = Duration.ofSeconds(10);
+
+    /** A client is waiting, and another replica can answer. */
+    private static final Duration PACK_READ_TIMEOUT = Duration.ofSeconds(2);
 
     private final NodeParts parts;
     private final NodeThreads threads;
@@ -194,6 +198,10 @@ final class NodeProcess implements AutoCloseable {
                 locator,
                 () -> parts.store().usage().usableFreeBytes() > 0,
                 task -> NodeThreads.soon(threads.leader, "leadership", task),
+                new PackPorts(
+                        new ChunkIo(channels.wire(), parts.background().bandwidth()::charge, PACK_READ_TIMEOUT),
+                        threads.packReads,
+                        () -> parts.background().bandwidth().take(0)),
                 TimeSource.SYSTEM,
                 new SplittableRandom(),
                 UUID::randomUUID,
@@ -283,7 +291,10 @@ final class NodeProcess implements AutoCloseable {
                         threads.copies,
                         this::beatSoon),
                 new Compactor(
-                        calls, new ChunkIo(channels.wire(), parts.background().bandwidth()::charge), threads.parts),
+                        calls,
+                        new ChunkIo(channels.wire(), parts.background().bandwidth()::charge),
+                        parts.background().bandwidth(),
+                        threads.parts),
                 calls,
                 report,
                 threads.upkeep,
@@ -296,6 +307,9 @@ final class NodeProcess implements AutoCloseable {
     private void begin(Optional<ContentsGroup> group, Supernodes supernodes) {
         leader.ifPresent(
                 present -> NodeThreads.everySecond(threads.leader, "periodic work of the leader", present::tick));
+        leader.ifPresent(present -> NodeThreads.everySecond(threads.packing, "packing", present::pack));
+        group.ifPresent(present -> NodeThreads.everySecond(
+                threads.packing, "compaction of the metadata", new StateShrinker(present)::tick));
         NodeThreads.everySecond(threads.beats, "heartbeat", () -> {
             node.beat();
             parts.background()

@@ -28,6 +28,8 @@ final class NodeThreads implements AutoCloseable {
     private static final int PARTS = 2 * ParallelParts.PARTS_MAX;
 
     private static final int WORK_MAX = 64;
+    private static final int PACK_READS = 8;
+    private static final int PACK_READS_WAITING_MAX = 256;
 
     /** Periodic work of the leader, and timers; never blocks. */
     final ScheduledExecutorService leader;
@@ -46,7 +48,15 @@ final class NodeThreads implements AutoCloseable {
     /** Parts of compactions and of copies to a mirror, which wait for them. */
     final ExecutorService parts;
 
+    /** Packs small files while this node leads, and shrinks its metadata afterwards. */
+    final ScheduledExecutorService packing;
+
+    /** Read packs for clients. */
+    final ExecutorService packReads;
+
     NodeThreads(String node) {
+        packing = Executors.newScheduledThreadPool(2, DaemonThreads.factory(node + "-pack"));
+        packReads = workers(node + "-pack-read", PACK_READS, PACK_READS_WAITING_MAX);
         leader = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(node + "-leader"));
         beats = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(node + "-beat"));
         reports = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(node + "-report"));
@@ -59,12 +69,16 @@ final class NodeThreads implements AutoCloseable {
 
     /** Threads that end when there is nothing to do. */
     private static ExecutorService workers(String name, int threads) {
+        return workers(name, threads, WORK_MAX);
+    }
+
+    private static ExecutorService workers(String name, int threads, int waitingMax) {
         ThreadPoolExecutor workers = new ThreadPoolExecutor(
                 threads,
                 threads,
                 10,
                 TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(WORK_MAX),
+                new LinkedBlockingQueue<>(waitingMax),
                 DaemonThreads.factory(name));
         workers.allowCoreThreadTimeOut(true);
         return workers;
@@ -86,7 +100,8 @@ final class NodeThreads implements AutoCloseable {
 
     @Override
     public void close() {
-        List<ExecutorService> all = List.of(beats, reports, scrub, copies, upkeep, parts, mirror, leader);
+        List<ExecutorService> all =
+                List.of(beats, reports, scrub, copies, upkeep, parts, mirror, packing, packReads, leader);
         all.forEach(ExecutorService::shutdown);
         for (ExecutorService executor : all) {
             if (!DaemonThreads.finish(executor)) {

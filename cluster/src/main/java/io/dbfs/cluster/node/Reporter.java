@@ -136,6 +136,11 @@ final class Reporter {
                 ClusterFigures::getReferencedBytes);
         ofCluster(
                 metrics,
+                "dbfs_cluster_reclaimable_bytes",
+                "Bytes on all replicas that compaction will free.",
+                ClusterFigures::getReclaimableBytes);
+        ofCluster(
+                metrics,
                 "dbfs_cluster_under_replicated_chunks",
                 "Chunks with fewer replicas than configured.",
                 ClusterFigures::getChunksBelowCopies);
@@ -313,6 +318,7 @@ final class Reporter {
                         .setChunks(record.getChunks())
                         .setNodes(Math.max(founders, activeNodes(view)))
                         .setReferencedBytes(record.getReferencedBytes())
+                        .setReclaimableBytes(record.getReclaimableBytes())
                         .setChunksBelowCopies(record.getChunksBelowCopies())
                         .setChunksLost(record.getChunksLost())
                         .setChunksMisplaced(record.getChunksMisplaced())

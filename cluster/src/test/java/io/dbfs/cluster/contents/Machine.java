@@ -40,8 +40,12 @@ public final class Machine {
     /** Returns a machine at the given feature level. */
     static Machine atLevel(int level) {
         Machine raised = new Machine();
-        raised.group.raiseFeatureLevel(level).join();
+        raised.raise(level);
         return raised;
+    }
+
+    public void raise(int level) {
+        group.raiseFeatureLevel(level).join();
     }
 
     /** With another number of replicas. */

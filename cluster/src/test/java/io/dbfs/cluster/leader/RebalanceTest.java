@@ -10,6 +10,7 @@ import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.cluster.leader.work.CompactPlanner;
 import io.dbfs.cluster.leader.work.CopyPlanner;
 import io.dbfs.cluster.leader.work.NodeWork;
+import io.dbfs.cluster.leader.work.SettlePolicy;
 import io.dbfs.cluster.leader.work.VerifyQueue;
 import io.dbfs.cluster.leader.work.WorkBackoff;
 import io.dbfs.common.ChunkId;
@@ -21,6 +22,7 @@ import io.dbfs.proto.HeartbeatReply;
 import io.dbfs.proto.HeartbeatRequest;
 import io.dbfs.testing.Seeds;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +49,7 @@ class RebalanceTest {
     private final WorkBackoff backoff = new WorkBackoff(nanos::get);
     private final NodeWork work = new NodeWork(
             new CopyPlanner(nodes, backoff, nanos::get),
-            new CompactPlanner(nodes, backoff, nanos::get),
+            new CompactPlanner(nodes, backoff, new SettlePolicy(nodes, InstantSource.system()), nanos::get),
             new VerifyQueue(),
             backoff,
             nanos::get,

@@ -9,6 +9,7 @@ import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.cluster.leader.work.CompactPlanner;
 import io.dbfs.cluster.leader.work.CopyPlanner;
 import io.dbfs.cluster.leader.work.NodeWork;
+import io.dbfs.cluster.leader.work.SettlePolicy;
 import io.dbfs.cluster.leader.work.VerifyQueue;
 import io.dbfs.cluster.leader.work.WorkBackoff;
 import io.dbfs.common.ChunkId;
@@ -51,7 +52,7 @@ class RepairPlanTest {
     private final VerifyQueue verify = new VerifyQueue();
     private final NodeWork work = new NodeWork(
             new CopyPlanner(nodes, backoff, nanos::get),
-            new CompactPlanner(nodes, backoff, nanos::get),
+            new CompactPlanner(nodes, backoff, new SettlePolicy(nodes, InstantSource.system()), nanos::get),
             verify,
             backoff,
             nanos::get,

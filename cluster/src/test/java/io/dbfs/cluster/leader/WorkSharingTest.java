@@ -11,6 +11,7 @@ import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.cluster.leader.work.CompactPlanner;
 import io.dbfs.cluster.leader.work.CopyPlanner;
 import io.dbfs.cluster.leader.work.NodeWork;
+import io.dbfs.cluster.leader.work.SettlePolicy;
 import io.dbfs.cluster.leader.work.VerifyQueue;
 import io.dbfs.cluster.leader.work.WorkBackoff;
 import io.dbfs.proto.ChunkInfo;
@@ -27,6 +28,7 @@ import io.dbfs.proto.RunningTask;
 import io.dbfs.proto.TaskKind;
 import io.dbfs.proto.WaitingTasks;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -49,7 +51,7 @@ class WorkSharingTest {
     private final WorkBackoff backoff = new WorkBackoff(nanos::get);
     private final NodeWork work = new NodeWork(
             new CopyPlanner(nodes, backoff, nanos::get),
-            new CompactPlanner(nodes, backoff, nanos::get),
+            new CompactPlanner(nodes, backoff, new SettlePolicy(nodes, InstantSource.system()), nanos::get),
             new VerifyQueue(),
             backoff,
             nanos::get,

@@ -46,6 +46,11 @@ public abstract class ForwardingKvStore implements DurableKvStore {
     }
 
     @Override
+    public void compact(long expectedBytes) {
+        store.compact(expectedBytes);
+    }
+
+    @Override
     public void checkpoint(Path directory) throws IOException {
         store.checkpoint(directory);
     }

@@ -151,6 +151,11 @@ final class JRaftGroup implements ReplicatedGroup {
     }
 
     @Override
+    public void compactState(long expectedBytes) {
+        store.compact(expectedBytes);
+    }
+
+    @Override
     public void verifyState() {
         if (!RefillPolicy.othersSuffice(Peers.address(node.getServerId()), members())) {
             return;

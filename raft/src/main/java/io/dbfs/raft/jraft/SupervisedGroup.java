@@ -12,6 +12,7 @@ import io.dbfs.proto.ChangeLogCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -108,12 +109,21 @@ final class SupervisedGroup implements ReplicatedGroup {
 
     @Override
     public void verifyState() {
+        maintain(JRaftGroup::verifyState);
+    }
+
+    @Override
+    public void compactState(long expectedBytes) {
+        maintain(group -> group.compactState(expectedBytes));
+    }
+
+    private void maintain(Consumer<JRaftGroup> work) {
         JRaftGroup group = current;
         if (group == null) {
             return;
         }
         try {
-            group.verifyState();
+            work.accept(group);
         } catch (IllegalStateException e) {
             if (group == current) {
                 throw e;

@@ -10,8 +10,8 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Status;
 
 /**
- * Scans the newest state with one iterator, since refreshing it costs a fraction of opening another. Until the next scan it keeps
- * files from being deleted that a compaction has replaced. Used by the committing thread.
+ * Scans the newest state with one iterator, since refreshing it costs a fraction of opening another. Until the next scan or
+ * {@link #releaseFiles}, it keeps files from being deleted that a compaction has replaced. Only the committing thread scans.
  */
 final class LiveScanner {
     /** Without an upper bound, the iterator could run through any number of tombstones after a prefix. */
@@ -29,7 +29,7 @@ final class LiveScanner {
     }
 
     /** The caller must have acquired the database. */
-    void scan(byte[] prefix, byte[] from, StateReader.Visitor visitor) {
+    synchronized void scan(byte[] prefix, byte[] from, StateReader.Visitor visitor) {
         if (isScanning) {
             // A visitor scans: the iterator is in use.
             PrefixReader.scan(database, null, prefix, from, visitor);
@@ -56,5 +56,10 @@ final class LiveScanner {
         } finally {
             isScanning = false;
         }
+    }
+
+    /** Lets go of replaced files. The caller must have acquired the database. */
+    synchronized void releaseFiles() throws RocksDBException {
+        iterator.refresh();
     }
 }

@@ -1,5 +1,6 @@
 package io.dbfs.raft.rocksdb;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.machine.Mutation;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.VersionExpiredException;
@@ -10,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -31,6 +34,9 @@ public final class RocksKvStore implements DurableKvStore {
     private volatile Database database;
     private volatile long appliedIndex;
     private volatile boolean closed;
+
+    @GuardedBy("this")
+    private @Nullable CompactRangeOptions compaction;
 
     private RocksKvStore(
             Generations generations,
@@ -112,6 +118,40 @@ public final class RocksKvStore implements DurableKvStore {
     }
 
     @Override
+    public void compact(long expectedBytes) {
+        Database used = acquire();
+        CompactRangeOptions options = new CompactRangeOptions().setExclusiveManualCompaction(false);
+        try {
+            long bytes = used.rocks().getLongProperty("rocksdb.live-sst-files-size")
+                    + used.rocks().getLongProperty("rocksdb.cur-size-all-mem-tables");
+            if (bytes > expectedBytes && setCompaction(options)) {
+                used.rocks().compactRange(used.rocks().getDefaultColumnFamily(), null, null, options);
+                used.scanner().releaseFiles();
+            }
+        } catch (RocksDBException e) {
+            if (!closed) {
+                throw used.failure("compact", e);
+            }
+        } finally {
+            boolean unused = setCompaction(null);
+            options.close();
+            used.release();
+        }
+    }
+
+    /** Returns false if the store is closed. */
+    private synchronized boolean setCompaction(@Nullable CompactRangeOptions options) {
+        compaction = options;
+        return !closed;
+    }
+
+    private synchronized void cancelCompaction() {
+        if (compaction != null) {
+            compaction.setCanceled(true);
+        }
+    }
+
+    @Override
     public void checkpoint(Path directory) throws IOException {
         Database used = acquire();
         try (FlushOptions flush = new FlushOptions().setWaitForFlush(true);
@@ -144,6 +184,7 @@ public final class RocksKvStore implements DurableKvStore {
     @Override
     public void close() {
         closed = true;
+        cancelCompaction();
         Database last = database;
         last.retire();
         try {

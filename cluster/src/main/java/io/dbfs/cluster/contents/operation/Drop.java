@@ -35,6 +35,9 @@ public final class Drop {
             FileRecord.Builder file = record.toBuilder();
             boolean done = new ExtentMap(state, file).release(ContentsLimits.RELEASE_EXTENTS_MAX);
             if (done) {
+                if (record.getPackable()) {
+                    ContentsTables.PACKABLE.remove(state.changes(), inode);
+                }
                 remove(state, inode);
             } else {
                 state.putFile(file.build());

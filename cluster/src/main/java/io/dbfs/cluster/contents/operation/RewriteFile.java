@@ -3,13 +3,16 @@ package io.dbfs.cluster.contents.operation;
 import io.dbfs.cluster.contents.state.ContentsState;
 import io.dbfs.cluster.contents.state.ContentsTables;
 import io.dbfs.cluster.contents.state.ExtentMap;
+import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.proto.CommitPack;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.ExtentRecord;
 import io.dbfs.proto.FileRecord;
 import io.dbfs.proto.RewriteExtents;
+import java.util.Optional;
 
 /**
  * Replaces extents by equal data that was packed into new chunks. Ranges written after {@code version}, at which the data was
@@ -19,11 +22,38 @@ public final class RewriteFile {
     private RewriteFile() {}
 
     public static void apply(ContentsState state, RewriteExtents command) {
-        InodeId inode = InodeId.of(command.getInode());
-        FileRecord.Builder file = state.file(inode)
-                .filter(record -> !ContentsTables.RELEASING.contains(state.changes(), inode))
-                .map(FileRecord::toBuilder)
+        FileRecord.Builder file = find(state, command)
                 .orElseThrow(() -> new FsException(Errno.ENOENT, "file " + command.getInode() + " is gone"));
+        rewrite(state, file, command);
+    }
+
+    /** Rewrites many files into one pack. If none of them refers to it afterwards, the pack is deleted. */
+    public static void apply(ContentsState state, CommitPack command) {
+        ChunkId pack = new ChunkId(command.getPack().getId());
+        if (command.getFilesCount() == 0 || state.chunks().find(pack).isPresent()) {
+            return;
+        }
+        state.chunks()
+                .register(command.getPack(), InodeId.of(command.getFiles(0).getInode()));
+        state.chunks().find(pack).orElseThrow().setPack(true);
+        for (RewriteExtents rewrite : command.getFilesList()) {
+            find(state, rewrite).ifPresent(file -> {
+                long inlineBytes = file.getInlineBytes();
+                rewrite(state, file, rewrite);
+                state.cluster().setPackedBytes(state.cluster().getPackedBytes() + inlineBytes - file.getInlineBytes());
+            });
+        }
+    }
+
+    private static Optional<FileRecord.Builder> find(ContentsState state, RewriteExtents command) {
+        InodeId inode = InodeId.of(command.getInode());
+        return state.file(inode)
+                .filter(record -> !ContentsTables.RELEASING.contains(state.changes(), inode))
+                .map(FileRecord::toBuilder);
+    }
+
+    private static void rewrite(ContentsState state, FileRecord.Builder file, RewriteExtents command) {
+        InodeId inode = InodeId.of(command.getInode());
         NewExtents.accept(state, inode, command.getNewChunksList(), command.getExtentsList(), 0);
         ExtentMap map = new ExtentMap(state, file);
         for (Extent extent : command.getExtentsList()) {

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 public final class ChunkLedger {
     private final ContentsState state;
     private final ChunkSharers sharers;
+    private final ChunkWaste waste;
     /** In id order, so that all replicas write the same mutations. Empty: the chunk has no record. */
     private final TreeMap<ChunkId, Optional<ChunkRecord.Builder>> touched =
             new TreeMap<>((one, other) -> Long.compareUnsigned(one.value(), other.value()));
@@ -33,6 +34,7 @@ public final class ChunkLedger {
     ChunkLedger(ContentsState state) {
         this.state = state;
         this.sharers = new ChunkSharers(state.changes());
+        this.waste = new ChunkWaste(state);
     }
 
     /** Surplus replicas on these nodes are dropped first. */
@@ -87,7 +89,7 @@ public final class ChunkLedger {
     /** Adds to the chunk bytes that a file's extents refer to; negative when extents go. */
     void addLive(ChunkId chunk, InodeId inode, long bytes) {
         ChunkRecord.Builder record = require(chunk);
-        record.setLiveBytes(record.getLiveBytes() + bytes);
+        record.setLiveBytes(record.getLiveBytes() + bytes).clearShrunkNanos();
         if (inode.value() != record.getInode()) {
             sharers.add(chunk, inode, bytes);
             record.setSharedLiveBytes(record.getSharedLiveBytes() + bytes);
@@ -180,10 +182,7 @@ public final class ChunkLedger {
         int waitsAt = copies < state.cluster().getReplicas() ? copies + 1 : 0;
         moveQueue(chunk, record, waitsAt);
         markMisplaced(chunk, record, spread.misplaced(state.cluster()));
-        markSparse(
-                chunk,
-                record,
-                ContentsLimits.sparse(Integer.toUnsignedLong(record.getLength()), record.getLiveBytes()));
+        waste.update(chunk, record);
         count(record, record.getLiveBytes() * record.getReplicasCount());
         ContentsTables.CHUNKS.put(state.changes(), chunk, record.build());
     }
@@ -212,7 +211,7 @@ public final class ChunkLedger {
         }
         moveQueue(chunk, record, 0);
         markMisplaced(chunk, record, false);
-        markSparse(chunk, record, false);
+        waste.update(chunk, record);
         count(record, 0);
         ContentsTables.CHUNKS.delete(state.changes(), chunk);
         state.cluster().setChunks(state.cluster().getChunks() - 1);
@@ -308,14 +307,6 @@ public final class ChunkLedger {
         record.setMisplaced(misplaced);
         mark(ContentsTables.MISPLACED, chunk, misplaced);
         state.cluster().setChunksMisplaced(state.cluster().getChunksMisplaced() + (misplaced ? 1 : -1));
-    }
-
-    private void markSparse(ChunkId chunk, ChunkRecord.Builder record, boolean sparse) {
-        if (record.getSparse() == sparse) {
-            return;
-        }
-        record.setSparse(sparse);
-        mark(ContentsTables.SPARSE, chunk, sparse);
     }
 
     private void mark(KeySet<ChunkId> chunks, ChunkId chunk, boolean belongs) {

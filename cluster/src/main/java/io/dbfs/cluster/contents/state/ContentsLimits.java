@@ -45,10 +45,32 @@ public final class ContentsLimits {
     /** Shorter chunks are not worth rewriting. */
     private static final int SPARSE_LENGTH_BYTES_MIN = 64 << 10;
 
+    /** A chunk is compacted at rest if more than one byte in this many is dead, which bounds it at 1.2 times its live bytes. */
+    private static final int WASTEFUL_SHARE = 6;
+
+    /** Less than a disk block frees nothing. */
+    private static final int WASTEFUL_DEAD_BYTES_MIN = 4096;
+
+    /** A file keeps this many inline bytes. The records that point into a pack would save little. */
+    private static final int UNPACKED_BYTES_MAX = 512;
+
     private ContentsLimits() {}
 
-    /** Whether a chunk's live bytes are worth rewriting to free the rest. */
-    static boolean sparse(long lengthBytes, long liveBytes) {
+    /** Returns a chunk's {@code waste_rank}. */
+    static int wasteRank(long lengthBytes, long liveBytes) {
+        long deadBytes = lengthBytes - liveBytes;
+        return liveBytes > 0 && deadBytes >= WASTEFUL_DEAD_BYTES_MIN && deadBytes > lengthBytes / WASTEFUL_SHARE
+                ? 1 + (int) (100 * liveBytes / lengthBytes)
+                : 0;
+    }
+
+    /** Whether a file's inline extents belong in a pack. Those of a crowded file get a chunk of their own. */
+    static boolean packable(FileRecord file) {
+        return file.getInlineBytes() > UNPACKED_BYTES_MAX && !crowded(file);
+    }
+
+    /** Whether so little of a chunk is live that it is worth rewriting even while its file changes. */
+    public static boolean sparse(long lengthBytes, long liveBytes) {
         return lengthBytes >= SPARSE_LENGTH_BYTES_MIN && liveBytes < lengthBytes / SPARSE_SHARE;
     }
 

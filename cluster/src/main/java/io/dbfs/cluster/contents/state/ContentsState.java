@@ -2,6 +2,7 @@ package io.dbfs.cluster.contents.state;
 
 import io.dbfs.cluster.contents.state.ContentsTables.NodeChunk;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.Transaction;
 import io.dbfs.proto.ContentsRecord;
 import io.dbfs.proto.FileRecord;
@@ -50,10 +51,26 @@ public final class ContentsState {
         return ContentsTables.FILES.get(changes, inode);
     }
 
-    /** Writes a file's record and updates the queue of files to compact. */
+    /** Whether the lists of files to pack and of wasteful chunks are maintained. */
+    boolean indexesSpace() {
+        return changes.at().level() >= FeatureLevel.RELEASE_0_3;
+    }
+
+    /** Writes a file's record and updates the queues of files to compact and to pack. */
     public void putFile(FileRecord file) {
         InodeId inode = new InodeId(file.getAttributes().getInode());
-        ContentsTables.FILES.put(changes, inode, file);
+        boolean packable = indexesSpace() && ContentsLimits.packable(file);
+        if (packable == file.getPackable()) {
+            ContentsTables.FILES.put(changes, inode, file);
+        } else {
+            ContentsTables.FILES.put(
+                    changes, inode, file.toBuilder().setPackable(packable).build());
+            if (packable) {
+                ContentsTables.PACKABLE.add(changes, inode);
+            } else {
+                ContentsTables.PACKABLE.remove(changes, inode);
+            }
+        }
         boolean was = ContentsTables.CROWDED.contains(changes, inode);
         boolean is = ContentsLimits.crowded(file);
         if (is && !was) {

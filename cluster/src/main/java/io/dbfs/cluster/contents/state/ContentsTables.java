@@ -28,6 +28,12 @@ public final class ContentsTables {
             KeyCodec.ofLongs(ExtentKey::inode, ExtentKey::end, ExtentKey::new);
     private static final KeyCodec<NodeChunk> NODE_CHUNK =
             KeyCodec.of(NODE, NodeChunk::node, CHUNK, NodeChunk::chunk, NodeChunk::new);
+    private static final KeyCodec<RankedChunk> RANKED_CHUNK = KeyCodec.of(
+            KeyCodec.<Integer>ofByte(rank -> rank, rank -> rank),
+            RankedChunk::rank,
+            CHUNK,
+            RankedChunk::chunk,
+            RankedChunk::new);
     private static final KeyCodec<Owner> OWNER = KeyCodec.ofLongs(Owner::holder, Owner::id, Owner::new);
 
     /** Settings and counters. */
@@ -55,7 +61,7 @@ public final class ContentsTables {
     public static final KeySet<InodeId> RELEASING = new KeySet<>(9, INODE);
     /** Chunks a node is to delete. */
     public static final KeySet<NodeChunk> DROPS = new KeySet<>(10, NODE_CHUNK);
-    /** Chunks of which few bytes are live. */
+    /** Chunks of which few bytes are live, below feature level 2. */
     public static final KeySet<ChunkId> SPARSE = new KeySet<>(11, CHUNK);
     /** Files that refer to a chunk without owning it, with how many of its live bytes each refers to. */
     public static final Table<Sharer, Long> SHARERS =
@@ -69,6 +75,15 @@ public final class ContentsTables {
 
     /** Of a mirror: how far it has copied. */
     public static final Singleton<MirrorRecord> MIRROR = new Singleton<>(22, Codec.of(MirrorRecord.parser()));
+
+    /** Files with inline data that belongs in a pack. */
+    public static final KeySet<InodeId> PACKABLE = new KeySet<>(23, INODE);
+
+    /** Chunks other than packs that are worth compacting, the sparsest first. */
+    public static final KeySet<RankedChunk> WASTEFUL_CHUNKS = new KeySet<>(24, RANKED_CHUNK);
+
+    /** Packs that are worth rewriting, the sparsest first. */
+    public static final KeySet<RankedChunk> WASTEFUL_PACKS = new KeySet<>(25, RANKED_CHUNK);
 
     public static final Table<InodeId, FileLocksRecord> LOCKS =
             new Table<>(30, INODE, Codec.of(FileLocksRecord.parser()));
@@ -107,6 +122,17 @@ public final class ContentsTables {
 
     /** A chunk with this many replicas, at most 255. */
     public record BelowCopies(int copies, ChunkId chunk) {}
+
+    /** A chunk with the {@code waste_rank} of its record. */
+    public record RankedChunk(int rank, ChunkId chunk) {
+        /** Before all chunks. */
+        public static final RankedChunk FIRST = new RankedChunk(0, new ChunkId(0));
+
+        /** The position that follows this one. */
+        public RankedChunk next() {
+            return new RankedChunk(rank, new ChunkId(chunk.value() + 1));
+        }
+    }
 
     /** A file that refers to a chunk; 0: before all of them. */
     public record Sharer(ChunkId chunk, long inode) {}

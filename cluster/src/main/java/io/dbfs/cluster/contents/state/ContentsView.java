@@ -4,6 +4,7 @@ import io.dbfs.cluster.contents.state.ContentsTables.BelowCopies;
 import io.dbfs.cluster.contents.state.ContentsTables.ExtentKey;
 import io.dbfs.cluster.contents.state.ContentsTables.HolderFile;
 import io.dbfs.cluster.contents.state.ContentsTables.NodeChunk;
+import io.dbfs.cluster.contents.state.ContentsTables.RankedChunk;
 import io.dbfs.cluster.contents.state.ContentsTables.Sharer;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
@@ -110,9 +111,10 @@ public final class ContentsView implements AutoCloseable {
         return ContentsTables.CHUNKS.get(view, chunk);
     }
 
-    /** Whether a file refers to a chunk. */
+    /** Whether a file refers to a chunk that holds no bytes of unrelated files. */
     public boolean refers(InodeId inode, ChunkId chunk) {
         return chunk(chunk)
+                .filter(record -> !record.getPack())
                 .filter(record -> record.getInode() == inode.value()
                         || ContentsTables.SHARERS
                                 .get(view, new Sharer(chunk, inode.value()))
@@ -206,7 +208,29 @@ public final class ContentsView implements AutoCloseable {
         ContentsTables.CROWDED.scan(view, visitor);
     }
 
-    /** Visits sparse chunks. */
+    /** Visits files whose inline data belongs in a pack, from an inode on, until {@code visitor} returns false. */
+    public void packable(InodeId from, Predicate<InodeId> visitor) {
+        ContentsTables.PACKABLE.scan(view, from, 0, visitor);
+    }
+
+    /** Visits chunks other than packs that are worth compacting, the sparsest first, until {@code visitor} returns false. */
+    public void wastefulChunks(RankedChunk from, Predicate<RankedChunk> visitor) {
+        ContentsTables.WASTEFUL_CHUNKS.scan(view, from, 0, visitor);
+    }
+
+    /** As {@link #wastefulChunks}, for packs. */
+    public void wastefulPacks(RankedChunk from, Predicate<RankedChunk> visitor) {
+        ContentsTables.WASTEFUL_PACKS.scan(view, from, 0, visitor);
+    }
+
+    /** Returns an extent that {@link #bareExtents} has visited, with its inline data. */
+    public Extent withBytes(InodeId inode, Extent bare) {
+        return InlineBytes.with(
+                        view, inode, ExtentRecord.newBuilder().setExtent(bare).build())
+                .getExtent();
+    }
+
+    /** Visits the sparse chunks that were listed below feature level 2. */
     public void sparse(Predicate<ChunkId> visitor) {
         ContentsTables.SPARSE.scan(view, visitor);
     }

@@ -5,6 +5,7 @@ import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.group.ContentsReplies;
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.cluster.leader.work.NodeWork;
+import io.dbfs.cluster.leader.work.SettlePolicy;
 import io.dbfs.proto.CheckFilesReply;
 import io.dbfs.proto.CheckFilesRequest;
 import io.dbfs.proto.CollectChunksReply;
@@ -21,8 +22,11 @@ public final class ContentsChecksService extends ContentsChecksGrpc.ContentsChec
     private final ContentsReplies replies;
     private final NodeWatch nodes;
     private final NodeWork work;
+    private final SettlePolicy settling;
 
-    public ContentsChecksService(ContentsGroup group, ContentsReplies replies, NodeWatch nodes, NodeWork work) {
+    public ContentsChecksService(
+            ContentsGroup group, ContentsReplies replies, NodeWatch nodes, NodeWork work, SettlePolicy settling) {
+        this.settling = settling;
         this.group = group;
         this.replies = replies;
         this.nodes = nodes;
@@ -57,6 +61,7 @@ public final class ContentsChecksService extends ContentsChecksGrpc.ContentsChec
             }
         }
         if (start) {
+            settling.hurry();
             nodes.records().forEach(node -> work.check(node.getNodeId()));
         }
         return CollectChunksReply.newBuilder()

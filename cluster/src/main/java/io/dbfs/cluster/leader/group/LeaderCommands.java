@@ -6,11 +6,13 @@ import io.dbfs.proto.AbandonChunks;
 import io.dbfs.proto.ChangeReplicas;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ClusterDuty;
+import io.dbfs.proto.CommitPack;
 import io.dbfs.proto.ConfirmDropped;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.ForgetAbandoned;
 import io.dbfs.proto.FormCluster;
 import io.dbfs.proto.HeartbeatRequest;
+import io.dbfs.proto.IndexSpace;
 import io.dbfs.proto.JoinNode;
 import io.dbfs.proto.JoinRequest;
 import io.dbfs.proto.NodeRecord;
@@ -180,5 +182,19 @@ public final class LeaderCommands {
 
     public static ContentsCommand rewrite(RewriteExtents rewrite) {
         return ContentsCommand.newBuilder().setRewriteExtents(rewrite).build();
+    }
+
+    /** See {@link CommitPack}. */
+    public static ContentsCommand pack(ChunkInfo pack, List<RewriteExtents> files) {
+        return ContentsCommand.newBuilder()
+                .setCommitPack(CommitPack.newBuilder().setPack(pack).addAllFiles(files))
+                .build();
+    }
+
+    /** See {@link IndexSpace}. */
+    public static ContentsCommand indexSpace() {
+        return ContentsCommand.newBuilder()
+                .setIndexSpace(IndexSpace.getDefaultInstance())
+                .build();
     }
 }

@@ -26,7 +26,7 @@ public final class NodeWork {
     private static final int VERIFY_MAX = 16;
     private static final int COPIES_MAX = 16;
 
-    private static final int COMPACTIONS_MAX = 1;
+    private static final int COMPACTIONS_MAX = 64;
 
     private final CopyPlanner copies;
     private final CompactPlanner compactions;

@@ -21,11 +21,14 @@ public final class SpaceReclaimer {
     private final ContentsGroup group;
     private final NodeWatch nodes;
     private final NodeWork work;
+    private final SettlePolicy settling;
     private final LongSupplier nanoClock;
     private boolean audited;
     private long auditedNanos;
 
-    public SpaceReclaimer(ContentsGroup group, NodeWatch nodes, NodeWork work, LongSupplier nanoClock) {
+    public SpaceReclaimer(
+            ContentsGroup group, NodeWatch nodes, NodeWork work, SettlePolicy settling, LongSupplier nanoClock) {
+        this.settling = settling;
         this.group = group;
         this.nodes = nodes;
         this.work = work;
@@ -42,6 +45,7 @@ public final class SpaceReclaimer {
         if (!audited || now - auditedNanos >= AUDIT_EVERY_NANOS) {
             audited = true;
             auditedNanos = now;
+            settling.hurry();
             nodes.records().forEach(node -> work.check(node.getNodeId()));
         }
         return now - auditedNanos < AUDIT_TAKES_NANOS;

@@ -1,5 +1,6 @@
 package io.dbfs.cluster.leader.work;
 
+import io.dbfs.cluster.contents.state.ContentsTables.RankedChunk;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.common.ChunkId;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The cluster's background work at one moment: what runs, by the nodes' last heartbeats, and what waits, by the replicated state. */
 final class TaskList {
@@ -106,10 +108,12 @@ final class TaskList {
         Set<Long> files = new LinkedHashSet<>();
         view.crowded((InodeId inode) -> files.add(inode.value()) && files.size() < COMPACTIONS_MAX);
         int[] left = {COMPACTIONS_MAX};
-        view.sparse(chunk -> {
+        Predicate<ChunkId> addOwner = chunk -> {
             view.chunk(chunk).ifPresent(record -> files.add(record.getInode()));
             return files.size() < COMPACTIONS_MAX && --left[0] > 0;
-        });
+        };
+        view.sparse(addOwner);
+        view.wastefulChunks(RankedChunk.FIRST, ranked -> addOwner.test(ranked.chunk()));
         reply.getRunningList().stream()
                 .filter(task -> task.getKind() == TaskKind.TASK_COMPACTION)
                 .forEach(task -> files.remove(task.getInode()));
@@ -118,7 +122,7 @@ final class TaskList {
             reply.addWaiting(WaitingTasks.newBuilder()
                     .setKind(TaskKind.TASK_COMPACTION)
                     .setCount(files.size())
-                    .setMore(files.size() >= COMPACTIONS_MAX || left[0] == 0)
+                    .setMore(files.size() >= COMPACTIONS_MAX || left[0] <= 0)
                     .addAllInodes(first));
         }
     }

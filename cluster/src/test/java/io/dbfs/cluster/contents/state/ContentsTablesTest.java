@@ -114,6 +114,9 @@ final class ContentsTablesTest {
         assertKey(ContentsTables.RELEASING, INODE, "098102030405060708");
         assertKey(ContentsTables.DROPS, new NodeChunk(NODE, CHUNK), "0a0a0b0c0df1f2f3f4f5f6f7f8");
         assertKey(ContentsTables.SPARSE, CHUNK, "0bf1f2f3f4f5f6f7f8");
+        assertKey(ContentsTables.WASTEFUL_CHUNKS, new ContentsTables.RankedChunk(2, CHUNK), "1802f1f2f3f4f5f6f7f8");
+        assertKey(ContentsTables.WASTEFUL_PACKS, new ContentsTables.RankedChunk(2, CHUNK), "1902f1f2f3f4f5f6f7f8");
+        assertKey(ContentsTables.PACKABLE, new InodeId(2), "170000000000000002");
         assertKey(ContentsTables.MISPLACED, CHUNK, "14f1f2f3f4f5f6f7f8");
         assertKey(ContentsTables.ABANDONED, CHUNK, "15f1f2f3f4f5f6f7f8");
         assertKey(

@@ -1,0 +1,187 @@
+package io.dbfs.cluster.leader.pack;
+
+import com.google.protobuf.ByteString;
+import io.dbfs.cluster.chunk.ReplicaIo;
+import io.dbfs.cluster.contents.ContentsMachine;
+import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.leader.group.ContentsGroup;
+import io.dbfs.cluster.leader.group.LeaderCommands;
+import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.leader.member.NodeWatch;
+import io.dbfs.cluster.leader.work.SettlePolicy;
+import io.dbfs.common.ChunkId;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.rpc.Refusals;
+import io.dbfs.machine.memory.LocalGroup;
+import io.dbfs.machine.memory.MemoryKvStore;
+import io.dbfs.proto.AllocateReply;
+import io.dbfs.proto.AllocateRequest;
+import io.dbfs.proto.ChunkInfo;
+import io.dbfs.proto.CommitOperation;
+import io.dbfs.proto.ContentsOperation;
+import io.dbfs.proto.ContentsRecord;
+import io.dbfs.proto.DropOperation;
+import io.dbfs.proto.Extent;
+import io.dbfs.proto.JoinRequest;
+import io.dbfs.proto.NodeAddress;
+import io.dbfs.proto.Placement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** A cluster in memory with two nodes and a manual clock, whose packer can be interrupted between any two steps. */
+final class PackingCluster implements ReplicaIo, AutoCloseable {
+    /** The points between the steps of storing a pack. */
+    enum Step {
+        SELECTED,
+        ALLOCATED,
+        READ,
+        WRITTEN
+    }
+
+    final Map<Long, ByteString> chunks = new HashMap<>();
+    final ContentsGroup group;
+    final NodeWatch nodes = new NodeWatch(() -> 0, Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1));
+    Consumer<Step> atStep = step -> {};
+    List<Integer> chain = List.of(1, 2);
+    int reads;
+
+    private Instant now = Instant.parse("2027-01-01T00:00:00Z");
+    final SettlePolicy settling = new SettlePolicy(nodes, () -> now);
+    final PackReader packs = new PackReader(this, nodes, (chunk, node) -> {});
+    private long lastChunk;
+
+    PackingCluster(int level) {
+        group = new ContentsGroup(new LocalGroup(new ContentsMachine(), new MemoryKvStore(), () -> now, level));
+        group.propose(LeaderCommands.form("test", LeaderSettings.DEFAULTS)).join();
+        for (String name : List.of("a", "b")) {
+            group.propose(LeaderCommands.join(JoinRequest.newBuilder()
+                            .setName(name)
+                            .setAddress(name + ":1")
+                            .setRaftAddress(name + ":2")
+                            .build()))
+                    .join();
+        }
+        group.reserveChunkIds(1 << 20).join();
+        nodes.begin(group.readNow(ContentsView::nodes));
+    }
+
+    /** The packer of a new leader. */
+    Packer newPacker() {
+        return new Packer(
+                group, nodes, settling, new PackWriter(group, this::allocate, packs, this), 1 << 20, () -> true);
+    }
+
+    void pass(Duration time) {
+        now = now.plus(time);
+    }
+
+    private CompletableFuture<AllocateReply> allocate(AllocateRequest request) {
+        atStep.accept(Step.SELECTED);
+        Placement.Builder placement =
+                Placement.newBuilder().setChunkId(++lastChunk).addAllChain(nodes.addresses(chain));
+        atStep.accept(Step.ALLOCATED);
+        return CompletableFuture.completedFuture(
+                AllocateReply.newBuilder().addPlacements(placement).build());
+    }
+
+    @Override
+    public ByteString read(ChunkId chunk, int offset, int length, NodeAddress node) {
+        reads++;
+        ByteString bytes = chunks.get(chunk.value());
+        if (bytes == null) {
+            throw new FsException(Errno.ENOENT, "no such chunk");
+        }
+        return bytes.substring(offset, offset + length);
+    }
+
+    @Override
+    public ChunkInfo write(Placement placement, byte[] bytes) {
+        atStep.accept(Step.READ);
+        chunks.put(placement.getChunkId(), ByteString.copyFrom(bytes));
+        atStep.accept(Step.WRITTEN);
+        return ChunkInfo.newBuilder()
+                .setId(placement.getChunkId())
+                .setLength(bytes.length)
+                .addAllReplicas(chain)
+                .build();
+    }
+
+    void execute(ContentsOperation.Builder operation) {
+        Refusals.check(group.execute(operation.build()).join().getRefusal());
+    }
+
+    long nanos() {
+        return Duration.between(Instant.EPOCH, now).toNanos();
+    }
+
+    void write(long inode, int offset, byte[] bytes) {
+        execute(ContentsOperation.newBuilder()
+                .setCommit(CommitOperation.newBuilder()
+                        .setInode(inode)
+                        .setTimeNanos(nanos())
+                        .addExtents(Extent.newBuilder()
+                                .setOffset(offset)
+                                .setLength(bytes.length)
+                                .setInline(ByteString.copyFrom(bytes)))));
+    }
+
+    void drop(long inode) {
+        execute(ContentsOperation.newBuilder()
+                .setDrop(DropOperation.newBuilder().addInodes(inode)));
+    }
+
+    /** Reads a file from the state and from the chunks that the state knows. */
+    byte[] contents(long inode) {
+        return group.readNow(view -> {
+            byte[] all = new byte[(int) view.attributes(new InodeId(inode)).getSize()];
+            view.extents(new InodeId(inode), 0, extent -> {
+                ByteString bytes = extent.getInline();
+                if (extent.hasChunk()) {
+                    long chunk = extent.getChunk().getChunkId();
+                    int from = extent.getChunk().getChunkOffset();
+                    Objects.requireNonNull(view.chunk(new ChunkId(chunk)).orElse(null), "record of the chunk");
+                    bytes = Objects.requireNonNull(chunks.get(chunk)).substring(from, from + extent.getLength());
+                }
+                bytes.copyTo(all, (int) extent.getOffset());
+                return true;
+            });
+            return all;
+        });
+    }
+
+    long inlineBytes(long inode) {
+        long[] bytes = new long[1];
+        return group.readNow(view -> {
+            view.extents(new InodeId(inode), 0, extent -> {
+                bytes[0] += extent.getInline().size();
+                return true;
+            });
+            return bytes[0];
+        });
+    }
+
+    /** The length of all chunks that the state knows. */
+    long storedBytes() {
+        return group.readNow(view -> chunks.keySet().stream()
+                .flatMap(chunk -> view.chunk(new ChunkId(chunk)).stream())
+                .mapToLong(record -> record.getLength())
+                .sum());
+    }
+
+    ContentsRecord record() {
+        return group.readNow(ContentsView::cluster);
+    }
+
+    @Override
+    public void close() {
+        group.group().close();
+    }
+}
