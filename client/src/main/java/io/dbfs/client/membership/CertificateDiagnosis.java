@@ -4,6 +4,7 @@ import io.dbfs.client.codec.SecurityCalls;
 import io.dbfs.common.FsException;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.rpc.TransportFailures;
+import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
@@ -12,6 +13,7 @@ import io.dbfs.common.security.TransportSecurity;
 import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,14 +38,25 @@ public final class CertificateDiagnosis {
             if (!isAnyTrusted(own, supernodes, rejections)) {
                 return rejections.stream().findFirst();
             }
-            return renewal.recertify().certificate().equals(own.certificate())
-                    ? Optional.empty()
-                    : Optional.of("the certificate of " + own.identity()
-                            + " was not usable and has now been renewed; run the command again");
+            return explainStanding(renewal, own);
         } catch (IOException refused) {
             return Optional.ofNullable(refused.getMessage());
+        }
+    }
+
+    private static Optional<String> explainStanding(CertificateRenewal renewal, Credentials own) throws IOException {
+        String subject = "the certificate of " + own.identity();
+        try {
+            return renewal.recertify().certificate().equals(own.certificate())
+                    ? Optional.empty()
+                    : Optional.of(subject + " was not usable and has now been renewed; run the command again");
         } catch (FsException noLeader) {
-            return Optional.empty();
+            return renewal.isValid(own)
+                    ? Optional.empty()
+                    : Optional.of(subject + " "
+                            + Certificates.describeInvalidity(
+                                    own.certificate(), InstantSource.system().instant())
+                            + "; it is renewed automatically when the supernode has a leader of release 0.3 or later");
         }
     }
 
