@@ -11,6 +11,7 @@
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId></dependency>
     <dependency><groupId>com.github.serceman</groupId><artifactId>jnr-fuse</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
