@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -92,5 +93,15 @@ public final class DurableFiles {
         sync(unfinished);
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         sync(file.resolveSibling("."));
+    }
+
+    /** Gives an immutable, durable file a second name, or copies it if the filesystem refuses. The directory is not synced. */
+    public static void linkOrCopy(Path file, Path target) throws IOException {
+        try {
+            Files.createLink(target, file);
+        } catch (FileSystemException | UnsupportedOperationException refused) {
+            Files.copy(file, target);
+            sync(target);
+        }
     }
 }

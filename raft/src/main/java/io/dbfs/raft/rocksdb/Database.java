@@ -1,8 +1,10 @@
 package io.dbfs.raft.rocksdb;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.common.file.FileTrees;
 import io.dbfs.raft.DamagedStorageException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -19,12 +21,16 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An open RocksDB with its native objects, which are reference-counted and freed after the last use, because accessing a freed
  * one crashes the process. Thread-safe.
  */
 final class Database {
+    private static final Logger LOG = LoggerFactory.getLogger(Database.class);
+
     private static final int BLOOM_BITS_PER_KEY = 10;
 
     /** About 10 bits for each key. Every new name is first looked for in vain, which would walk the memtable's skip list. */
@@ -52,6 +58,9 @@ final class Database {
     private final LiveScanner scanner;
 
     private final CountDownLatch freed = new CountDownLatch(1);
+
+    @GuardedBy("this")
+    private boolean obsolete;
 
     /** Reference count: uses in progress, plus one until {@link #retire}. */
     @GuardedBy("this")
@@ -144,6 +153,9 @@ final class Database {
         users--;
         if (users == 0) {
             handles.close();
+            if (obsolete) {
+                deleteFiles();
+            }
             freed.countDown();
         }
     }
@@ -153,6 +165,20 @@ final class Database {
         if (!retired) {
             retired = true;
             release();
+        }
+    }
+
+    /** As {@link #retire}, and deletes the files after the last use. */
+    synchronized void discard() {
+        obsolete = true;
+        retire();
+    }
+
+    private void deleteFiles() {
+        try {
+            FileTrees.delete(directory);
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warn("cannot delete the replaced state {} before the next start: {}", directory, e.toString());
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 final class Generations {
     private static final String PREFIX = "state-";
     private static final String UNFINISHED = ".unfinished";
+    private static final String TABLE_SUFFIX = ".sst";
 
     private final Path root;
 
@@ -44,7 +45,7 @@ final class Generations {
         return newest;
     }
 
-    /** Copies a checkpoint durably into the generation after {@code current}. */
+    /** Copies a checkpoint durably into the generation after {@code current}. Table files never change, so they are linked. */
     Path adopt(Path checkpoint, Path current) throws IOException {
         Path next = root.resolve(PREFIX + (number(current) + 1));
         Path unfinished = root.resolve(next.getFileName() + UNFINISHED);
@@ -53,8 +54,12 @@ final class Generations {
         try (Stream<Path> files = Files.list(checkpoint)) {
             for (Path file : files.toList()) {
                 Path copy = unfinished.resolve(file.getFileName());
-                Files.copy(file, copy);
-                DurableFiles.sync(copy);
+                if (file.toString().endsWith(TABLE_SUFFIX)) {
+                    DurableFiles.linkOrCopy(file, copy);
+                } else {
+                    Files.copy(file, copy);
+                    DurableFiles.sync(copy);
+                }
             }
         }
         DurableFiles.sync(unfinished);

@@ -177,8 +177,7 @@ public final class RocksKvStore implements DurableKvStore {
         long index = AppliedIndex.read(restored, restored.readOptions());
         database = restored;
         appliedIndex = index;
-        // The next open removes its directory: a view may still read it.
-        old.retire();
+        old.discard();
     }
 
     @Override

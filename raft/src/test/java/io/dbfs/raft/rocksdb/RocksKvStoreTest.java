@@ -61,6 +61,22 @@ final class RocksKvStoreTest extends KvStoreContract {
     }
 
     @Test
+    void aReplacedStateIsDeletedWhenItsLastViewIsClosed() throws IOException {
+        Path checkpoint = folder.resolve("checkpoint");
+        Path replaced = folder.resolve("store/state-1");
+        try (DurableKvStore store = open(folder.resolve("store"))) {
+            store.commit(4, List.of(put("a", "1")));
+            store.checkpoint(checkpoint);
+            try (StateView view = store.view(KvStore.NEWEST)) {
+                store.restore(checkpoint);
+                assertTrue(view.get("a".getBytes(UTF_8)).isPresent());
+                assertTrue(Files.exists(replaced));
+            }
+            assertTrue(Files.notExists(replaced));
+        }
+    }
+
+    @Test
     void aRestoreCutOffByACrashLeavesTheOldState() throws IOException {
         try (DurableKvStore store = open(folder)) {
             store.commit(4, List.of(put("a", "1")));
