@@ -15,7 +15,7 @@ public record ReplicaHealth(State state, String detail) {
         RUNNING,
         /** Stopped after a disk error; it will be reopened. */
         HALTED,
-        /** Its storage was damaged: it copies all data from its peers and does not vote until then. */
+        /** Copies the state from its peers, because it is new, far behind or damaged. A damaged one does not vote until then. */
         REFILLING
     }
 }

@@ -2,6 +2,7 @@ package io.dbfs.machine;
 
 import io.dbfs.proto.ChangeLogCommand;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -54,9 +55,15 @@ public interface ReplicatedGroup extends AutoCloseable {
     /**
      * Makes these the members; completes when new voters have caught up and all voters have changed at once. Leader only, which may
      * remove itself; one change at a time (otherwise fails with {@code FsException} EBUSY). A change that fails may have been done in
-     * part: learners that were to become voters, or voters that were to become learners, may be no members.
+     * part: learners that were to become voters, or voters that were to become learners, may be no members. If new voters
+     * do not catch up within some seconds, the change fails with EAGAIN and they continue as learners.
      */
     CompletableFuture<Void> setMembers(List<Member> members);
+
+    /** The Raft addresses of the learners that should not become voters yet, because they are catching up. Leader only. */
+    default Set<String> learnersBehind() {
+        return Set.of();
+    }
 
     /** Adds a member as a voter or learner, or converts an existing one, as {@link #setMembers}. */
     default CompletableFuture<Void> addMember(Member member) {

@@ -59,8 +59,9 @@ final class GroupStatus {
                     .setLeaving(record.getLeaving());
             if (raftAddress.equals(self.get().raftAddress())) {
                 boolean waits = joins && members.isEmpty();
+                // Once it has been added, it knows the leader long before it knows the members.
                 own.addTo(status)
-                        .setReplica(waits ? waiting(record.getAddress()) : ownReplica())
+                        .setReplica(waits && leader.isEmpty() ? waiting(record.getAddress()) : ownReplica())
                         .setJoins(waits)
                         .setVersion(Version.current())
                         .setKnownLevel(FeatureLevel.NEWEST);

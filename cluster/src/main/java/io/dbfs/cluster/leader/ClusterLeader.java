@@ -233,7 +233,7 @@ public final class ClusterLeader implements AutoCloseable {
             return Optional.empty();
         }
         return VoterPolicy.next(
-                nodes.peers(),
+                VoterPolicy.deferring(nodes.peers(), group.group().learnersBehind()),
                 group.group().members(),
                 group.group().leadership().leaderRaftAddress());
     }

@@ -3,6 +3,8 @@ package io.dbfs.cluster.node;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.member.VoterPolicy;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.NodeRecord;
 import java.util.Optional;
@@ -54,7 +56,11 @@ final class RaftMembership {
         change = made(due).whenComplete((done, failure) -> {
             if (failure != null) {
                 Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-                LOG.warn("membership change failed and will be retried: {}: {}", what, cause.getMessage());
+                if (cause instanceof FsException refusal && refusal.errno() == Errno.EAGAIN) {
+                    LOG.info("membership change postponed: {}: {}", what, cause.getMessage());
+                } else {
+                    LOG.warn("membership change failed and will be retried: {}: {}", what, cause.getMessage());
+                }
             }
         });
     }

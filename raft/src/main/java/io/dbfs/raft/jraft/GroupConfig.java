@@ -15,7 +15,7 @@ import java.util.List;
  * @param directory of this replica's log, vote and snapshots; on the file system of the state, so that snapshots are hard links
  * @param electionTimeout time without a leader's heartbeat after which an election starts, with a random delay of up to as much
  *     again
- * @param snapshotInterval how often the log is truncated if entries were applied
+ * @param snapshots when the log is truncated
  * @param security protects the connections to other replicas; their servers have to match
  */
 // Not grouped: most are set alone, by the methods below.
@@ -26,18 +26,14 @@ public record GroupConfig(
         Path directory,
         Duration electionTimeout,
         ReadMode reads,
-        Duration snapshotInterval,
+        SnapshotPolicy snapshots,
         TransportSecurity security) {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
-    private static final Duration SNAPSHOT_INTERVAL = Duration.ofMinutes(1);
 
     public GroupConfig {
         initialMembers = List.copyOf(initialMembers);
         if (electionTimeout.toMillis() < 100) {
             throw new IllegalArgumentException("electionTimeout: " + electionTimeout + " (expected: >= 100 ms)");
-        }
-        if (snapshotInterval.toSeconds() < 1) {
-            throw new IllegalArgumentException("snapshotInterval: " + snapshotInterval + " (expected: >= 1 s)");
         }
     }
 
@@ -50,25 +46,30 @@ public record GroupConfig(
                 directory,
                 ELECTION_TIMEOUT,
                 ReadMode.LEASE,
-                SNAPSHOT_INTERVAL,
+                SnapshotPolicy.DEFAULT,
                 TransportSecurity.off());
     }
 
     /** The same with another read mode. */
     public GroupConfig withReads(ReadMode other) {
         return new GroupConfig(
-                groupId, raftAddress, initialMembers, directory, electionTimeout, other, snapshotInterval, security);
+                groupId, raftAddress, initialMembers, directory, electionTimeout, other, snapshots, security);
     }
 
     /** The same with another election timeout. */
     public GroupConfig withElectionTimeout(Duration other) {
+        return new GroupConfig(groupId, raftAddress, initialMembers, directory, other, reads, snapshots, security);
+    }
+
+    /** The same with another snapshot policy. */
+    GroupConfig withSnapshots(SnapshotPolicy other) {
         return new GroupConfig(
-                groupId, raftAddress, initialMembers, directory, other, reads, snapshotInterval, security);
+                groupId, raftAddress, initialMembers, directory, electionTimeout, reads, other, security);
     }
 
     /** The same with protected connections. */
     public GroupConfig withSecurity(TransportSecurity other) {
         return new GroupConfig(
-                groupId, raftAddress, initialMembers, directory, electionTimeout, reads, snapshotInterval, other);
+                groupId, raftAddress, initialMembers, directory, electionTimeout, reads, snapshots, other);
     }
 }

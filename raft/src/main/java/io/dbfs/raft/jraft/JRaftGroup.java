@@ -29,8 +29,13 @@ import io.dbfs.raft.DamagedStorageException;
 import io.dbfs.raft.DurableKvStore;
 import io.dbfs.raft.jraft.peer.Peers;
 import io.dbfs.raft.jraft.storage.StorageFactory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -48,8 +53,6 @@ final class JRaftGroup implements ReplicatedGroup {
     private static final Logger LOG = LoggerFactory.getLogger(JRaftGroup.class);
     private static final int IN_FLIGHT_MAX = 1024;
     private static final long CLOSE_TIMEOUT_SECONDS = 10;
-    /** Number of entries that a new voter may lag behind when it becomes a voter. */
-    private static final int CATCH_UP_MARGIN = 1000;
     /** Together 30 s: several times the longest election timeout. */
     private static final int RESET_ATTEMPTS = 300;
 
@@ -57,6 +60,8 @@ final class JRaftGroup implements ReplicatedGroup {
 
     private final NodeImpl node;
     private final Replica replica;
+    private final ReplicaSnapshots snapshots;
+    private final MemberChanges changes;
     private final DurableKvStore store;
     private final LeadershipPublisher leadership;
     private final InstantSource clock;
@@ -66,16 +71,20 @@ final class JRaftGroup implements ReplicatedGroup {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicBoolean closed = new AtomicBoolean();
 
+    // Not grouped: each is a separate part of the open replica.
     JRaftGroup(
             GroupConfig config,
             NodeImpl node,
             Replica replica,
+            ReplicaSnapshots snapshots,
             DurableKvStore store,
             LeadershipPublisher leadership,
             InstantSource clock,
             ReplicaTimes times) {
         this.node = node;
         this.replica = replica;
+        this.snapshots = snapshots;
+        this.changes = new MemberChanges(node, leadership, times.nanoTime());
         this.store = store;
         this.leadership = leadership;
         this.clock = clock;
@@ -150,6 +159,23 @@ final class JRaftGroup implements ReplicatedGroup {
         return node.getLastAppliedLogIndex();
     }
 
+    /** The progress of the snapshot transfer that this replica is receiving, if any. */
+    Optional<String> transfer() {
+        return snapshots.transfer();
+    }
+
+    /** Takes a snapshot if one is due, and cleans up after transfers. */
+    void checkSnapshots() {
+        try {
+            snapshots.check(node);
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warn("cannot check whether {} needs a Raft snapshot: {}", node.getNodeId(), e.toString());
+        } catch (IllegalStateException e) {
+            // The node has halted, and has reported that to the supervisor.
+            LOG.debug("check the snapshots of {}: {}", node.getNodeId(), e.getMessage());
+        }
+    }
+
     @Override
     public void compactState(long expectedBytes) {
         store.compact(expectedBytes);
@@ -193,11 +219,13 @@ final class JRaftGroup implements ReplicatedGroup {
 
     @Override
     public CompletableFuture<Void> setMembers(List<Member> members) {
-        CompletableFuture<Void> changed = CompletableFuture.completedFuture(null);
-        for (List<Member> step : MemberSteps.between(members(), members)) {
-            changed = changed.thenCompose(done -> change(Peers.configuration(step)));
-        }
-        return changed;
+        return changes.setMembers(members);
+    }
+
+    @Override
+    public Set<String> learnersBehind() {
+        return changes.learnersBehind(
+                snapshots.storages().firstIndex(), snapshots.storages().lastIndex());
     }
 
     @Override
@@ -214,11 +242,13 @@ final class JRaftGroup implements ReplicatedGroup {
      * committed. Without a majority it gives up both within an election timeout.
      */
     private void resetPeers(Configuration members, CompletableFuture<Void> changed, int attempts) {
-        Status status = node.resetPeers(members);
+        Status status = changes.isBusy()
+                ? new Status(RaftError.EBUSY, "a membership change is in progress")
+                : node.resetPeers(members);
         if (status.getRaftError() == RaftError.EBUSY && attempts > 1) {
             RESET_PAUSE.execute(() -> resetPeers(members, changed, attempts - 1));
         } else {
-            completing(changed).run(status);
+            completing(changed, leadership).run(status);
         }
     }
 
@@ -233,7 +263,7 @@ final class JRaftGroup implements ReplicatedGroup {
     @Override
     public CompletableFuture<Void> snapshot() {
         CompletableFuture<Void> taken = new CompletableFuture<>();
-        node.snapshot(completing(taken));
+        node.snapshot(completing(taken, leadership));
         return taken;
     }
 
@@ -243,28 +273,12 @@ final class JRaftGroup implements ReplicatedGroup {
             return;
         }
         leadership.halt();
-        shutdown(node);
+        shutdown();
         store.close();
     }
 
-    private CompletableFuture<Void> change(Configuration members) {
-        if (!leadership.now().leads()) {
-            return CompletableFuture.failedFuture(leadership.refusal());
-        }
-        // A voter rejects candidates that are not in its own configuration (NodeImpl.handlePreVoteRequest). With two
-        // voters, no
-        // leader can be elected without the second vote: the second one must have the entry that adds it before it
-        // counts, or a
-        // crash at that moment would leave the group without a leader for ever.
-        boolean second = node.getCurrentConf().getPeers().size() == 1;
-        node.getOptions().setCatchupMargin(second ? 0 : CATCH_UP_MARGIN);
-        CompletableFuture<Void> changed = new CompletableFuture<>();
-        node.changePeers(members, completing(changed));
-        EmptyEntries.proposeUntil(changed, node);
-        return changed;
-    }
-
-    private Closure completing(CompletableFuture<Void> future) {
+    /** The callback that completes a future with the result of one of JRaft's operations. */
+    static Closure completing(CompletableFuture<Void> future, LeadershipPublisher leadership) {
         return status -> {
             if (status.isOk()) {
                 future.complete(null);
@@ -278,11 +292,12 @@ final class JRaftGroup implements ReplicatedGroup {
     }
 
     /** Waits for a bounded time: a node that is saving a snapshot may never stop. */
-    private static void shutdown(NodeImpl node) {
+    private void shutdown() {
         CountDownLatch ended = new CountDownLatch(1);
         node.shutdown(status -> ended.countDown());
         try {
-            if (!ended.await(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            if (!ended.await(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    || !snapshots.awaitIdle(Duration.ofSeconds(CLOSE_TIMEOUT_SECONDS))) {
                 LOG.warn("close {}: the node did not stop within {} s", node.getNodeId(), CLOSE_TIMEOUT_SECONDS);
             }
         } catch (InterruptedException e) {

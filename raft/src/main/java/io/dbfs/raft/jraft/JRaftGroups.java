@@ -38,7 +38,6 @@ public final class JRaftGroups implements AutoCloseable {
     /** Slots in each of a replica's four queues: more than the proposals in flight, and a power of two. */
     private static final int QUEUE_SLOTS = 2048;
 
-    private static final int BYTES_PER_RPC_MAX = 1 << 20;
     /**
      * Per peer, each with up to half a MiB of entries. JRaft's default of 256 exceeds a node's memory: a leader ran out of it
      * when a replica returned with a long backlog.
@@ -123,7 +122,7 @@ public final class JRaftGroups implements AutoCloseable {
         metrics.gauge(
                 "dbfs_raft_halted",
                 "1 if this replica has halted because its disk is full or failing, otherwise 0.",
-                () -> count(group -> group.health().state() != ReplicaHealth.State.RUNNING));
+                () -> count(group -> group.health().state() == ReplicaHealth.State.HALTED));
         metrics.gauge(
                 "dbfs_raft_voters",
                 "Voting members of the Raft group.",
@@ -191,10 +190,11 @@ public final class JRaftGroups implements AutoCloseable {
         GroupConfig config = spec.config();
         String name = config.groupId() + "@" + config.raftAddress();
         ReplicaFiles files = new ReplicaFiles(config.directory(), spec.state(), clock);
-        StorageFactory storages = new StorageFactory(background, times.logWrites());
         ProtectedNodeOptions options = nodeOptions(config, initialMembers);
+        ReplicaSnapshots snapshots = new ReplicaSnapshots(name, spec, options, background, times);
+        StorageFactory storages = snapshots.storages();
         options.setServiceFactory(storages);
-        Replica replica = new Replica(name, spec, store, leadership, background, times, members -> {
+        Replica replica = new Replica(name, spec, store, leadership, background, snapshots, times, members -> {
             files.storeMembers(members);
             options.learners().membersChanged(members);
         });
@@ -213,7 +213,7 @@ public final class JRaftGroups implements AutoCloseable {
             throw new IOException("replica " + name + " cannot be started; see the log");
         }
         ElectionTimer.start(node);
-        return new JRaftGroup(config, node, replica, store, leadership, clock, times);
+        return new JRaftGroup(config, node, replica, snapshots, store, leadership, clock, times);
     }
 
     /** Stops the shared threads; all groups must be closed before. */
@@ -229,7 +229,12 @@ public final class JRaftGroups implements AutoCloseable {
         options.setRaftMetaUri(ReplicaFiles.vote(config.directory()).toString());
         options.setSnapshotUri(ReplicaFiles.snapshot(config.directory()).toString());
         options.setElectionTimeoutMs((int) config.electionTimeout().toMillis());
-        options.setSnapshotIntervalSecs((int) config.snapshotInterval().toSeconds());
+        // ReplicaSnapshots decides when to take one.
+        options.setSnapshotIntervalSecs(0);
+        // The reply comes when the whole snapshot is copied. The receiver reports a stalled transfer, and TCP
+        // keep-alive
+        // detects a lost receiver.
+        options.setRpcInstallSnapshotTimeout(Integer.MAX_VALUE);
         options.setDisableCli(true);
         options.setRpcConnectTimeoutMs((int) config.electionTimeout().toMillis() / CONNECT_TIMEOUT_DIVISOR);
         options.setRpcProcessorThreadPoolSize(RPC_THREADS);
@@ -249,7 +254,6 @@ public final class JRaftGroups implements AutoCloseable {
         options.setOpenStatistics(false);
         options.setApplyBatch(APPLY_BATCH);
         options.setDisruptorBufferSize(QUEUE_SLOTS);
-        options.setMaxByteCountPerRpc(BYTES_PER_RPC_MAX);
         options.setMaxReplicatorInflightMsgs(REQUESTS_IN_FLIGHT_MAX);
         options.setElectionHeartbeatFactor(HEARTBEATS_PER_ELECTION_TIMEOUT);
         options.setMaxElectionDelayMs((int) config.electionTimeout().toMillis() / ELECTION_SPREAD_DIVISOR);

@@ -37,6 +37,7 @@ final class Replica extends StateMachineAdapter {
     private final Applier applier;
     private final LeadershipPublisher leadership;
     private final Executor background;
+    private final ReplicaSnapshots snapshots;
     private final ApplyPace pace;
     private final ReplicaTimes times;
     private final IntConsumer featureLevelRaised;
@@ -48,12 +49,14 @@ final class Replica extends StateMachineAdapter {
      * @param name group and replica, for log lines
      * @param membersChanged called with the members after each change
      */
+    // Not grouped: each is a separate collaborator of the callbacks.
     Replica(
             String name,
             ReplicaSpec spec,
             DurableKvStore store,
             LeadershipPublisher leadership,
             Executor background,
+            ReplicaSnapshots snapshots,
             ReplicaTimes times,
             Consumer<List<Member>> membersChanged) {
         this.name = name;
@@ -64,6 +67,7 @@ final class Replica extends StateMachineAdapter {
         featureLevelRaised.accept(applier.featureLevel());
         this.leadership = leadership;
         this.background = background;
+        this.snapshots = snapshots;
         this.pace = new ApplyPace(times.nanoTime());
         this.times = times;
         this.membersChanged = membersChanged;
@@ -167,7 +171,7 @@ final class Replica extends StateMachineAdapter {
     }
 
     private void apply(Iterator entries) {
-        if (EmptyEntries.isEmpty(entries.getData())) {
+        if (MemberChanges.isEmptyEntry(entries.getData())) {
             return;
         }
         long index = entries.getIndex();
@@ -199,7 +203,7 @@ final class Replica extends StateMachineAdapter {
 
     private void finishSnapshot(SnapshotWriter writer, Closure done, long beganNanos) {
         try {
-            SnapshotFiles.addTo(writer);
+            snapshots.addCheckpoint(writer);
         } catch (IOException | RuntimeException e) {
             failSnapshot(done, e);
             return;

@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
  * @param snapshots until the snapshot is complete
  * @param applied log entries applied to the state
  * @param pending proposals without an outcome yet
+ * @param snapshotBytesReceived downloaded from leaders
  */
 record ReplicaTimes(
         LongSupplier nanoTime,
@@ -21,13 +22,15 @@ record ReplicaTimes(
         LatencyHistogram logWrites,
         LatencyHistogram snapshots,
         LongAdder applied,
-        LongAdder pending) {
+        LongAdder pending,
+        LongAdder snapshotBytesReceived) {
     ReplicaTimes(LongSupplier nanoTime) {
         this(
                 nanoTime,
                 new LatencyHistogram(),
                 new LatencyHistogram(),
                 new LatencyHistogram(),
+                new LongAdder(),
                 new LongAdder(),
                 new LongAdder());
     }
@@ -48,6 +51,10 @@ record ReplicaTimes(
         metrics.histogram("dbfs_raft_snapshot_seconds", "Duration of Raft snapshots.", snapshots);
         metrics.counter(
                 "dbfs_raft_applied_entries_total", "Raft log entries applied to the state machine.", applied::sum);
+        metrics.counter(
+                "dbfs_raft_snapshot_received_bytes_total",
+                "Bytes of Raft snapshots that were copied from a leader.",
+                snapshotBytesReceived::sum);
         metrics.gauge("dbfs_raft_proposals_pending", "Pending proposals on this leader.", pending::sum);
     }
 }

@@ -11,6 +11,8 @@ import io.dbfs.machine.StateView;
 import io.dbfs.proto.ChangeLogCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -56,7 +58,10 @@ final class SupervisedGroup implements ReplicatedGroup {
 
     @Override
     public ReplicaHealth health() {
-        return health;
+        JRaftGroup group = current;
+        Optional<String> transfer = group == null ? Optional.empty() : group.transfer();
+        return transfer.map(detail -> new ReplicaHealth(ReplicaHealth.State.REFILLING, detail))
+                .orElse(health);
     }
 
     @Override
@@ -152,6 +157,12 @@ final class SupervisedGroup implements ReplicatedGroup {
     @Override
     public CompletableFuture<Void> setMembers(List<Member> members) {
         return call(group -> group.setMembers(members));
+    }
+
+    @Override
+    public Set<String> learnersBehind() {
+        JRaftGroup group = current;
+        return group == null ? Set.of() : group.learnersBehind();
     }
 
     @Override

@@ -143,6 +143,15 @@ final class Supervisor {
         openedNanos = nanoTime.getAsLong();
         group.use(opened[0]);
         files.storeMembers(opened[0].members());
+        checkSnapshots(opened[0]);
+    }
+
+    /** Repeats until this replica is closed. */
+    private void checkSnapshots(JRaftGroup replica) {
+        if (replica == open) {
+            replica.checkSnapshots();
+            later(spec.config().snapshots().checkPeriod(), () -> checkSnapshots(replica));
+        }
     }
 
     private void tryOpen() {

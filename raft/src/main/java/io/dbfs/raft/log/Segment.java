@@ -83,6 +83,11 @@ final class Segment implements Closeable {
         return count == 0;
     }
 
+    /** The size of its records from an index on. */
+    int bytesFrom(long index) {
+        return offsets[count] - offsets[(int) Math.max(0, Math.min(count, index - first()))];
+    }
+
     /** Registers an added record. */
     void added(int bytes) {
         if (count + 1 == offsets.length) {

@@ -94,6 +94,19 @@ public final class SegmentLog implements AutoCloseable {
         return last;
     }
 
+    /** The size of the records after an index. */
+    public long bytesAfter(long index) {
+        readLock.lock();
+        try {
+            long from = Math.max(first, index + 1);
+            return segments.stream()
+                    .mapToLong(segment -> segment.bytesFrom(from))
+                    .sum();
+        } finally {
+            readLock.unlock();
+        }
+    }
+
     /**
      * Returns a record; empty if the log does not contain the index.
      *

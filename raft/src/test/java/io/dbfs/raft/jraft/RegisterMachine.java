@@ -7,10 +7,11 @@ import io.dbfs.machine.StateMachine;
 import io.dbfs.machine.StateReader;
 import io.dbfs.machine.Transaction;
 import io.dbfs.machine.memory.BytesMachine;
+import java.util.Random;
 
 /**
  * Text registers: "append KEY TEXT" appends and returns the new value, "count KEY" increments and returns the number, "clear
- * PREFIX" removes, "fail" throws. Written values depend on the state, the index and the time, so that any difference between
+ * PREFIX" removes, "fill KEY SEED" stores as many random bytes as the command has, "fail" throws. Written values depend on the state, the index and the time, so that any difference between
  * replicas shows.
  */
 final class RegisterMachine {
@@ -30,6 +31,12 @@ final class RegisterMachine {
             case "count" ->
                 state.put(key, Long.toString(number(state, words[1]) + 1).getBytes(UTF_8));
             case "clear" -> state.deletePrefix(key);
+            case "fill" -> {
+                byte[] noise = new byte[command.size()];
+                new Random(Long.parseLong(words[2].strip())).nextBytes(noise);
+                state.put(key, noise);
+                return ByteString.EMPTY;
+            }
             default -> throw new IllegalStateException("planted bug");
         }
         return state.get(key).map(ByteString::copyFrom).orElse(ByteString.EMPTY);

@@ -43,6 +43,9 @@ public final class TestReplicas implements AutoCloseable {
     /** How far the wall clock is ahead of the monotonic one, as after a suspend. */
     volatile Duration suspended = Duration.ZERO;
 
+    /** The policy of the replicas that start from now on. */
+    SnapshotPolicy snapshots = SnapshotPolicy.DEFAULT;
+
     private final JRaftGroups groups = new JRaftGroups(() -> Instant.now().plus(suspended), System::nanoTime);
     private final Path root;
     private final StateMachine machine;
@@ -56,6 +59,7 @@ public final class TestReplicas implements AutoCloseable {
     private final Map<String, String> fatal = new ConcurrentSkipListMap<>();
     private final DiskFaults faults = new DiskFaults();
     private final Map<String, WireServer> wires = new TreeMap<>();
+    private final Map<String, MeteredLink> links = new TreeMap<>();
 
     TestReplicas(Path root, int founders, StateMachine machine, ReadMode reads) throws IOException {
         this(root, founders, machine, reads, ELECTION_TIMEOUT);
@@ -86,6 +90,14 @@ public final class TestReplicas implements AutoCloseable {
     /** Starts a replica that waits to be added. */
     void startEmpty(String address) throws IOException {
         startAs(address, List.of());
+    }
+
+    /** Puts a link in front of a replica that has not started yet. The caller closes it. */
+    MeteredLink meter(String address) throws IOException {
+        MeteredLink link = new MeteredLink(
+                HostPort.parse(address).resolve(), HostPort.parse(freeAddress()).resolve());
+        links.put(address, link);
+        return link;
     }
 
     void stop(String address) {
@@ -143,7 +155,8 @@ public final class TestReplicas implements AutoCloseable {
 
     /** Whether the stopped or running replica's state was replaced by a snapshot. */
     boolean wasRestored(String address) {
-        return Files.exists(directory(address).resolve("state").resolve("state-2"));
+        Path state = directory(address).resolve("state");
+        return Files.exists(state.resolve("state-2")) || Files.notExists(state.resolve("state-1"));
     }
 
     /** Prepares the empty directory of a replica that has lost all data. */
@@ -259,8 +272,11 @@ public final class TestReplicas implements AutoCloseable {
         Path directory = Files.createDirectories(directory(address));
         GroupConfig config = GroupConfig.of("test", address, initialMembers, directory)
                 .withElectionTimeout(electionTimeout)
-                .withReads(reads);
-        WireServer wire = WireServer.start(HostPort.parse(address).resolve(), List.of());
+                .withReads(reads)
+                .withSnapshots(snapshots);
+        MeteredLink link = links.get(address);
+        WireServer wire =
+                WireServer.start(link == null ? HostPort.parse(address).resolve() : link.server(), List.of());
         wires.put(address, wire);
         try {
             running.put(address, groups.open(spec(address, config), wire));

@@ -349,6 +349,21 @@ final class SegmentLogTest {
         }
     }
 
+    @Test
+    void theSizeCountsTheRecordsAfterAnIndexInAllSegments() throws IOException {
+        long each = RecordFormat.HEADER_BYTES + 3L * MEBIBYTE;
+        try (SegmentLog log = open()) {
+            for (long index = 1; index <= 5; index++) {
+                log.append(List.of(record(index, 1, 3 * MEBIBYTE)));
+            }
+            assertEquals(5 * each, log.bytesAfter(0));
+            assertEquals(2 * each, log.bytesAfter(3));
+            assertEquals(0, log.bytesAfter(9));
+            log.truncatePrefix(2);
+            assertEquals(4 * each, log.bytesAfter(0));
+        }
+    }
+
     private SegmentLog open() throws IOException {
         return SegmentLog.open(directory, Runnable::run, seen::add);
     }

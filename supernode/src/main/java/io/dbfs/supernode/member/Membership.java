@@ -263,8 +263,13 @@ public final class Membership {
         if (MemberPlan.next(due, members, leader(), address -> true).isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
+        Set<String> behind = group.learnersBehind();
         return running(due)
-                .thenCompose(running -> MemberPlan.next(due, members, leader(), running::contains)
+                .thenCompose(running -> MemberPlan.next(
+                                due,
+                                members,
+                                leader(),
+                                address -> running.contains(address) && !behind.contains(address))
                         .map(this::apply)
                         .orElseGet(() -> CompletableFuture.completedFuture(null)));
     }

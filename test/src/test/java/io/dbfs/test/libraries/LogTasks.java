@@ -3,6 +3,7 @@ package io.dbfs.test.libraries;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import io.dbfs.common.metrics.LatencyHistogram;
 import io.dbfs.raft.jraft.storage.StorageFactory;
 import java.io.IOException;
@@ -46,7 +47,9 @@ final class LogTasks implements Part {
 
     private Supplier<LogStorage> ours(String name) {
         String path = directory.resolve("segments-" + name).toString();
-        return () -> new StorageFactory(background, new LatencyHistogram()).createLogStorage(path, new RaftOptions());
+        return () -> new StorageFactory(
+                        background, new LatencyHistogram(), new LocalSnapshotStorage(path, "", new RaftOptions()))
+                .createLogStorage(path, new RaftOptions());
     }
 
     /** With JRaft's default options, among them a sync of each batch. */

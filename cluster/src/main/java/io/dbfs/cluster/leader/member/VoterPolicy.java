@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,7 +29,7 @@ public final class VoterPolicy {
     enum Standing {
         /** It sends heartbeats. */
         LIVE,
-        /** It sends no heartbeats at the moment, or after a planned stop: it keeps its vote but gets no new one. */
+        /** It sends no heartbeats at the moment, or after a planned stop, or is catching up: it keeps its vote but gets no new one. */
         SILENT,
         /** It is being removed. */
         LEAVING,
@@ -55,6 +56,15 @@ public final class VoterPolicy {
 
         /** Removes a member. */
         record Remove(String raftAddress) implements Change {}
+    }
+
+    /** The nodes, with those at these Raft addresses marked as unable to take a vote, so that no change waits for them. */
+    public static List<Peer> deferring(List<Peer> nodes, Set<String> behind) {
+        return nodes.stream()
+                .map(peer -> peer.standing() == Standing.LIVE && behind.contains(peer.raftAddress())
+                        ? new Peer(peer.raftAddress(), peer.domain(), Standing.SILENT)
+                        : peer)
+                .toList();
     }
 
     /**

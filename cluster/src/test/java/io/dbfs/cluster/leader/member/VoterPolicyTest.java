@@ -15,6 +15,7 @@ import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.testing.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,7 @@ class VoterPolicyTest {
 
     private final Map<String, Standing> nodes = new HashMap<>();
     private final List<Member> members = new ArrayList<>();
+    private final Set<String> behind = new HashSet<>();
 
     @Test
     void threeFoundersVoteAndNothingChanges() {
@@ -63,6 +65,19 @@ class VoterPolicyTest {
         live("e1");
         settle();
         assertEquals(Set.of("a1", "b1", "c1", "d1", "e1"), voting());
+    }
+
+    @Test
+    void aLearnerThatIsBehindGetsNoVoteAndDelaysNoOtherNode() {
+        voters("a1");
+        learners("b1");
+        behind.add("b1:1");
+        live("c1");
+        settle();
+        assertEquals(Set.of("a1", "c1"), voting());
+        behind.clear();
+        settle();
+        assertEquals(Set.of("a1", "b1", "c1"), voting());
     }
 
     @Test
@@ -250,7 +265,8 @@ class VoterPolicyTest {
     /** Applies changes until none is due; returns their number. */
     private int settle(String what) {
         for (int step = 0; step < STEPS_MAX; step++) {
-            Optional<Change> next = VoterPolicy.next(peers(), List.copyOf(members), "a1:1");
+            Optional<Change> next =
+                    VoterPolicy.next(VoterPolicy.deferring(peers(), behind), List.copyOf(members), "a1:1");
             if (next.isEmpty()) {
                 return step;
             }

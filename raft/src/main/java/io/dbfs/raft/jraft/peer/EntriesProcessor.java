@@ -49,6 +49,9 @@ final class EntriesProcessor extends NodeRequestProcessor<AppendEntriesRequest> 
 
     @Override
     protected Message processRequest0(RaftServerService replica, AppendEntriesRequest request, RpcRequestClosure done) {
+        if (replica instanceof NodeImpl node && node.getOptions() instanceof ProtectedNodeOptions options) {
+            options.setLeaderCommit(request.getCommittedIndex());
+        }
         if (replica instanceof NodeImpl node && request.getEntriesCount() > 0 && !hasRoom(node, request)) {
             return RpcFactoryHelper.responseFactory()
                     .newResponse(AppendEntriesResponse.getDefaultInstance(), RaftError.EBUSY, "applying is behind");

@@ -1,14 +1,12 @@
 package io.dbfs.raft.jraft.peer;
 
 import com.alipay.sofa.jraft.ReplicatorGroup;
-import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
-import com.alipay.sofa.jraft.rpc.RpcUtils;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import com.google.protobuf.Message;
@@ -25,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -55,23 +52,20 @@ public final class PeerClient implements RpcClient {
     private final Set<Endpoint> unreachable = ConcurrentHashMap.newKeySet();
     private final TransportSecurity security;
     private final LearnerPace learners;
-    private volatile @Nullable ReplicatorGroup replicators;
+    private final Replicators replicators;
     private volatile boolean closed;
 
     public PeerClient(TransportSecurity security) {
-        this(security, new LearnerPace());
+        this(security, new LearnerPace(), new Replicators());
     }
 
-    PeerClient(TransportSecurity security, LearnerPace learners) {
+    PeerClient(TransportSecurity security, LearnerPace learners, Replicators replicators) {
         this.security = security;
         this.learners = learners;
+        this.replicators = replicators;
     }
 
-    private record Key(Endpoint endpoint, PeerLane lane) {
-        Key {
-            endpoint = SnapshotSources.unescaped(endpoint);
-        }
-    }
+    private record Key(Endpoint endpoint, PeerLane lane) {}
 
     @Override
     public boolean init(RpcOptions options) {
@@ -109,7 +103,7 @@ public final class PeerClient implements RpcClient {
 
     @Override
     public void registerConnectEventListener(ReplicatorGroup replicatorGroup) {
-        replicators = replicatorGroup;
+        replicators.attach(replicatorGroup);
     }
 
     @Override
@@ -146,6 +140,10 @@ public final class PeerClient implements RpcClient {
             return;
         }
         PeerReply reply = new PeerReply(call, callback, learners.pauseAfter(endpoint, request));
+        if (replicators.isSuspended(endpoint)) {
+            reply.fail(new RemotingException("the leader has stopped waiting for this new voter"));
+            return;
+        }
         PeerLink link = linkTo(new Key(endpoint, PeerLane.of(call, request)));
         link.send((Message) request, reply, Duration.ofMillis(timeoutMillis));
     }
@@ -162,7 +160,8 @@ public final class PeerClient implements RpcClient {
 
     private PeerLink open(Key key) {
         String name = key.endpoint() + "-" + key.lane();
-        PeerLink link = new PeerLink(name, () -> connect(key.endpoint()), writers, () -> resume(key.endpoint()));
+        PeerLink link = new PeerLink(
+                name, () -> connect(key.endpoint()), writers, () -> replicators.reconnected(key.endpoint()));
         if (closed) {
             link.close();
         } else {
@@ -193,15 +192,5 @@ public final class PeerClient implements RpcClient {
             throw new UnknownHostException(address.getHostString());
         }
         return WireConnection.connect(address, WireKind.RAFT, security);
-    }
-
-    /** Makes JRaft resume replication to a peer that was unreachable. */
-    private void resume(Endpoint endpoint) {
-        ReplicatorGroup group = replicators;
-        if (group != null) {
-            PeerId peer = Peers.peer(endpoint.toString());
-            // On another thread: this takes JRaft's locks, for which the thread that receives replies must not wait.
-            Future<?> unused = RpcUtils.runInThread(() -> group.checkReplicator(peer, true));
-        }
     }
 }

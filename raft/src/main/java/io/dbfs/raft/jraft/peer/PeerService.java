@@ -3,7 +3,6 @@ package io.dbfs.raft.jraft.peer;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
-import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
@@ -54,10 +53,7 @@ final class PeerService implements WireService {
                 throw new IOException(call + " of " + frame.body().length + " bytes");
             }
             Message request = frame.requestTo(call);
-            handle(
-                    call,
-                    request instanceof InstallSnapshotRequest snapshot ? SnapshotSources.escaped(snapshot) : request,
-                    new PeerAnswer(connection, frame.id(), call));
+            handle(call, request, new PeerAnswer(connection, frame.id(), call));
         };
     }
 

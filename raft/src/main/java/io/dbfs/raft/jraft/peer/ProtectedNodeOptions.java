@@ -7,6 +7,8 @@ import io.dbfs.common.security.TransportSecurity;
 public final class ProtectedNodeOptions extends NodeOptions {
     private final TransportSecurity security;
     private final LearnerPace learners = new LearnerPace();
+    private final Replicators replicators = new Replicators();
+    private volatile long leaderCommit;
 
     /** @param security protects the connections to other replicas */
     public ProtectedNodeOptions(TransportSecurity security) {
@@ -20,5 +22,18 @@ public final class ProtectedNodeOptions extends NodeOptions {
     /** Is to be told the members of the group. */
     public LearnerPace learners() {
         return learners;
+    }
+
+    public Replicators replicators() {
+        return replicators;
+    }
+
+    /** The commit index in the last request of a leader. JRaft itself keeps it only up to the end of the local log. */
+    public long leaderCommit() {
+        return leaderCommit;
+    }
+
+    void setLeaderCommit(long index) {
+        leaderCommit = index;
     }
 }

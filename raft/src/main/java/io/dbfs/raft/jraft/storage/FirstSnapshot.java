@@ -32,7 +32,7 @@ public final class FirstSnapshot {
         }
         try (SnapshotWriter writer = storage.create()) {
             state.checkpoint(SnapshotFiles.checkpoint(writer.getPath()));
-            SnapshotFiles.addTo(writer);
+            SnapshotFiles.addTo(writer, null);
             writer.saveMeta(meta);
         }
         // Closing the writer gives the snapshot its name, and only logs a failure.

@@ -90,6 +90,10 @@ final class SegmentLogStorage implements LogStorage {
         return open().last();
     }
 
+    long bytesAfter(long index) {
+        return open().bytesAfter(index);
+    }
+
     @Override
     public @Nullable LogEntry getEntry(long index) {
         LogEntry cached = recent.find(index);

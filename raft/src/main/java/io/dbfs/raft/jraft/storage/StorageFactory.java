@@ -1,18 +1,21 @@
 package io.dbfs.raft.jraft.storage;
 
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
+import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import io.dbfs.common.metrics.LatencyHistogram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** JRaft's storage factory: the defaults, except for the log. */
+/** JRaft's storage factory: the defaults, except for the log and the snapshots. */
 public final class StorageFactory extends DefaultJRaftServiceFactory {
     private final Executor background;
     private final LatencyHistogram writes;
+    private final SnapshotStorage snapshots;
     private volatile @Nullable SegmentLogStorage log;
     private volatile @Nullable IOException failure;
 
@@ -20,9 +23,15 @@ public final class StorageFactory extends DefaultJRaftServiceFactory {
      * @param background runs the log's asynchronous tasks
      * @param writes receives how long entries take to become durable
      */
-    public StorageFactory(Executor background, LatencyHistogram writes) {
+    public StorageFactory(Executor background, LatencyHistogram writes, SnapshotStorage snapshots) {
         this.background = background;
         this.writes = writes;
+        this.snapshots = snapshots;
+    }
+
+    @Override
+    public SnapshotStorage createSnapshotStorage(NodeOptions options) {
+        return snapshots;
     }
 
     @Override
@@ -42,6 +51,12 @@ public final class StorageFactory extends DefaultJRaftServiceFactory {
     public long lastIndex() {
         SegmentLogStorage made = log;
         return made == null ? 0 : made.getLastLogIndex();
+    }
+
+    /** The size of the log's entries after an index. */
+    public long logBytesAfter(long index) {
+        SegmentLogStorage made = log;
+        return made == null ? 0 : made.bytesAfter(index);
     }
 
     /** Why the log could not be opened, which JRaft does not report; null if it was. */
