@@ -79,6 +79,7 @@ missing_packages() {
         ;;
       programs) missing_programs ;;
       hosts)
+        command -v jq >/dev/null || echo jq
         command -v ip >/dev/null || echo iproute2
         command -v nsenter >/dev/null || echo util-linux
         ;;
