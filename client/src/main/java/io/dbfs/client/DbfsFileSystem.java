@@ -48,6 +48,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.access.ExportedTree;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.fs.DirectorySink;
 import io.dbfs.common.fs.FileSystem;
@@ -156,26 +157,28 @@ public final class DbfsFileSystem implements FileSystem {
                 homes,
                 readServices(config),
                 new WriteServices(
-                        new FileServices(buffers.written(), config.writeLimits(), kernelPages, inodes, services.time()),
-                        flusher,
-                        new DurableVersions(),
-                        locks::fence));
+                        fileServices(config, kernelPages, services), flusher, new DurableVersions(), locks::fence));
         this.nameCaches = new NameCaches(supernode, validity, stats, nameNotices);
         this.names = new NameOperations(supernode, nameCaches, stats, nameNotices);
         this.xattrs = new XattrOperations(supernode, names, stats);
         this.files = new FileOperations(
                 names,
                 stats,
-                new FileTable(open, factory, session::releaseOrphan),
+                new FileTable(open, factory, services.budget(), session::releaseOrphan),
                 new KernelView(kernelPages, notices, eofPages),
                 statistics,
                 locks,
                 xattrs);
         this.changes = new AttributeChanges(names, files, stats, services.time().wallClock());
-        this.directories = new Directories(supernode, nameCaches, stats, session::releaseOrphan);
+        this.directories = new Directories(supernode, nameCaches, stats, services.budget(), session::releaseOrphan);
         this.flags = new FlagOperations(names, files, stats, notices);
         this.owned = new OwnedNames(supernode, stats);
         this.remoteInvalidations = new RemoteInvalidations(open, notices, nameNotices, eofPages, nameCaches);
+    }
+
+    private FileServices fileServices(MountConfig config, KernelPages kernelPages, MountServices services) {
+        return new FileServices(
+                buffers.written(), services.budget(), config.writeLimits(), kernelPages, inodes, services.time());
     }
 
     private ReadServices readServices(MountConfig config) {
@@ -194,7 +197,7 @@ public final class DbfsFileSystem implements FileSystem {
 
     /** As above, over channels that are closed with the filesystem. */
     public static DbfsFileSystem connect(MountConfig config, Channels channels) {
-        return MountConnection.connect(config, channels);
+        return MountConnection.connect(config, channels, HeapBudget.ofProcess());
     }
 
     /** Registers what is read and written, and what the caches are good for. */
@@ -501,7 +504,7 @@ public final class DbfsFileSystem implements FileSystem {
 
     @Override
     public HandleId openDirectory(Caller caller, InodeId directory) {
-        return directories.open(directory);
+        return directories.open(caller, directory);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.TimeSource;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.model.ChunkPlacement;
 import io.dbfs.common.rpc.Channels;
 import java.util.Set;
@@ -47,7 +48,7 @@ final class MountConnection implements AutoCloseable {
     }
 
     /** Connects and starts a mount's filesystem. On failure, closes everything opened so far. */
-    static DbfsFileSystem connect(MountConfig config, Channels channels) {
+    static DbfsFileSystem connect(MountConfig config, Channels channels, HeapBudget budget) {
         Connection connection;
         try {
             connection = Connection.open(
@@ -66,7 +67,8 @@ final class MountConnection implements AutoCloseable {
                 mount.leases == null ? connection::cluster : mount.leases,
                 cluster -> mount.transport(config, cluster),
                 TimeSource.SYSTEM,
-                mount.threads);
+                mount.threads,
+                budget);
         DbfsFileSystem fileSystem = new DbfsFileSystem(services, config, mount);
         mount.start(config, fileSystem);
         return fileSystem;

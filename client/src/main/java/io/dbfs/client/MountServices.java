@@ -6,6 +6,7 @@ import io.dbfs.client.connection.Connection;
 import io.dbfs.client.connection.NamesClient;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.TimeSource;
+import io.dbfs.common.buffer.HeapBudget;
 import java.util.function.Function;
 
 /**
@@ -21,4 +22,5 @@ record MountServices(
         Clusters clusters,
         Function<ClusterId, ChunkTransport> transports,
         TimeSource time,
-        MountThreads threads) {}
+        MountThreads threads,
+        HeapBudget budget) {}

@@ -5,6 +5,7 @@ import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.AccessTimes;
 import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.rpc.Refusals;
@@ -58,6 +59,7 @@ public final class TestSystem implements AutoCloseable {
     private final SupernodeServer supernode;
     private final LeaderSettings settings;
     private MemoryCluster cluster;
+    private HeapBudget budget = HeapBudget.forHeap(160L << 20);
     private final List<DbfsFileSystem> mounts = new ArrayList<>();
 
     public TestSystem() throws IOException {
@@ -368,9 +370,14 @@ public final class TestSystem implements AutoCloseable {
                 identity,
                 Stream.concat(Stream.of(counter, background), Stream.of(interceptors))
                         .toArray(ClientInterceptor[]::new));
-        DbfsFileSystem fileSystem = MountConnection.connect(config, channels);
+        DbfsFileSystem fileSystem = MountConnection.connect(config, channels, budget);
         mounts.add(fileSystem);
         return new TestMount(fileSystem, counter, background, channels.wire());
+    }
+
+    /** Sets the budget of the mounts that are started from now on. */
+    void useBudget(HeapBudget newBudget) {
+        budget = newBudget;
     }
 
     @Override

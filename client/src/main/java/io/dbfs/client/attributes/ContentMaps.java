@@ -16,7 +16,7 @@ final class ContentMaps {
     /** Approximate overhead of an entry. */
     private static final int ENTRY_BYTES = 300;
     /** Approximate size of an extent without inline bytes. */
-    private static final int EXTENT_BYTES = 100;
+    private static final int EXTENT_BYTES = 200;
 
     /** Oldest first. Not a Caffeine cache, which would refuse what is fetched ahead in favour of what was used once. */
     @GuardedBy("this")

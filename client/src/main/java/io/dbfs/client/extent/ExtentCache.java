@@ -1,5 +1,6 @@
 package io.dbfs.client.extent;
 
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.model.Extent;
 import io.dbfs.common.model.ExtentSource;
 import java.util.List;
@@ -9,17 +10,28 @@ import java.util.function.Consumer;
 
 /** Caches a file's extents from its cluster: for one version, and only for the ranges fetched so far. Not thread-safe. */
 public final class ExtentCache {
-    /** The cache is cleared when it has more extents than this. */
-    private static final int PIECES_MAX = 200_000;
+    /** The heap of an extent with the placement of its chunk. */
+    private static final int EXTENT_BYTES = 240;
+
+    private static final int RANGE_BYTES = 96;
     /** Limit of inline bytes. The cluster moves its own to chunks, so they are chunks when fetched again. */
     private static final long INLINE_BYTES_MAX = 4 << 20;
 
+    private final HeapBudget.Evictable memory;
     private final RangeMap map = new RangeMap();
     /** Cached ranges of the file, start to end. They neither overlap nor touch. */
     private final TreeMap<Long, Long> ranges = new TreeMap<>();
 
     private long version = -1;
     private long inlineBytes;
+
+    /** The size that {@link #memory} has recorded. */
+    private long bytes;
+
+    /** @param memory accounts for the cache; its eviction must call {@link #forget} */
+    public ExtentCache(HeapBudget.Evictable memory) {
+        this.memory = memory;
+    }
 
     /** Whether all of [start, end) is cached for version {@code wanted}. */
     public boolean isCached(long wanted, long start, long end) {
@@ -45,6 +57,7 @@ public final class ExtentCache {
         ranges.clear();
         version = -1;
         inlineBytes = 0;
+        account();
     }
 
     /** Caches the extents of [start, end) as fetched from the cluster. Other ranges are kept if they have the same version. */
@@ -60,6 +73,7 @@ public final class ExtentCache {
                 put(extent.clip(start, end));
             }
         }
+        account();
     }
 
     /** Applies a commit of this mount that created {@code newVersion}. Clears the cache if another change came in between. */
@@ -73,6 +87,7 @@ public final class ExtentCache {
             addRange(change.offset(), change.end());
             put(change);
         }
+        account();
     }
 
     /** Applies a truncation by this mount that created {@code newVersion}. */
@@ -84,10 +99,20 @@ public final class ExtentCache {
         version = newVersion;
         map.cut(size, Long.MAX_VALUE);
         addRange(size, Long.MAX_VALUE);
+        account();
+    }
+
+    private void account() {
+        // The first range is part of the memory of the open file.
+        long now = (long) EXTENT_BYTES * map.count() + RANGE_BYTES * Math.max(0L, ranges.size() - 1L) + inlineBytes;
+        if (now != 0 || bytes != 0) {
+            bytes = now;
+            memory.resize(now);
+        }
     }
 
     private boolean isFull() {
-        return map.count() > PIECES_MAX || inlineBytes > INLINE_BYTES_MAX;
+        return bytes > memory.bytesMax() || inlineBytes > INLINE_BYTES_MAX;
     }
 
     private void put(Extent piece) {

@@ -116,7 +116,7 @@ public final class RangeMap {
         return pieces.isEmpty();
     }
 
-    int count() {
+    public int count() {
         return pieces.size();
     }
 

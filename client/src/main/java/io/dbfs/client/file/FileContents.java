@@ -22,7 +22,7 @@ import java.util.List;
 final class FileContents {
     private final RangeMap overlay = new RangeMap();
     private final Deque<WriteBatch> batches = new ArrayDeque<>();
-    private final ExtentCache extents = new ExtentCache();
+    private final ExtentCache extents;
     private final WriteErrors errors;
     private ContentsAttributes attributes;
     private long size;
@@ -32,7 +32,8 @@ final class FileContents {
     private int remoteChangesIncluded;
 
     /** {@code errors}: receives an error when changes are lost with the file's cluster. */
-    FileContents(ContentsAttributes attributes, WriteErrors errors) {
+    FileContents(ContentsAttributes attributes, ExtentCache extents, WriteErrors errors) {
+        this.extents = extents;
         this.errors = errors;
         this.attributes = attributes;
         this.size = attributes.sizeBytes();

@@ -3,13 +3,20 @@ package io.dbfs.client.file;
 import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.buffer.BufferPool;
+import io.dbfs.common.buffer.HeapBudget;
 
 /**
  * Services shared by all open files of a mount.
  *
  * @param pool memory for written data that is not stored yet
+ * @param budget memory for cached extents
  * @param kernelPages versions of the kernel's cached pages
  * @param contents cached attributes, updated together with an open file's state
  */
 public record FileServices(
-        BufferPool pool, WriteLimits limits, KernelPages kernelPages, ContentsCache contents, TimeSource time) {}
+        BufferPool pool,
+        HeapBudget budget,
+        WriteLimits limits,
+        KernelPages kernelPages,
+        ContentsCache contents,
+        TimeSource time) {}

@@ -1,11 +1,13 @@
 package io.dbfs.client.file;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.extent.ExtentCache;
 import io.dbfs.client.extent.SeekPlan;
 import io.dbfs.client.upload.UploadContext;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.model.ContentsAttributes;
 import io.dbfs.common.model.Extent;
 import io.dbfs.common.model.FileExtents;
@@ -23,13 +25,16 @@ public final class FileState {
     @GuardedBy("lock")
     private final FileContents contents;
 
+    private final HeapBudget budget;
     private final LocalWrites writes;
     private final LocalCommits commits;
     private final EofPages eofPages;
     private final WriteErrors errors = new WriteErrors();
 
     public FileState(InodeId inode, UploadContext sender, FileServices services) {
-        this.contents = new FileContents(ContentsAttributes.none(inode), errors);
+        this.budget = services.budget();
+        ExtentCache extents = new ExtentCache(budget.evictable(this::forgetExtents));
+        this.contents = new FileContents(ContentsAttributes.none(inode), extents, errors);
         this.writes = new LocalWrites(lock, contents, errors, sender, services);
         this.commits = new LocalCommits(lock, contents, errors, inode, services);
         this.eofPages = new EofPages(lock, contents, inode, services.time().monotonic());
@@ -81,6 +86,7 @@ public final class FileState {
         synchronized (lock) {
             contents.opened(reply);
         }
+        budget.evictExcess();
     }
 
     /** Another mount has changed the file: drops the cached extents. */
@@ -154,9 +160,10 @@ public final class FileState {
         synchronized (lock) {
             contents.addExtents(from, reply);
         }
+        budget.evictExcess();
     }
 
-    /** Drops the cached extents, because a chunk has moved. */
+    /** Drops the cached extents, because a chunk has moved or their memory is needed. */
     public void forgetExtents() {
         synchronized (lock) {
             contents.forgetExtents();

@@ -82,10 +82,12 @@ public final class LocalWrites {
                 contents.batches().addLast(last);
             }
             Buffered under = overwritten(last, position, source.remaining());
-            int required = under == null ? last.required(source.remaining(), chunkSizeBytes) : 0;
+            int charge = last.chargeDue();
+            int required = charge + (under == null ? last.required(source.remaining(), chunkSizeBytes) : 0);
             if (!services.pool().reserve(required)) {
                 return new WriteResult.BufferFull(required, isReleasing(), commitDue);
             }
+            last.charged(charge);
             long end = position + source.remaining();
             if (under != null) {
                 under.buffer().overwrite(under.from(), source);

@@ -21,6 +21,15 @@ public final class WriteBatch {
     /** Shorter buffers are not uploaded yet, because they may fit inline or be overwritten in place. */
     private static final int SENT_FROM_BYTES = ChunkBuffer.SMALL_SEGMENT_BYTES + ChunkBuffer.LARGE_SEGMENT_BYTES;
 
+    /**
+     * What an uncommitted extent is charged to the write buffer. This is four times its heap, so that tiny scattered
+     * writes cannot use more heap than a quarter of the buffer's size.
+     */
+    private static final int EXTENT_CHARGE_BYTES = 512;
+
+    /** Extents are charged in groups of this many, so that most writes need no reservation. */
+    private static final int EXTENTS_PER_CHARGE = 128;
+
     /** Whether data is written at fixed offsets, or at the end of the file at the time of the commit. */
     public enum Kind {
         POSITIONED,
@@ -39,6 +48,8 @@ public final class WriteBatch {
     private OptionalLong setMtimeNanos = OptionalLong.empty();
     private OptionalLong setAtimeNanos = OptionalLong.empty();
     private int writes;
+    private int unchargedExtents;
+    private int chargedBytes;
     private boolean closed;
 
     /**
@@ -146,6 +157,23 @@ public final class WriteBatch {
         return required;
     }
 
+    /** Returns the bytes of the pool that the next write must reserve for the extents of earlier writes. */
+    int chargeDue() {
+        return unchargedExtents < EXTENTS_PER_CHARGE ? 0 : unchargedExtents * EXTENT_CHARGE_BYTES;
+    }
+
+    /** Records that {@link #chargeDue} was reserved. */
+    void charged(int charge) {
+        chargedBytes += charge;
+        unchargedExtents -= charge / EXTENT_CHARGE_BYTES;
+    }
+
+    /** Returns the charges to the pool, after the extents have left the overlay. */
+    void refund(BufferPool pool) {
+        pool.unreserve(chargedBytes);
+        chargedBytes = 0;
+    }
+
     private ChunkBuffer last() {
         return logs.get(logs.size() - 1);
     }
@@ -158,6 +186,7 @@ public final class WriteBatch {
     /** Appends all of {@code source}, using reserved memory, and maps it in the overlay. New chunks have this size. */
     void append(long offset, ByteBuffer source, int chunkSizeBytes, BufferPool pool, RangeMap overlay) {
         long position = offset;
+        int extentsBefore = overlay.count();
         while (source.hasRemaining()) {
             if (logs.isEmpty() || last().room() == 0) {
                 int first = logs.isEmpty() ? ChunkBuffer.SMALL_SEGMENT_BYTES : ChunkBuffer.LARGE_SEGMENT_BYTES;
@@ -170,6 +199,7 @@ public final class WriteBatch {
             bytes += count;
         }
         writes++;
+        unchargedExtents += Math.max(0, overlay.count() - extentsBefore);
     }
 
     /**

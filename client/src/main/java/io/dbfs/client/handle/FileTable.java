@@ -2,8 +2,10 @@ package io.dbfs.client.handle;
 
 import io.dbfs.client.read.ReadAhead;
 import io.dbfs.client.upload.HomeCluster;
+import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.model.Identity;
 import java.util.List;
 import java.util.Map;
@@ -19,18 +21,28 @@ public final class FileTable {
     /** Beyond this limit, a close syncs the file itself. */
     private static final int UNSYNCED_MAX = 16_384;
 
+    /** Covers the state of the file too, because most files have one handle. */
+    private static final HeapBudget.Use HANDLE = new HeapBudget.Use("open file", 2 << 10, Errno.ENFILE);
+
     /** Closed files with chunks that a slow or failed node has not confirmed. */
     private final Map<InodeId, Identity> unsynced = new ConcurrentHashMap<>();
 
     private final OpenFiles open;
     private final FileFactory factory;
+    private final HeapBudget budget;
     private final Consumer<InodeId> orphanClosed;
 
     /** {@code orphanClosed} is called for each unlinked file after its last close. */
-    public FileTable(OpenFiles open, FileFactory factory, Consumer<InodeId> orphanClosed) {
+    public FileTable(OpenFiles open, FileFactory factory, HeapBudget budget, Consumer<InodeId> orphanClosed) {
         this.open = open;
         this.factory = factory;
+        this.budget = budget;
         this.orphanClosed = orphanClosed;
+    }
+
+    /** Creates the table of the handles of these files. */
+    public Handles<FileHandle> newHandles() {
+        return new Handles<>(budget, HANDLE);
     }
 
     /** Opens the file, or adds a user. {@link #close} must follow. Sends no request. */
@@ -44,7 +56,11 @@ public final class FileTable {
         if (!file.isOrphan() && !file.writer().isDurable()) {
             rememberUnsynced(file);
         }
-        if (open.release(file) && file.isOrphan()) {
+        if (!open.release(file)) {
+            return;
+        }
+        file.forgetExtents();
+        if (file.isOrphan()) {
             unsynced.remove(file.inode());
             orphanClosed.accept(file.inode());
         }

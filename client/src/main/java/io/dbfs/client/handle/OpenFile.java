@@ -134,6 +134,11 @@ public final class OpenFile {
         state.changedRemotely();
     }
 
+    /** Returns the memory of the cached extents to the budget. */
+    void forgetExtents() {
+        state.forgetExtents();
+    }
+
     /** Number of changes by other mounts. */
     public int remoteChanges() {
         return state.remoteChanges();

@@ -8,6 +8,7 @@ import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.client.write.LockFences;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
@@ -101,8 +102,9 @@ public final class FileLocks {
     }
 
     /** If the handle was released in the meantime, {@link #closeHandle} must be called again. */
-    public PendingLock lock(OpenFile file, HomeCluster home, LockOwner owner, Lock lock, boolean waits) {
-        return owners.lock(new Locked(file, home), owner, lock, waits);
+    public PendingLock lock(
+            OpenFile file, HomeCluster home, HeapBudget.Account account, LockOwner owner, Lock lock, boolean waits) {
+        return owners.lock(new Locked(file, home, account), owner, lock, waits);
     }
 
     public void unlock(OpenFile file, LockOwner owner, Lock lock) {
@@ -129,15 +131,22 @@ public final class FileLocks {
     private final class Locked implements OwnerLocks.LockedFile {
         private final OpenFile file;
         private final HomeCluster home;
+        private final HeapBudget.Account account;
 
-        Locked(OpenFile file, HomeCluster home) {
+        Locked(OpenFile file, HomeCluster home, HeapBudget.Account account) {
             this.file = file;
             this.home = home;
+            this.account = account;
         }
 
         @Override
         public ClusterLocks locks() {
             return at(home);
+        }
+
+        @Override
+        public HeapBudget.Account account() {
+            return account;
         }
 
         @Override

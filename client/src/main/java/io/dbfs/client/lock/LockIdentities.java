@@ -2,7 +2,10 @@ package io.dbfs.client.lock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.client.lock.OwnerLocks.LockedFile;
+import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.buffer.HeapBudget;
+import io.dbfs.common.buffer.HeapBudget.Reservation;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.HandleId;
 import java.util.ArrayList;
@@ -25,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * until that owner closes the file (FLUSH), or until the last handle it used is released. Thread-safe.
  */
 final class LockIdentities {
+    /** The ranges are kept by the cluster, so an owner costs the same with any number of them. */
+    private static final HeapBudget.Use OWNER = new HeapBudget.Use("file lock", 1 << 10, Errno.ENOLCK);
+
     @GuardedBy("this")
     private long lastNumber;
 
@@ -49,6 +55,7 @@ final class LockIdentities {
         private final Key key;
         private final LockOwners.Owner owner;
         private final LockedFile file;
+        private final Reservation memory;
         private final Set<HandleId> handles = new HashSet<>();
         private int pending;
         private boolean retired;
@@ -56,10 +63,11 @@ final class LockIdentities {
         /** Completes when the cluster has released the owner's locks; null before the owner ended. */
         private volatile @Nullable CompletableFuture<Void> gone;
 
-        private Identity(Key key, LockOwners.Owner owner, LockedFile file) {
+        private Identity(Key key, LockOwners.Owner owner, LockedFile file, Reservation memory) {
             this.key = key;
             this.owner = owner;
             this.file = file;
+            this.memory = memory;
         }
 
         LockOwners.Owner owner() {
@@ -101,7 +109,8 @@ final class LockIdentities {
 
     @GuardedBy("this")
     private Identity add(Key key, LockedFile file) {
-        Identity fresh = new Identity(key, new LockOwners.Owner(key.inode(), number(key)), file);
+        Reservation memory = file.account().reserve(OWNER);
+        Identity fresh = new Identity(key, new LockOwners.Owner(key.inode(), number(key)), file, memory);
         byKey.computeIfAbsent(key, first -> new ArrayList<>()).add(fresh);
         if (!key.flock()) {
             processes.computeIfAbsent(key.id(), first -> new HashSet<>()).add(fresh);
@@ -202,6 +211,7 @@ final class LockIdentities {
     @GuardedBy("this")
     private void forget(Identity identity) {
         identity.ended = true;
+        identity.memory.close();
         for (HandleId handle : List.copyOf(identity.handles)) {
             removeHandle(identity, handle);
         }

@@ -12,6 +12,12 @@ final class LockOwners {
     /** Owners that lost their locks and have not been notified yet. */
     private final Set<Owner> lost = new HashSet<>();
 
+    /** The number of owners with granted locks in each file. Every commit asks for it. */
+    private final Map<InodeId, Integer> holdersByFile = new HashMap<>();
+
+    /** The number of owners in {@link #lost} for each file. Every read and write asks for it. */
+    private final Map<InodeId, Integer> lostByFile = new HashMap<>();
+
     /** An owner in one file. */
     record Owner(InodeId inode, long id) {}
 
@@ -33,7 +39,9 @@ final class LockOwners {
             return;
         }
         uses.pending--;
-        uses.grants += granted ? 1 : 0;
+        if (granted && uses.grants++ == 0) {
+            count(holdersByFile, owner, 1);
+        }
         if (uses.pending == 0 && uses.grants == 0) {
             owners.remove(owner);
         }
@@ -56,6 +64,9 @@ final class LockOwners {
         Uses uses = owners.get(owner);
         if (uses != null && uses.pending == 0 && uses.grants == grants) {
             owners.remove(owner);
+            if (grants > 0) {
+                count(holdersByFile, owner, -1);
+            }
         }
     }
 
@@ -65,24 +76,25 @@ final class LockOwners {
 
     /** Whether any owner holds a lock. */
     boolean hold() {
-        return owners.values().stream().anyMatch(uses -> uses.grants > 0);
+        return !holdersByFile.isEmpty();
     }
 
     /** Whether any owner holds a lock on this file. */
     boolean hold(InodeId inode) {
-        return owners.entrySet().stream()
-                .anyMatch(owner ->
-                        owner.getValue().grants > 0 && owner.getKey().inode().equals(inode));
+        return holdersByFile.containsKey(inode);
     }
 
     /** Marks all locks as lost. */
     void loseAll() {
         owners.forEach((owner, uses) -> {
             if (uses.grants > 0) {
-                lost.add(owner);
+                if (lost.add(owner)) {
+                    count(lostByFile, owner, 1);
+                }
                 uses.grants = 0;
             }
         });
+        holdersByFile.clear();
         owners.values().removeIf(uses -> uses.pending == 0);
     }
 
@@ -96,11 +108,19 @@ final class LockOwners {
 
     /** Whether an owner lost its locks on this file and has not been notified yet. */
     boolean isLost(InodeId inode) {
-        return !lost.isEmpty() && lost.stream().anyMatch(owner -> owner.inode().equals(inode));
+        return lostByFile.containsKey(inode);
     }
 
     /** Returns whether the owner lost its locks, and clears that state, because the caller reports it. */
     boolean takeLost(Owner owner) {
-        return lost.remove(owner);
+        boolean wasLost = lost.remove(owner);
+        if (wasLost) {
+            count(lostByFile, owner, -1);
+        }
+        return wasLost;
+    }
+
+    private static void count(Map<InodeId, Integer> counts, Owner owner, int change) {
+        counts.merge(owner.inode(), change, (old, added) -> old + added == 0 ? null : old + added);
     }
 }

@@ -4,6 +4,7 @@ import io.dbfs.client.lock.LockIdentities.Identity;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
@@ -44,6 +45,9 @@ final class OwnerLocks {
     interface LockedFile {
         /** The locks of its home cluster. */
         ClusterLocks locks();
+
+        /** Returns the account that pays for the memory of new owners. */
+        HeapBudget.Account account();
 
         /** Commits written data. */
         void commit();

@@ -9,6 +9,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.DirectorySink;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Directories {
     private static final int PAGE_ENTRIES = 1_000;
+    private static final HeapBudget.Use HANDLE = new HeapBudget.Use("open directory", 512, Errno.ENFILE);
     private static final long SELF_COOKIE = 1;
     private static final long PARENT_COOKIE = 2;
     private static final byte[] SELF = ".".getBytes(StandardCharsets.US_ASCII);
@@ -39,15 +41,28 @@ public final class Directories {
     private final AttributeService stats;
     private final Consumer<InodeId> orphanClosed;
     private final OpenDirectories open = new OpenDirectories();
-    private final Handles<DirectoryHandle> handles = new Handles<>();
+    private final Handles<DirectoryHandle> handles;
+    private final HeapBudget budget;
 
-    /** An open directory with its current page. Thread-safe: pages are immutable. */
+    /** An open directory with its current page, which is fetched again if it was evicted. Thread-safe: pages are immutable. */
     private static final class DirectoryHandle {
         private final Runnable sync;
+        private final HeapBudget.Evictable memory;
         private volatile Page page = Page.NONE;
 
-        DirectoryHandle(Runnable sync) {
+        DirectoryHandle(Runnable sync, HeapBudget budget) {
             this.sync = sync;
+            this.memory = budget.evictable(this::dropPage);
+        }
+
+        synchronized void keep(Page current) {
+            page = current;
+            memory.resize(Listings.bytes(current.listing()));
+        }
+
+        synchronized void dropPage() {
+            page = Page.NONE;
+            memory.resize(0);
         }
     }
 
@@ -71,7 +86,14 @@ public final class Directories {
         }
     }
 
-    public Directories(NamesClient names, NameCaches caches, AttributeService stats, Consumer<InodeId> orphanClosed) {
+    public Directories(
+            NamesClient names,
+            NameCaches caches,
+            AttributeService stats,
+            HeapBudget budget,
+            Consumer<InodeId> orphanClosed) {
+        this.budget = budget;
+        this.handles = new Handles<>(budget, HANDLE);
         this.names = names;
         this.caches = caches;
         this.stats = stats;
@@ -79,9 +101,11 @@ public final class Directories {
     }
 
     /** Sends no request: if this is no directory any more, listing it fails. */
-    public HandleId open(InodeId directory) {
-        open.opened(directory);
-        return handles.add(new DirectoryHandle(names.syncOf(directory)));
+    public HandleId open(Caller caller, InodeId directory) {
+        return handles.opening(caller, memory -> {
+            open.opened(directory);
+            return handles.add(new DirectoryHandle(names.syncOf(directory), budget), memory);
+        });
     }
 
     /** See {@link NamesClient#syncOf}. */
@@ -90,7 +114,10 @@ public final class Directories {
     }
 
     public void release(InodeId directory, HandleId handle) {
-        handles.remove(handle);
+        DirectoryHandle closed = handles.remove(handle);
+        if (closed != null) {
+            closed.dropPage();
+        }
         if (open.closed(directory)) {
             orphanClosed.accept(directory);
         }
@@ -120,8 +147,8 @@ public final class Directories {
     private void list(Caller caller, InodeId directory, DirectoryHandle handle, long cookie, DirectorySink sink) {
         long after = cookie <= PARENT_COOKIE ? 0 : cookie;
         // Offset 0 starts a new listing, because rewinddir(3) must show recent changes.
-        Page page =
-                cookie != 0 && handle.page.continuesFrom(after) ? handle.page : load(caller, directory, handle, after);
+        Page kept = handle.page;
+        Page page = cookie != 0 && kept.continuesFrom(after) ? kept : load(caller, directory, handle, after);
         if (!offerDots(directory, page.listing().parent(), cookie, sink)) {
             return;
         }
@@ -160,7 +187,8 @@ public final class Directories {
         if (page == null) {
             page = fetchPage(caller, directory, after);
         }
-        handle.page = page.withoutAttributes();
+        handle.keep(page.withoutAttributes());
+        budget.evictExcess();
         return page;
     }
 

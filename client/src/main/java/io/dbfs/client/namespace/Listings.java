@@ -31,7 +31,7 @@ final class Listings {
         this.validity = validity;
     }
 
-    private static int bytes(DirectoryPage page) {
+    static int bytes(DirectoryPage page) {
         int bytes = ENTRY_BYTES;
         for (DirectoryEntry entry : page.entries()) {
             bytes += ENTRY_BYTES + entry.name().length();

@@ -22,6 +22,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
+import io.dbfs.common.buffer.HeapBudget.Reservation;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
@@ -57,7 +58,7 @@ public final class FileOperations {
     private final FileLocks locks;
     private final XattrOperations xattrs;
     private final UnnamedFiles unnamed = new UnnamedFiles();
-    private final Handles<FileHandle> handles = new Handles<>();
+    private final Handles<FileHandle> handles;
 
     public FileOperations(
             NameOperations names,
@@ -74,23 +75,32 @@ public final class FileOperations {
         this.statistics = statistics;
         this.locks = locks;
         this.xattrs = xattrs;
+        this.handles = files.newHandles();
     }
 
     public FileSystem.Created create(Caller caller, InodeId parent, Name name, int mode, OpenFlags flags) {
-        EntryName entry = new EntryName(parent, name);
+        return handles.opening(caller, memory -> create(caller, new EntryName(parent, name), mode, flags, memory));
+    }
+
+    private FileSystem.Created create(Caller caller, EntryName entry, int mode, OpenFlags flags, Reservation memory) {
         NameOutcome outcome = names.execute(caller, NameCommand.Create.file(entry, mode, flags.exclusive()));
         Identity identity = outcome.inode();
         if (!outcome.created()) {
             requireOwner(caller, identity, flags);
-            FileSystem.Opened opened = open(caller, identity.inode(), flags);
+            FileSystem.Opened opened = open(caller, identity.inode(), flags, memory);
             return new FileSystem.Created(names.existing(entry, identity), opened);
         }
         OpenFile file = files.open(identity);
-        return new FileSystem.Created(names.made(entry, identity), opened(file, flags));
+        return new FileSystem.Created(names.made(entry, identity), opened(file, flags, memory));
     }
 
     /** open(2) with O_TMPFILE. */
     public FileSystem.Created createUnnamed(Caller caller, InodeId parent, int mode, OpenFlags flags) {
+        return handles.opening(caller, memory -> createUnnamed(caller, parent, mode, flags, memory));
+    }
+
+    private FileSystem.Created createUnnamed(
+            Caller caller, InodeId parent, int mode, OpenFlags flags, Reservation memory) {
         OpenFile file = unnamed.make(() -> {
             Identity identity = names.execute(caller, new NameCommand.CreateUnnamed(parent, mode, flags.exclusive()))
                     .inode();
@@ -99,7 +109,7 @@ public final class FileOperations {
         file.orphaned();
         FileSystem.Entry entry =
                 new FileSystem.Entry(stats.ofNew(file.identity()), 0, stats.forKernelNanos(file.inode()));
-        return new FileSystem.Created(entry, opened(file, flags));
+        return new FileSystem.Created(entry, opened(file, flags, memory));
     }
 
     /** Whether this unlinked inode may be a file that {@link #createUnnamed} is about to open. */
@@ -118,6 +128,10 @@ public final class FileOperations {
     }
 
     public FileSystem.Opened open(Caller caller, InodeId inode, OpenFlags flags) {
+        return handles.opening(caller, memory -> open(caller, inode, flags, memory));
+    }
+
+    private FileSystem.Opened open(Caller caller, InodeId inode, OpenFlags flags, Reservation memory) {
         Identity identity = stats.oldIdentity(inode);
         requireRegular(identity);
         OpenFile file = files.open(identity);
@@ -133,7 +147,7 @@ public final class FileOperations {
                 revalidate(file, flags);
                 requireAllowed(file, flags);
             }
-            return opened(file, flags);
+            return opened(file, flags, memory);
         } catch (FsException e) {
             files.close(file);
             throw e;
@@ -186,21 +200,23 @@ public final class FileOperations {
         return reply;
     }
 
-    private FileSystem.Opened opened(OpenFile file, OpenFlags flags) {
+    private FileSystem.Opened opened(OpenFile file, OpenFlags flags, Reservation memory) {
         // Close-to-open consistency: the opener must see everything committed before.
         kernel.eofPages().free(file);
         boolean keepCache = kernel.pages().keepAt(file.inode(), file.contents().version());
         // The kernel would split appends at page boundaries, and cache them at the file size that it last saw.
         boolean direct =
                 (flags.appends() && flags.writes()) || kernel.eofPages().isReadPastPages(file);
-        HandleId handle = handles.add(new FileHandle(
-                file,
-                flags,
-                direct,
-                files.readAhead(file),
-                file.errors().cursor(),
-                names.syncOf(file.inode()),
-                new DropBehind()));
+        HandleId handle = handles.add(
+                new FileHandle(
+                        file,
+                        flags,
+                        direct,
+                        files.readAhead(file),
+                        file.errors().cursor(),
+                        names.syncOf(file.inode()),
+                        new DropBehind()),
+                memory);
         return new FileSystem.Opened(handle, keepCache, direct);
     }
 
@@ -334,7 +350,7 @@ public final class FileOperations {
         OpenFile file = handles.get(owner.handle()).file();
         // The cluster grants a lock with the file's attributes, so it must have what was deferred under a lease.
         files.home(file).contents().storeDeferred(file.inode());
-        PendingLock pending = locks.lock(file, files.home(file), owner, lock, waits);
+        PendingLock pending = locks.lock(file, files.home(file), handles.account(owner.handle()), owner, lock, waits);
         if (!handles.isOpen(owner.handle())) {
             // Released between the calls above, because the program was killed.
             locks.closeHandle(owner.handle());

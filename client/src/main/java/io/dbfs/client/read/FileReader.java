@@ -25,6 +25,9 @@ public final class FileReader {
     private static final int ATTEMPTS_MAX = 4;
     /** Limit of extent pages per read. */
     private static final int PAGES_MAX = 64;
+    /** A read that needs more pages of extents than this is split, because they might not fit into the cache together. */
+    private static final int PAGES_AT_ONCE_MAX = 8;
+
     /** Limit of extent pages per search for data, enough for the largest file. */
     private static final int SEEK_PAGES_MAX = 100_000;
 
@@ -55,13 +58,24 @@ public final class FileReader {
     /** Reads into {@code target} until it is full or the file ends. Moves its position. */
     public int read(long offset, ByteBuffer target, ReadAhead readAhead) {
         readAhead.advance(offset, target.remaining(), file);
+        int start = target.position();
+        boolean continues = true;
+        while (continues) {
+            continues = readPart(offset + target.position() - start, target, readAhead);
+        }
+        return target.position() - start;
+    }
+
+    /** Reads as much as one plan covers, which is usually everything. Returns whether the read must continue. */
+    private boolean readPart(long offset, ByteBuffer target, ReadAhead readAhead) {
         for (int attempt = 1; ; attempt++) {
-            ReadPlan plan = plan(offset, target);
+            ByteBuffer part = target.duplicate();
+            ReadPlan plan = plan(offset, part);
             try {
                 fetch(plan, target, readAhead);
                 renewWhereOutdated(plan);
                 target.position(target.position() + plan.length());
-                return plan.length();
+                return part.limit() < target.limit() && plan.length() == part.remaining();
             } catch (FsException e) {
                 // Another mount may have overwritten the file, so that its old chunks are deleted: retry with the new
                 // version. The cluster may also have moved chunks, which does not change the version: retry once for
@@ -74,13 +88,21 @@ public final class FileReader {
         }
     }
 
+    /** Lowers the limit of {@code target} if the range has too many extents to be planned at once. */
     private ReadPlan plan(long offset, ByteBuffer target) {
+        long version = -1;
         for (int page = 0; page < PAGES_MAX; page++) {
             ReadPlan plan = file.plan(offset, target);
             if (!plan.isMissing()) {
                 return plan;
             }
-            fetchExtents(plan.missingFrom());
+            long previous = version;
+            version = file.committed().version();
+            if (page >= PAGES_AT_ONCE_MAX && plan.missingFrom() > offset && version == previous) {
+                target.limit(target.position() + (int) (plan.missingFrom() - offset));
+            } else {
+                fetchExtents(plan.missingFrom());
+            }
         }
         throw new FsException(Errno.EIO, "extents of " + inode + " change faster than they can be read");
     }

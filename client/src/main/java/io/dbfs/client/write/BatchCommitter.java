@@ -146,6 +146,7 @@ final class BatchCommitter {
         } finally {
             durable = durability.isComplete();
             order.unlock();
+            services.files().budget().evictExcess();
         }
     }
 

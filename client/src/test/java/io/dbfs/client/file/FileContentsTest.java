@@ -2,9 +2,11 @@ package io.dbfs.client.file;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.dbfs.client.extent.ExtentCache;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.MirrorVersions;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.model.ContentsAttributes;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +14,10 @@ class FileContentsTest {
     private static final InodeId INODE = new InodeId(7);
 
     private final WriteErrors errors = new WriteErrors();
-    private final FileContents contents = new FileContents(ContentsAttributes.none(INODE), errors);
+    private final FileContents contents = new FileContents(
+            ContentsAttributes.none(INODE),
+            new ExtentCache(HeapBudget.ofProcess().evictable(() -> {})),
+            errors);
 
     @Test
     void changesThatAreLostWithAClusterAreReportedOnce() {

@@ -8,6 +8,7 @@ import io.dbfs.client.lock.OwnerLocks.LockedFile;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
@@ -102,6 +103,11 @@ final class OwnerLocksModelTest {
         @Override
         public ClusterLocks locks() {
             return clusterLocks;
+        }
+
+        @Override
+        public HeapBudget.Account account() {
+            return HeapBudget.ofProcess().account(0);
         }
 
         @Override

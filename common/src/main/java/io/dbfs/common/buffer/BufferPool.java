@@ -89,6 +89,20 @@ public final class BufferPool {
         }
     }
 
+    /** Returns bytes that were reserved and not taken. */
+    public void unreserve(long bytes) {
+        if (bytes == 0) {
+            return;
+        }
+        lock.lock();
+        try {
+            reservedBytes -= bytes;
+            released.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Waits until {@code bytes} can be reserved; false after {@code timeoutNanos}. */
     public boolean awaitRoom(long bytes, long timeoutNanos) throws InterruptedException {
         lock.lockInterruptibly();
