@@ -130,7 +130,11 @@ final class LockCommands {
         if (release.getStart() < 0 || release.getEnd() < release.getStart()) {
             throw new FsException(Errno.EINVAL, "unlock: " + release.getStart() + " to " + release.getEnd());
         }
-        table.release(owner, release.getFlock(), release.getStart(), release.getEnd());
+        if (state.changes().at().level() >= FeatureLevel.RELEASE_0_3) {
+            table.releaseWithinLimit(owner, release.getFlock(), release.getStart(), release.getEnd());
+        } else {
+            table.release(owner, release.getFlock(), release.getStart(), release.getEnd());
+        }
         finish(inode, table, owner);
     }
 

@@ -121,6 +121,19 @@ public final class LockTable {
         held.sort(BY_START);
     }
 
+    /**
+     * Releases a range like {@link #release}, within the limit of locks per file.
+     *
+     * @throws FsException ENOLCK if a lock would be split and the file has too many; the table must not be saved then
+     */
+    public void releaseWithinLimit(Owner owner, boolean flock, long start, long end) {
+        int before = held.size();
+        release(owner, flock, start, end);
+        if (held.size() > before) {
+            requireRoom(before);
+        }
+    }
+
     public void releaseOwner(Owner owner) {
         held.removeIf(lock -> lock.owner().equals(owner));
     }

@@ -1,10 +1,12 @@
 package io.dbfs.cluster.contents.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.dbfs.cluster.contents.LockMachine;
 import io.dbfs.cluster.contents.state.FileLock.Owner;
 import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.proto.LockReply;
 import io.dbfs.proto.LockRequest;
 import io.dbfs.proto.LockResult;
@@ -40,6 +42,23 @@ final class LockTableTest {
         assertEquals(
                 List.of(lock(A, true, 0, 9), lock(A, true, 20, Long.MAX_VALUE)),
                 machine.table(INODE).held());
+    }
+
+    @Test
+    void unlockingCannotSplitLocksBeyondTheLimitOfAFile() {
+        LockTable table = new LockTable();
+        for (int i = 0; i < ContentsLimits.FILE_LOCKS_MAX; i++) {
+            table.held().add(lock(A, true, 10L * i, 10L * i + 5));
+        }
+
+        table.releaseWithinLimit(A, false, 0, 1);
+        table.releaseWithinLimit(A, false, 10, 15);
+        table.releaseWithinLimit(A, false, 22, 22);
+
+        assertEquals(
+                Errno.ENOLCK,
+                assertThrows(FsException.class, () -> table.releaseWithinLimit(A, false, 32, 32))
+                        .errno());
     }
 
     @Test
