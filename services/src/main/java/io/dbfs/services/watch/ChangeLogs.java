@@ -34,6 +34,7 @@ public final class ChangeLogs implements AutoCloseable {
     private final Semaphore historyCapacity = new Semaphore(
             (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 4 / HISTORY_ENTRY_BYTES));
 
+    private final WatchCaches caches = WatchCaches.forHeap(Runtime.getRuntime().maxMemory());
     private final NamespaceLog namespace;
     private final LongSupplier wallNanos;
     private final Channels channels;
@@ -62,6 +63,10 @@ public final class ChangeLogs implements AutoCloseable {
 
     Semaphore historyCapacity() {
         return historyCapacity;
+    }
+
+    WatchCaches caches() {
+        return caches;
     }
 
     long nowNanos() {

@@ -22,12 +22,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Translates changes of inodes to changes of paths. Used by one thread at a time. */
-final class FileChanges {
-    /** Several times as many files as the journal of a mount has. */
-    private static final int EARLY_WRITES_MAX = 16_384;
+final class FileChanges implements AutoCloseable {
 
     private final WatchedTree tree;
     private final NamespaceLog namespace;
+    private final SharedLimit.Share earlyWritesShare;
 
     /** The last write of files without a path, oldest first: under a directory lease, contents are stored before their name. */
     private final Map<Long, Change> earlyWrites = new LinkedHashMap<>();
@@ -35,9 +34,15 @@ final class FileChanges {
     /** One current name of each inode whose contents or attributes change in this batch. */
     private final Map<InodeId, Place> places = new HashMap<>();
 
-    FileChanges(WatchedTree tree, NamespaceLog namespace) {
+    FileChanges(WatchedTree tree, NamespaceLog namespace, SharedLimit.Share earlyWritesShare) {
         this.tree = tree;
         this.namespace = namespace;
+        this.earlyWritesShare = earlyWritesShare;
+    }
+
+    @Override
+    public void close() {
+        earlyWritesShare.close();
     }
 
     /** Loads what is needed to translate a batch of changes, with few requests. Blocks. */
@@ -103,7 +108,7 @@ final class FileChanges {
         earlyWrites.remove(change.getInode());
         if (!visible.hasNext() && !places.containsKey(new InodeId(change.getInode()))) {
             earlyWrites.put(change.getInode(), change);
-            if (earlyWrites.size() > EARLY_WRITES_MAX) {
+            while (earlyWritesShare.isExceededBy(earlyWrites.size())) {
                 earlyWrites.remove(earlyWrites.keySet().iterator().next());
             }
         }
@@ -146,9 +151,7 @@ final class FileChanges {
         if (inode.equals(tree.top())) {
             return List.of(tree.topPath()).iterator();
         }
-        List<NameInDirectory> names = names(inode);
-        tree.load(names.stream().map(NameInDirectory::directory).toList());
-        Iterator<FilePath> current = visible(names);
+        Iterator<FilePath> current = Iterators.concat(Iterators.transform(names(inode), this::loadVisible));
         if (current.hasNext()) {
             return current;
         }
@@ -158,21 +161,27 @@ final class FileChanges {
         return Iterators.limit(visible(former), 1);
     }
 
+    private Iterator<FilePath> loadVisible(List<NameInDirectory> names) {
+        tree.load(names.stream().map(NameInDirectory::directory).toList());
+        return visible(names);
+    }
+
     private Iterator<FilePath> visible(List<NameInDirectory> names) {
         return names.stream().map(tree::file).flatMap(Optional::stream).iterator();
     }
 
-    private List<NameInDirectory> names(InodeId inode) {
+    /** Returns the current names of an inode in pages. */
+    private Iterator<List<NameInDirectory>> names(InodeId inode) {
         Place place = places.get(inode);
         if (place == null) {
-            return List.of();
+            return Collections.emptyIterator();
         }
         if (place.inode().type() != io.dbfs.common.InodeType.DIRECTORY
                 && place.inode().linkCount() > 1) {
             return namespace.links(inode);
         }
-        return place.name().map(name -> new NameInDirectory(place.parent(), name)).stream()
-                .toList();
+        return place.name().map(name -> List.of(new NameInDirectory(place.parent(), name))).stream()
+                .iterator();
     }
 
     private static FileChange.Builder of(Change change, ChangeType type, FilePath path) {

@@ -21,11 +21,12 @@ import java.util.function.Consumer;
  * where a directory is now; the first of these changes tells where it was at the position of the watch. Not thread-safe.
  */
 final class NameHistory implements AutoCloseable {
-    private static final int FILES_MAX = 20_000;
+
     private static final int NAMES_PER_FILE_MAX = 4;
 
     private final NamespaceLog log;
     private final Semaphore capacity;
+    private final SharedLimit.Share filesShare;
     private final Consumer<Change> directoryChanged;
 
     /** In log order. This is complete, and each change holds a permit of {@link #capacity}. */
@@ -42,9 +43,10 @@ final class NameHistory implements AutoCloseable {
      * @param capacity shared by all watches of the gateway
      * @param directoryChanged receives each change of a directory once, in order, when it is first read
      */
-    NameHistory(NamespaceLog log, Semaphore capacity, Consumer<Change> directoryChanged) {
+    NameHistory(NamespaceLog log, Semaphore capacity, SharedLimit.Share filesShare, Consumer<Change> directoryChanged) {
         this.log = log;
         this.capacity = capacity;
+        this.filesShare = filesShare;
         this.directoryChanged = directoryChanged;
     }
 
@@ -101,7 +103,7 @@ final class NameHistory implements AutoCloseable {
         if (changes.size() > NAMES_PER_FILE_MAX) {
             changes.remove();
         }
-        if (files.size() > FILES_MAX) {
+        while (filesShare.isExceededBy(files.size())) {
             files.remove(files.keySet().iterator().next());
         }
     }
@@ -152,5 +154,6 @@ final class NameHistory implements AutoCloseable {
     public void close() {
         directories.values().forEach(changes -> capacity.release(changes.size()));
         directories.clear();
+        filesShare.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.dbfs.services.watch;
 
+import com.google.common.collect.AbstractIterator;
 import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.client.connection.GroupCalls;
 import io.dbfs.common.Errno;
@@ -17,13 +18,14 @@ import io.dbfs.proto.GetPlacesReply;
 import io.dbfs.proto.GetPlacesRequest;
 import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.OwnedPosition;
-import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The queries that watches make to the supernode in addition to following its log. Thread-safe; all methods block. */
 final class NamespaceLog {
@@ -84,26 +86,35 @@ final class NamespaceLog {
         }
     }
 
-    /** Returns all current names of a file. */
-    List<NameInDirectory> links(InodeId file) {
-        List<NameInDirectory> names = new ArrayList<>();
-        OwnedPosition after = OwnedPosition.newBuilder().setInode(file.value()).build();
-        while (true) {
-            GetPlacesRequest request =
-                    GetPlacesRequest.newBuilder().setLinksAfter(after).build();
-            GetPlacesReply reply =
-                    leader.call(RemoteCall.of(NamesGrpc.getGetPlacesMethod(), request, GetPlacesReply::getRefusal));
-            if (!reply.hasLinks()) {
-                throw WatchGap.because(
-                        "a file with hard links has changed, and the supernode must be upgraded to list them");
+    /** Returns all current names of a file, in pages that the iterator fetches on demand. */
+    Iterator<List<NameInDirectory>> links(InodeId file) {
+        return new AbstractIterator<>() {
+            private @Nullable OwnedPosition after =
+                    OwnedPosition.newBuilder().setInode(file.value()).build();
+
+            @Override
+            protected @Nullable List<NameInDirectory> computeNext() {
+                if (after == null) {
+                    return endOfData();
+                }
+                GetPlacesReply.Links page = linksAfter(after);
+                after = page.hasNext() ? page.getNext() : null;
+                return page.getNamesList().stream()
+                        .map(link -> NameInDirectory.of(link.getDirectory(), link.getName()))
+                        .toList();
             }
-            reply.getLinks()
-                    .getNamesList()
-                    .forEach(link -> names.add(NameInDirectory.of(link.getDirectory(), link.getName())));
-            if (!reply.getLinks().hasNext()) {
-                return names;
-            }
-            after = reply.getLinks().getNext();
+        };
+    }
+
+    private GetPlacesReply.Links linksAfter(OwnedPosition after) {
+        GetPlacesRequest request =
+                GetPlacesRequest.newBuilder().setLinksAfter(after).build();
+        GetPlacesReply reply =
+                leader.call(RemoteCall.of(NamesGrpc.getGetPlacesMethod(), request, GetPlacesReply::getRefusal));
+        if (!reply.hasLinks()) {
+            throw WatchGap.because(
+                    "a file with hard links has changed, and the supernode must be upgraded to list them");
         }
+        return reply.getLinks();
     }
 }

@@ -94,8 +94,9 @@ public final class WatchCall {
             ServerCallStreamObserver<WatchReply> client,
             Executor threads,
             Function<RuntimeException, RuntimeException> failures) {
-        this.tree = new WatchedTree(target, logs.namespace(), logs.historyCapacity());
-        this.changes = new FileChanges(tree, logs.namespace());
+        this.tree = new WatchedTree(target, logs.namespace(), logs.historyCapacity(), logs.caches());
+        this.changes = new FileChanges(
+                tree, logs.namespace(), logs.caches().earlyWrites().newShare());
         this.uid = target.user().uid();
         this.client = client;
         this.threads = threads;
@@ -284,5 +285,6 @@ public final class WatchCall {
         }
         logs.close();
         tree.close();
+        changes.close();
     }
 }

@@ -34,7 +34,7 @@ import java.util.function.Function;
  * thread-safe.
  */
 final class WatchedTree implements AutoCloseable {
-    private static final int CACHED_MAX = 50_000;
+
     private static final int QUERY_INODES_MAX = 1000;
     private static final int LIST = Permissions.READ | Permissions.EXECUTE;
 
@@ -42,6 +42,7 @@ final class WatchedTree implements AutoCloseable {
     private final Permissions permissions;
     private final InodeId top;
     private final NameHistory history;
+    private final SharedLimit.Share cacheShare;
 
     /** Renames are applied as the history reads them. Removed directories stay, because older logs lack their permissions. */
     private final Map<InodeId, Directory> cache = new HashMap<>();
@@ -55,11 +56,12 @@ final class WatchedTree implements AutoCloseable {
     private record Directory(NameInDirectory name, boolean isListable) {}
 
     /** @throws FsException if the user cannot list the directory */
-    WatchedTree(WatchTarget target, NamespaceLog log, Semaphore historyCapacity) {
+    WatchedTree(WatchTarget target, NamespaceLog log, Semaphore historyCapacity, WatchCaches caches) {
         this.target = target;
         permissions = new Permissions(target.fileSystem());
         top = target.resolver().get();
-        history = new NameHistory(log, historyCapacity, this::directoryChanged);
+        cacheShare = caches.directories().newShare();
+        history = new NameHistory(log, historyCapacity, caches.formerNames().newShare(), this::directoryChanged);
     }
 
     NameHistory history() {
@@ -95,8 +97,9 @@ final class WatchedTree implements AutoCloseable {
                 stale.contains(top) || topNames.stream().anyMatch(name -> stale.contains(name.directory()));
         stale.forEach(cache::remove);
         stale.clear();
-        if (cache.size() > CACHED_MAX) {
+        if (cacheShare.isExceededBy(cache.size())) {
             cache.clear();
+            cacheShare.close();
         }
         load(Set.of(top));
         if (topNames.isEmpty()) {
@@ -299,5 +302,6 @@ final class WatchedTree implements AutoCloseable {
     @Override
     public void close() {
         history.close();
+        cacheShare.close();
     }
 }

@@ -54,7 +54,7 @@ final class WatchedTreeTest {
             oldLog.getChangesBuilderList().forEach(change -> change.clearAccess());
             BiFunction<ServiceUser, Semaphore, String> replay = (user, capacity) -> {
                 WatchTarget root = new WatchTarget(mount, user, new FilePath(List.of()), () -> InodeId.ROOT);
-                try (WatchedTree tree = new WatchedTree(root, logs.namespace(), capacity)) {
+                try (WatchedTree tree = new WatchedTree(root, logs.namespace(), capacity, logs.caches())) {
                     tree.history().cover(oldLog.build());
                     tree.refresh();
                     return tree.entry(new NameInDirectory(gone, Name.of("f")))
