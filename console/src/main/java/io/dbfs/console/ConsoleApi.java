@@ -30,6 +30,9 @@ final class ConsoleApi {
     /** About the JSON of the longest listing. */
     private static final int LISTING_BYTES = 8 << 20;
 
+    /** The usual limit of the JSON of search results, changes or transfers. */
+    private static final int RESULT_BYTES = 2 << 20;
+
     /** Concurrent requests of users who are not administrators. One user's share exceeds the six connections of a browser. */
     private static final int USER_REQUESTS_MAX = 16;
 
@@ -126,6 +129,8 @@ final class ConsoleApi {
             streams.send(request.exchange(), account, query);
         } else if (page == ConsolePage.FILES) {
             memory.serve(request.exchange(), LISTING_BYTES, () -> WebReply.json(account.read(query)));
+        } else if (page == ConsolePage.SEARCH || page == ConsolePage.CHANGES || page == ConsolePage.TRANSFERS) {
+            memory.serve(request.exchange(), RESULT_BYTES, () -> WebReply.json(account.read(query)));
         } else {
             WebReply.json(pages.read(account, query)).send(request.exchange());
         }

@@ -54,7 +54,7 @@ public final class Failures {
             case ECANCELED -> Status.CANCELLED;
             case ESPIPE -> Status.OUT_OF_RANGE;
             case EBADMSG -> Status.DATA_LOSS;
-            case EAGAIN, ENOSPC, EDQUOT, EFBIG -> Status.RESOURCE_EXHAUSTED;
+            case EAGAIN, ENFILE, ENOSPC, EDQUOT, EFBIG -> Status.RESOURCE_EXHAUSTED;
             case EOPNOTSUPP, ENOSYS -> Status.UNIMPLEMENTED;
             default -> Status.UNAVAILABLE;
         };

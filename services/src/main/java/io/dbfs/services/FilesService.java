@@ -3,6 +3,7 @@ package io.dbfs.services;
 import com.google.protobuf.MessageLite;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.concurrent.FairShares;
 import io.dbfs.files.BeginTransferRequest;
 import io.dbfs.files.CancelTransferReply;
@@ -60,11 +61,18 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     /** Calls that can occupy a thread for minutes: half of the gateway's threads. */
     private static final int LONG_CALLS_MAX = 32;
 
+    /** A page of entries with long names. A client that does not read keeps it in memory. */
+    private static final HeapBudget.Use LISTING = new HeapBudget.Use("listing", 1 << 20, Errno.EAGAIN);
+
+    /** A page of entries for each of the deepest levels. */
+    private static final HeapBudget.Use TREE_LISTING = new HeapBudget.Use("recursive listing", 4 << 20, Errno.EAGAIN);
+
     private final FairShares<Integer> longCalls = new FairShares<>("recursive deletions and digests", LONG_CALLS_MAX);
     private final Supplier<Backend> backend;
     private final int messageBytes;
     private final Executor threads;
     private final RequestQueue queue;
+    private final HeapBudget budget;
     private final LongSupplier wallNanos;
 
     /**
@@ -72,14 +80,21 @@ final class FilesService extends FilesGrpc.FilesImplBase {
      * @param messageBytes of file data in one message of a download
      * @param threads run uploads, downloads and listings
      * @param queue of uploads and downloads
+     * @param budget memory for listings
      * @param wallNanos nanoseconds since the epoch
      */
     FilesService(
-            Supplier<Backend> backend, int messageBytes, Executor threads, RequestQueue queue, LongSupplier wallNanos) {
+            Supplier<Backend> backend,
+            int messageBytes,
+            Executor threads,
+            RequestQueue queue,
+            HeapBudget budget,
+            LongSupplier wallNanos) {
         this.backend = backend;
         this.messageBytes = messageBytes;
         this.threads = threads;
         this.queue = queue;
+        this.budget = budget;
         this.wallNanos = wallNanos;
     }
 
@@ -99,14 +114,23 @@ final class FilesService extends FilesGrpc.FilesImplBase {
             ServiceUser user = user();
             FilePath path = FilePath.parse(request.getPath(), request.getParent());
             Consumer<StreamAccess> recheck = AccessChecks.repeatOnceOpened();
-            stream(client, () -> {
-                        FilePages listing = listing(user, path, request);
-                        recheck.accept(files().streamAccess(user, path, listing.top()));
-                        return new ListingSource(listing, request.getSinglePart());
-                    })
-                    .admit();
+            stream(client, () -> openListing(user, path, request, recheck)).admit();
         } catch (RuntimeException e) {
             client.onError(Failures.of(e));
+        }
+    }
+
+    private ListingSource openListing(
+            ServiceUser user, FilePath path, ListRequest request, Consumer<StreamAccess> recheck) {
+        HeapBudget.Reservation memory = budget.account(user.uid())
+                .reserve(request.getRecursive() || request.hasOwner() ? TREE_LISTING : LISTING);
+        try {
+            FilePages listing = listing(user, path, request);
+            recheck.accept(files().streamAccess(user, path, listing.top()));
+            return new ListingSource(listing, request.getSinglePart(), memory);
+        } catch (RuntimeException e) {
+            memory.close();
+            throw e;
         }
     }
 

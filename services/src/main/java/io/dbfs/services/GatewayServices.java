@@ -7,6 +7,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Version;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.rpc.Channels;
@@ -79,7 +80,13 @@ public final class GatewayServices implements AutoCloseable {
     public List<ServerServiceDefinition> definitions() {
         List<ServerServiceDefinition> services = new ArrayList<>();
         services.add(EarlyHeaders.allow(
-                new FilesService(this::backend, config.messageBytes(), threads, queue, GatewayServices::wallNanos),
+                new FilesService(
+                        this::backend,
+                        config.messageBytes(),
+                        threads,
+                        queue,
+                        HeapBudget.ofProcess(),
+                        GatewayServices::wallNanos),
                 FilesGrpc.getUploadMethod()));
         ServiceJars.load(config.servicesDirectory())
                 .forEach(service ->

@@ -1,5 +1,6 @@
 package io.dbfs.services;
 
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.files.ListPart;
 import io.dbfs.services.file.FileEntry;
 import io.dbfs.services.file.FilePages;
@@ -11,11 +12,13 @@ import java.util.Optional;
 final class ListingSource implements ReplyStream.Source<ListPart> {
     private final FilePages listing;
     private final boolean singlePart;
+    private final HeapBudget.Reservation memory;
     private boolean begun;
 
-    ListingSource(FilePages listing, boolean singlePart) {
+    ListingSource(FilePages listing, boolean singlePart, HeapBudget.Reservation memory) {
         this.listing = listing;
         this.singlePart = singlePart;
+        this.memory = memory;
     }
 
     @Override
@@ -32,6 +35,7 @@ final class ListingSource implements ReplyStream.Source<ListPart> {
 
     @Override
     public void close() {
+        memory.close();
         listing.close();
     }
 }

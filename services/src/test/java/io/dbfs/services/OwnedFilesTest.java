@@ -1,16 +1,21 @@
 package io.dbfs.services;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.MountConfig;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.ListRequest;
+import io.dbfs.testing.Await;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +94,41 @@ final class OwnedFilesTest extends GatewaySystem {
                 Caller.ROOT, shared, Name.of("hidden"), InodeId.ROOT, Name.of("moved"), FileSystem.RenameMode.REPLACE);
         assertEquals(walked("0:0", "/"), owned("0:0", "/"));
         assertEquals(1103, owned(ALICE, "/moved").size());
+    }
+
+    @Test
+    void longPathsAreSpreadOverPartsOfLimitedSize() {
+        InodeId deep = shared;
+        for (int i = 0; i < 100; i++) {
+            deep = directory(BOBS, deep, "d".repeat(250), 0777);
+        }
+        for (int i = 0; i < 200; i++) {
+            fifo(ALICES, deep, "f" + i);
+        }
+
+        // Together, the paths exceed the 4 MiB that a client accepts in one message.
+        assertEquals(205, owned(ALICE, "/").size());
+    }
+
+    @Test
+    void listingsAreRefusedBeyondTheUsersShareOfMemory() {
+        HeapBudget budget = HeapBudget.ofProcess();
+        long before = budget.reservedBytes();
+        List<HeapBudget.Reservation> held = new ArrayList<>();
+        HeapBudget.Use use = new HeapBudget.Use("listing", 1 << 20, Errno.EAGAIN);
+        assertThrows(FsException.class, () -> {
+            while (true) {
+                held.add(budget.account(ALICES_UID).reserve(use));
+            }
+        });
+        try {
+            assertFails(Status.Code.RESOURCE_EXHAUSTED, "EAGAIN", () -> walked(ALICE, "/"));
+            assertEquals(5, walked(BOB, "/").size());
+            assertFails(Status.Code.NOT_FOUND, "ENOENT", () -> walked(BOB, "/missing"));
+        } finally {
+            held.forEach(HeapBudget.Reservation::close);
+        }
+        Await.until("the listings have returned their memory", () -> budget.reservedBytes() <= before);
     }
 
     private InodeId directory(Caller owner, InodeId parent, String name, int mode) {

@@ -44,6 +44,25 @@ final class SearchRepliesTest extends SearchSystem {
     }
 
     @Test
+    void aReplyWithLongPathsEndsEarlyAndTheNextOneContinuesIt() {
+        InodeId deep = InodeId.ROOT;
+        for (int i = 0; i < 60; i++) {
+            deep = directory(ALICES, deep, "d".repeat(250), 0755);
+        }
+        for (int i = 0; i < 100; i++) {
+            file(ALICES, deep, "f" + i);
+        }
+        SearchRequest.Builder request = SearchRequest.newBuilder().setLimit(1000);
+
+        int bytes = search.find(user(ALICE), request.build()).getSerializedSize();
+        List<String> all = all(ALICE, request);
+
+        assertTrue(bytes < 1_100_000, bytes + " bytes");
+        assertEquals(160, all.size());
+        assertEquals(160, all.stream().distinct().count());
+    }
+
+    @Test
     void oneReplyTakesTenPagesAtMost() {
         InodeId hidden = mount.makeDirectory(ALICES, InodeId.ROOT, Name.of("hidden"), 0700)
                 .attributes()

@@ -20,16 +20,16 @@ import io.grpc.Context.CancellableContext;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What somebody sees of the files, as the commands {@code dbfs ls}, {@code stat}, {@code find} and {@code watch}. Thread-safe. */
 final class FileQueries {
     private static final int ENTRIES_MAX = 20_000;
     private static final int FOUND_MAX = 200;
     private static final int CHANGES_MAX = 1_000;
+    private static final int LISTING_BYTES_MAX = 7 << 20;
+    private static final int RESULT_BYTES_MAX = 1 << 20;
     private static final long SINCE_SECONDS_MAX = Duration.ofDays(7).toSeconds();
 
     private final InstantSource clock;
@@ -69,13 +69,13 @@ final class FileQueries {
     }
 
     private static String list(FilesClient client, ByteString path) {
-        List<String> entries = new ArrayList<>();
+        JsonRows entries = new JsonRows(ENTRIES_MAX, LISTING_BYTES_MAX);
         CancellableContext call = Context.current().withCancellation();
         boolean isCut = false;
         try {
             call.run(() -> client.list(path, false, entry -> {
-                if (entries.size() < ENTRIES_MAX) {
-                    entries.add(describe(entry).toString());
+                if (!entries.isFull()) {
+                    entries.add(describe(entry));
                 } else {
                     call.cancel(null);
                 }
@@ -91,9 +91,10 @@ final class FileQueries {
         return page("entries", entries, isCut);
     }
 
-    /** Rows are JSON text: as trees, a long listing would take several times the heap. */
-    private static String page(String name, List<String> rows, boolean isCut) {
-        return rows.stream().collect(Collectors.joining(",", "{\"" + name + "\":[", "],\"more\":" + isCut + "}"));
+    private static String page(String name, JsonRows rows, boolean isCut) {
+        JsonObject others = new JsonObject();
+        others.addProperty("more", isCut);
+        return rows.toJson(name, others);
     }
 
     private static String search(FilesClient client, PageArguments arguments) {
@@ -106,16 +107,17 @@ final class FileQueries {
             arguments.find("value").ifPresent(value -> searched.setValue(ByteString.copyFromUtf8(value)));
             request.addTags(searched);
         });
-        List<String> found = new ArrayList<>();
+        JsonRows found = new JsonRows(FOUND_MAX, RESULT_BYTES_MAX);
+        AtomicBoolean isCut = new AtomicBoolean();
         client.search(request.build(), file -> {
-            found.add(describe(file).toString());
-            return found.size() <= FOUND_MAX;
+            if (found.isFull()) {
+                isCut.set(true);
+                return false;
+            }
+            found.add(describe(file));
+            return true;
         });
-        boolean isCut = found.size() > FOUND_MAX;
-        if (isCut) {
-            found.remove(FOUND_MAX);
-        }
-        return page("found", found, isCut);
+        return page("found", found, isCut.get());
     }
 
     /** Those since a cursor, or in the last seconds; a page's cursor goes on after it. */
@@ -127,15 +129,15 @@ final class FileQueries {
             long seconds = arguments.number("seconds", 0, SINCE_SECONDS_MAX);
             request.setSinceNanos(TimeUnit.MILLISECONDS.toNanos(clock.millis()) - TimeUnit.SECONDS.toNanos(seconds));
         }
-        JsonArray changes = new JsonArray();
+        JsonRows changes = new JsonRows(CHANGES_MAX, RESULT_BYTES_MAX);
         JsonObject page = new JsonObject();
+        page.addProperty("more", false);
         client.watch(request.build(), reply -> {
             reply.getChangesList().forEach(change -> changes.add(JsonText.tree(ListedChange.of(change, null))));
             page.addProperty("cursor", reply.getCursor());
             page.addProperty("more", !reply.getCurrent());
-            return !reply.getCurrent() && changes.size() < CHANGES_MAX;
+            return !reply.getCurrent() && !changes.isFull();
         });
-        page.add("changes", changes);
-        return page.toString();
+        return changes.toJson("changes", page);
     }
 }

@@ -109,6 +109,27 @@ final class FilesAccountTest {
     }
 
     @Test
+    void aListingEndsAtANumberOfBytes() {
+        // Each of these bytes takes nine characters of an entry.
+        String directory = "/long" + ("/" + "%01".repeat(250)).repeat(15);
+        for (int i = 0; i < 230; i++) {
+            order("make_directory", "path", directory + "/" + i + "%C3%A9");
+        }
+
+        String text = account.read(new PageQuery(ConsolePage.FILES, arguments("path", directory)));
+        JsonObject page = JsonParser.parseString(text).getAsJsonObject();
+
+        assertTrue(text.length() < 7_400_000, text.length() + " bytes");
+        assertTrue(page.get("more").getAsBoolean());
+        assertTrue(page.getAsJsonArray("entries")
+                .get(0)
+                .getAsJsonObject()
+                .get("path")
+                .getAsString()
+                .endsWith("/0é"));
+    }
+
+    @Test
     void aFileIsWrittenAndReadInParts() {
         byte[] content = new byte[3_000_000];
         new SplittableRandom(1).nextBytes(content);

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The directories below another one whose contents a user may be able to see. For one query: remembers every directory it has looked at,
+ * The directories below another one whose contents a user may be able to see. For one query: remembers the directories it has looked at,
  * so that a million names in one cost no more than one name. Used by one thread.
  */
 final class Places {
@@ -23,6 +23,10 @@ final class Places {
     /** Deeper than any path. */
     private static final int DEPTH_MAX = 10_000;
 
+    /** The remembered directories are forgotten at this number, at which they take about 1 MiB. */
+    private static final int REMEMBERED_MAX = 16_384;
+
+    private final long top;
     private final NamesReader names;
     private final Optional<Viewer> viewer;
     private final Map<Long, Boolean> known = new HashMap<>();
@@ -31,13 +35,22 @@ final class Places {
     Places(NamesReader names, long below, Optional<Viewer> viewer) {
         this.names = names;
         this.viewer = viewer.filter(user -> user.getUid() != 0);
+        this.top = below == 0 ? InodeId.ROOT.value() : below;
+        forget();
+    }
+
+    private void forget() {
+        known.clear();
         // What is above does not matter: who asks may use the directory that he names.
-        known.put(below == 0 ? InodeId.ROOT.value() : below, true);
+        known.put(top, true);
         known.putIfAbsent(InodeId.ROOT.value(), false);
     }
 
     /** Whether names in this directory may be told. */
     boolean contains(long directory) {
+        if (known.size() >= REMEMBERED_MAX) {
+            forget();
+        }
         List<Long> passed = new ArrayList<>();
         long current = directory;
         Boolean found = known.get(current);

@@ -21,4 +21,10 @@ public record FileEntry(
     public FileEntry(FilePath path, Attributes attributes, ByteString target, Map<String, ByteString> tags) {
         this(path, attributes, target, tags, 0);
     }
+
+    /** Returns the bytes of the path and the target, which are the parts of a listed entry that vary in size. */
+    long variableBytes() {
+        return target.size()
+                + path.names().stream().mapToLong(name -> name.length() + 1L).sum();
+    }
 }

@@ -5,6 +5,9 @@ import java.util.List;
 
 /** A listing in pages. Used by one thread at a time. */
 public interface FilePages extends AutoCloseable {
+    /** A page ends with the entry at which its paths and link targets reach this size. */
+    int PAGE_BYTES = 1 << 20;
+
     /** The directory that is listed. */
     InodeId top();
 

@@ -24,7 +24,6 @@ import java.util.Optional;
  */
 public final class Listing implements FilePages {
     private static final int PAGE_ENTRIES = 1000;
-    private static final int PAGE_BYTES = 1 << 20;
 
     private final FileStore files;
     private final ServiceUser user;
@@ -97,10 +96,7 @@ public final class Listing implements FilePages {
             if (child.isPresent()) {
                 FileEntry entry = visit(child.get());
                 page.add(entry);
-                bytes += entry.target().size()
-                        + entry.path().names().stream()
-                                .mapToLong(name -> name.length() + 1L)
-                                .sum();
+                bytes += entry.variableBytes();
             } else if (tree.isAtTop()) {
                 complete = true;
             } else {

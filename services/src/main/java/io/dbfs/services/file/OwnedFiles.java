@@ -10,7 +10,9 @@ import io.dbfs.common.fs.OwnerIndex.Position;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
 import io.dbfs.services.path.VisiblePaths;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +27,7 @@ public final class OwnedFiles implements FilePages {
     private final int owner;
     private final VisiblePaths paths;
     /** Read, but not described yet. */
-    private List<Owned> page = List.of();
+    private final Deque<Owned> page = new ArrayDeque<>();
 
     private Optional<Position> next = Optional.empty();
 
@@ -63,7 +65,8 @@ public final class OwnedFiles implements FilePages {
     private void read() {
         Cancellation.check();
         Page read = index.list(owner, next);
-        page = read.names();
+        page.addAll(read.names());
+        paths.load(page.stream().map(Owned::directory).toList());
         next = read.next();
     }
 
@@ -75,8 +78,7 @@ public final class OwnedFiles implements FilePages {
     @Override
     public List<FileEntry> next() {
         while (true) {
-            List<FileEntry> entries = describe(page);
-            page = List.of();
+            List<FileEntry> entries = describeSome();
             if (!entries.isEmpty() || next.isEmpty()) {
                 return entries;
             }
@@ -84,13 +86,17 @@ public final class OwnedFiles implements FilePages {
         }
     }
 
-    private List<FileEntry> describe(List<Owned> names) {
-        paths.load(names.stream().map(Owned::directory).toList());
+    private List<FileEntry> describeSome() {
         List<FileEntry> entries = new ArrayList<>();
-        for (Owned name : names) {
-            paths.entry(name.directory(), name.name())
-                    .map(path -> new FileEntry(path, name.attributes(), files.target(name.attributes()), Map.of()))
-                    .ifPresent(entries::add);
+        for (long bytes = 0; bytes < PAGE_BYTES && !page.isEmpty(); ) {
+            Owned name = page.remove();
+            Optional<FilePath> path = paths.entry(name.directory(), name.name());
+            if (path.isPresent()) {
+                FileEntry entry =
+                        new FileEntry(path.get(), name.attributes(), files.target(name.attributes()), Map.of());
+                entries.add(entry);
+                bytes += entry.variableBytes();
+            }
         }
         return entries;
     }

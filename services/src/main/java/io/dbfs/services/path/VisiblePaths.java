@@ -7,6 +7,7 @@ import io.dbfs.common.Name;
 import io.dbfs.common.fs.OwnerIndex;
 import io.dbfs.common.fs.OwnerIndex.Place;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -112,10 +113,8 @@ public final class VisiblePaths {
             names.push(node.get().name);
             current = node.get().parent;
         }
-        FilePath path = topPath;
-        for (Name name : names) {
-            path = path.resolve(name);
-        }
-        return Optional.of(path);
+        List<Name> all = new ArrayList<>(topPath.names());
+        all.addAll(names);
+        return Optional.of(new FilePath(all));
     }
 }

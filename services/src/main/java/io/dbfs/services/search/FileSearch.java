@@ -32,6 +32,9 @@ public final class FileSearch implements AutoCloseable {
     private static final int DEFAULT_LIMIT = 100;
     private static final int LIMIT_MAX = 1000;
 
+    /** A reply ends with the file at which it reaches this size. */
+    private static final int REPLY_BYTES = 1 << 20;
+
     private final FileSystem fileSystem;
     private final FileStore files;
     private final SearchClient index;
@@ -91,7 +94,8 @@ public final class FileSearch implements AutoCloseable {
         ByteString position =
                 request.getCursor().isEmpty() ? ByteString.EMPTY : FileSearchCursor.parse(search, request.getCursor());
         List<FileInfo> found = new ArrayList<>();
-        for (int pages = 0; pages < PAGES_MAX && found.size() * 2 < limit; pages++) {
+        int room = REPLY_BYTES;
+        for (int pages = 0; pages < PAGES_MAX && found.size() * 2 < limit && room > 0; pages++) {
             Cancellation.check();
             FindRequest.Builder page = search.toBuilder()
                     .setLimit(limit - found.size())
@@ -101,7 +105,14 @@ public final class FileSearch implements AutoCloseable {
                 page.setViewer(Viewer.newBuilder().setUid(user.uid()).addAllGids(user.groups()));
             }
             FindReply reply = index.find(page.build());
-            found.addAll(described.describe(reply.getNamesList()));
+            FoundFiles.Described files = described.describe(reply.getNamesList(), room);
+            while (files.names() < reply.getNamesCount()) {
+                // The index gives a position only for the end of a page, so ask for a page that fits.
+                reply = index.find(page.setLimit(files.names()).setFresh(false).build());
+                files = described.describe(reply.getNamesList(), room);
+            }
+            found.addAll(files.files());
+            room -= files.bytes();
             position = reply.getNext();
             if (position.isEmpty()) {
                 break;

@@ -43,24 +43,37 @@ final class FoundFiles {
         this.paths = paths;
     }
 
-    List<FileInfo> describe(List<FoundName> names) {
+    /**
+     * Descriptions of files.
+     *
+     * @param bytes their serialized size
+     * @param names the number of leading names that they cover, including those that were left out
+     */
+    record Described(List<FileInfo> files, int bytes, int names) {}
+
+    /** Describes names until all are done or their size has reached {@code bytesMax}. */
+    Described describe(List<FoundName> names, int bytesMax) {
         Map<InodeId, Place> places = places(names);
         Set<InodeId> directories = new HashSet<>();
         names.forEach(name -> directories.add(new InodeId(name.getDirectory())));
         places.values().forEach(place -> directories.add(place.parent()));
         paths.load(directories);
         List<FileInfo> files = new ArrayList<>();
+        int bytes = 0;
+        int done = 0;
         try (References references = new References(fileSystem)) {
-            for (FoundName name : names) {
+            for (; done < names.size() && bytes < bytesMax; done++) {
+                FoundName name = names.get(done);
                 Place place = places.get(inode(name));
                 if (place != null && condition.test(place.inode())) {
-                    path(name, place, references)
-                            .map(path -> new FileEntry(path, place.inode(), ByteString.EMPTY, Map.of()))
-                            .ifPresent(entry -> files.add(Messages.of(entry)));
+                    Optional<FileInfo> file = path(name, place, references)
+                            .map(path -> Messages.of(new FileEntry(path, place.inode(), ByteString.EMPTY, Map.of())));
+                    file.ifPresent(files::add);
+                    bytes += file.map(FileInfo::getSerializedSize).orElse(0);
                 }
             }
         }
-        return files;
+        return new Described(files, bytes, done);
     }
 
     private Map<InodeId, Place> places(List<FoundName> names) {
