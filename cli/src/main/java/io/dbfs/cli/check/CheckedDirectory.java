@@ -1,25 +1,40 @@
 package io.dbfs.cli.check;
 
 import io.dbfs.proto.DirectoryPart;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 
 /** A directory whose entries are being counted. Not thread-safe. */
 final class CheckedDirectory {
-    private final String path;
+    /** Full paths would need memory in proportion to the square of the depth. */
+    private final @Nullable CheckedDirectory parent;
+
+    private final String name;
     private long changedNanos = -1;
     private long entries;
 
-    /** @param path without a slash at its end: empty for the root */
-    CheckedDirectory(String path) {
-        this.path = path;
+    /** Creates the root. */
+    CheckedDirectory() {
+        this(null, "");
+    }
+
+    CheckedDirectory(@Nullable CheckedDirectory parent, String name) {
+        this.parent = parent;
+        this.name = name;
     }
 
     /** The path of an entry. */
-    String path(String name) {
-        return path + "/" + name;
+    String path(String entry) {
+        return new CheckedDirectory(this, entry).path();
     }
 
     String path() {
-        return path.isEmpty() ? "/" : path;
+        Deque<String> names = new ArrayDeque<>();
+        for (CheckedDirectory at = this; at.parent != null; at = at.parent) {
+            names.push(at.name);
+        }
+        return "/" + String.join("/", names);
     }
 
     /** Returns whether the directory's record has another number of entries. A directory that changes meanwhile cannot be judged. */

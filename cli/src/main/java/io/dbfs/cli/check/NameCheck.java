@@ -34,7 +34,7 @@ final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
     }
 
     void run(TreeServers servers, Inode root) {
-        new TreeWalk<>(servers, this).run(root, new CheckedDirectory(""));
+        new TreeWalk<>(servers, this).run(root, new CheckedDirectory());
     }
 
     /** Files of which more or fewer names were found than they should have. Names may have moved meanwhile. */
@@ -105,6 +105,6 @@ final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
 
     @Override
     public CheckedDirectory enter(CheckedDirectory directory, DirectoryEntry subdirectory) {
-        return new CheckedDirectory(directory.path(FileText.path(subdirectory.getName())));
+        return new CheckedDirectory(directory, FileText.path(subdirectory.getName()));
     }
 }
