@@ -1,4 +1,4 @@
-# JVM flags for each role. Sourced, not run; needs $java_release, which find_java sets.
+# JVM flags for each role. Sourced, not run; needs $java_release, which find_java sets, and $build.
 
 # jvm_flags ROLE [ARGUMENT...]: fills the array jvm, for a command line.
 jvm_flags() {
@@ -23,21 +23,14 @@ jvm_flags() {
   if ((java_release >= 24)); then
     jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
   fi
-  # The JVM's default young generation is so small that it is collected every hundred operations, which delays them.
-  case $1 in
-    up) jvm+=(-Xms128m -Xmn80m -Xmx512m -XX:MaxDirectMemorySize=512m) ;;
-    supernode) jvm+=(-Xms64m -Xmn40m -Xmx192m -XX:MaxDirectMemorySize=128m) ;;
-    # A node is a gateway as well, which has a mount's buffers once it is used.
-    node | gateway) jvm+=(-Xms64m -Xmn40m -Xmx256m -XX:MaxDirectMemorySize=288m) ;;
-    # MountMemoryTest adds up the memory of a mount. Direct memory is limited by the buffers' own settings, which users may raise.
-    mount)
-      jvm+=(-Xms64m -Xmn32m -Xmx160m -XX:MaxMetaspaceSize=96m -XX:ReservedCodeCacheSize=28m -XX:MaxDirectMemorySize=192m)
-      ;;
+  if [[ $1 == tool ]]; then
     # The process ends before the optimizing compiler would pay off.
-    tool) jvm+=(-Xmx64m -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5) ;;
-  esac
-  [[ $1 == tool ]] || size_buffers "$@"
-  [[ $1 == tool ]] || fit_container "$1"
+    jvm+=(-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5)
+    # Commands stream, but `fsck` and `du` remember files with several links. The JVM itself finds the memory of the host or container.
+    [[ ${DBFS_JAVA_OPTS:-} == *-Xmx* ]] || jvm+=(-Xms64m -XX:MaxRAMPercentage=6.25 -XX:MinRAMPercentage=25)
+  else
+    size_memory "$@"
+  fi
   # On two processors, the optimizing compilers of five daemons compete with their work for minutes after each start: with
   # processes that had run for a minute, writing a GiB took 13.1 s of CPU time with it and 6.6 s without; small operations did not
   # differ. Without it, a long-running daemon achieves half as many small operations.
@@ -75,88 +68,14 @@ is_noexec() {
   return "$result"
 }
 
-# size_buffers ROLE [ARGUMENT...]: raises the memory limits in the array jvm by what buffers and caches may have beyond their defaults. At the
-# limit, each further buffer would cost a full garbage collection.
-size_buffers() {
-  local role=$1 argument previous='' file='' cache settings IFS=,
-  shift
-  for argument in "$@"; do
-    [[ $previous != -c ]] || file=$argument
-    [[ $argument != -c=* ]] || file=${argument#-c=}
-    previous=$argument
-  done
-  # The first one counts.
-  settings=",$*,"
-  [[ ! -r $file ]] || settings+=$(sed -n 's/^\([a-z_]*\): *\([^ #]*\).*/\1=\2,/p' "$file" | tr -d '\n')
-  if [[ $role == mount ]]; then
-    # A 256th of the host's memory, or the container's.
-    cache=$(($(host_megabytes) / 256))
-    cache=$((cache < 16 ? 16 : cache > 256 ? 256 : cache))
-    jvm+=("-Ddbfs.block_cache=${cache}MiB")
-    settings+=",block_cache=${cache}MiB,"
-  fi
-  raise_limit -XX:MaxDirectMemorySize= $(($(beyond write_buffer 48) + $(beyond read_ahead 32) + $(beyond block_cache 16)))
-  raise_limit -Xmx "$(beyond download_cache 32)"
-}
-
-# beyond KEY NORMAL: prints how many MiB more than normal the text in $settings gives to a key. The program refuses what is no size.
-beyond() {
-  local value=0
-  if [[ $settings =~ ,$1=([0-9]+[KMGT]?i?)B?, ]]; then
-    value=$(numfmt --from=auto --to-unit=1048576 "${BASH_REMATCH[1]}" 2>/dev/null) || value=0
-  fi
-  echo $((value > $2 ? value - $2 : 0))
-}
-
-# raise_limit FLAG MEGABYTES: appends a flag of the array jvm again, with so much more. The last one counts.
-raise_limit() {
-  local flag megabytes=0
-  (($2 > 0)) || return 0
-  for flag in "${jvm[@]}"; do
-    [[ $flag != "$1"*m ]] || megabytes=${flag//[!0-9]/}
-  done
-  jvm+=("$1$((megabytes + $2))m")
-}
-
-# host_megabytes: prints how much memory this host has, or the container may use.
-host_megabytes() {
-  local host limit
-  host=$(awk '$1 == "MemTotal:" { print int($2 / 1024) }' /proc/meminfo)
-  limit=$(container_megabytes)
-  echo $((${limit:-$host} < host ? limit : host))
-}
-
-# container_megabytes: prints how much memory this container may use; nothing without a limit.
-container_megabytes() {
-  local file bytes
-  for file in "${DBFS_CGROUP:-/sys/fs/cgroup}"/{memory.max,memory/memory.limit_in_bytes}; do
-    # "max", or more than any host has: no limit.
-    if [[ -r $file ]] && read -r bytes <"$file" && [[ $bytes =~ ^[0-9]{1,15}$ ]]; then
-      echo $((bytes >> 20))
-      return
-    fi
-  done
-}
-
-# What a process uses beside heap and direct memory: classes, code, threads, RocksDB.
-other_megabytes=160
-heap_megabytes_min=96
-
-# fit_container ROLE: gives the heap in the array jvm what a container's limit leaves for it: the kernel kills processes that use more.
-fit_container() {
-  local flag heap=0 direct=0 left limit
-  limit=$(container_megabytes)
-  [[ -n $limit && ${DBFS_JAVA_OPTS:-} != *-Xmx* ]] || return 0
-  for flag in "${jvm[@]}"; do
-    case $flag in
-      -Xmx*m) heap=${flag//[!0-9]/} ;;
-      -XX:MaxDirectMemorySize=*m) direct=${flag//[!0-9]/} ;;
-    esac
-  done
-  left=$((limit - direct - other_megabytes))
-  ((left >= heap_megabytes_min)) ||
-    die "memory of this container: $limit MiB (expected: $((direct + other_megabytes + heap_megabytes_min)) MiB or more for dbfs $1)"
-  ((left >= heap)) || jvm+=(-Xms64m -Xmn32m "-Xmx${left}m")
+# size_memory ROLE [ARGUMENT...]: adds the memory limits of a server or mount to the array jvm. They depend on its configuration, so Java
+# computes them. JVM warnings go to standard error, because standard output is the result.
+size_memory() {
+  local output
+  output=$(LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" -Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
+    -Xlog:disable -XX:+DisplayVMOutputToStderr -cp "$build/dbfs.jar" io.dbfs.cli.memory.JvmMemory "$@") ||
+    die "${output:-the memory limits could not be computed; see the error of Java above}"
+  mapfile -t -O "${#jvm[@]}" jvm < <(grep '^-' <<<"$output")
 }
 
 # share_classes ROLE CLASSPATH: adds a class data archive to the array jvm, which halves the CPU time of short commands, and that of the
@@ -199,7 +118,9 @@ archive_commands() {
 role_of() {
   local argument role=tool
   case ${1:-} in
-    up | supernode | node | gateway | mount) role=$1 ;;
+    up | gateway | mount) role=$1 ;;
+    # Without a configuration file, or a file of arguments, these are subcommands such as `node list`.
+    supernode | node) [[ " $*" != *\ -c* && " $*" != *\ -[a-z]c* && " $*" != *\ @* ]] || role=$1 ;;
     # It has a mount's client, which it hardly uses.
     csi) role=mount ;;
   esac

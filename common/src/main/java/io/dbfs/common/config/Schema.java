@@ -72,6 +72,19 @@ public final class Schema {
         return check(file.toString(), YamlEntries.read(file));
     }
 
+    /**
+     * Returns the keys of a file with their values as written, without checking them against a role.
+     *
+     * @throws ConfigException if the file cannot be read or parsed
+     */
+    public static Map<String, String> textsOf(Path file) {
+        Map<String, String> texts = new HashMap<>();
+        for (Entry entry : YamlEntries.read(file)) {
+            texts.put(entry.key(), entry.text());
+        }
+        return texts;
+    }
+
     /** The role named in a file; empty if there is none. */
     public static Optional<String> roleOf(Path file) {
         return YamlEntries.read(file).stream()

@@ -4,77 +4,79 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.test.harness.Shell;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The limits of memory that {@code scripts/dbfs} gives a process, in a container and outside. */
+/** The launcher passes the memory limits that Java computes to servers, and starts other commands without them. */
 final class ProcessMemoryTest {
     private static final Path LIB = Path.of("").toAbsolutePath().resolveSibling("scripts/lib");
     private static final long MIB = 1 << 20;
 
+    /** Serves as the root of the cgroups and as the build directory. */
     @TempDir
-    Path cgroup;
+    Path directory;
 
-    @Test
-    void theHeapIsWhatTheLimitLeavesForIt() throws IOException {
-        assertEquals("-Xmx192m", heap("memory.max", "max"), "without a limit");
-        assertEquals("-Xmx192m", heap("memory.max", "" + 4096 * MIB));
-        assertEquals("-Xmx112m", heap("memory.max", "" + 400 * MIB));
+    @BeforeEach
+    void writeJar() throws IOException {
+        String classPath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toUri().toString())
+                .collect(Collectors.joining(" "));
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
+        new JarOutputStream(Files.newOutputStream(directory.resolve("dbfs.jar")), manifest).close();
     }
 
     @Test
-    void theOlderKindOfCgroupsCountsToo() throws IOException {
-        Files.createDirectory(cgroup.resolve("memory"));
-        assertEquals("-Xmx192m", heap("memory/memory.limit_in_bytes", "9223372036854771712"), "without a limit");
-        assertEquals("-Xmx112m", heap("memory/memory.limit_in_bytes", "" + 400 * MIB));
+    void aServerGetsTheLimitsOfItsContainerAndItsFile() throws IOException {
+        Files.writeString(directory.resolve("memory.max"), 600 * MIB + "\n");
+        Files.writeString(directory.resolve("own.yaml"), "read_ahead: \"160 MiB\"\n");
+
+        String flags = flags("mount -c own.yaml").output();
+
+        assertTrue(flags.contains(" -Xmx120m -XX:MaxDirectMemorySize=320m"), flags);
     }
 
     @Test
     void tooLittleMemoryIsRefusedAtOnce() throws IOException {
-        Files.writeString(cgroup.resolve("memory.max"), 100 * MIB + "\n");
-        Shell.Result refused = flags();
+        Files.writeString(directory.resolve("memory.max"), 100 * MIB + "\n");
+
+        Shell.Result refused = flags("supernode -c own.yaml");
+
         assertEquals(1, refused.status());
         assertTrue(refused.output().contains("memory of this container: 100 MiB (expected: 384 MiB"), refused::output);
     }
 
     @Test
-    void largerBuffersRaiseTheLimits() throws IOException {
-        Files.writeString(cgroup.resolve("memory.max"), 4096 * MIB + "\n");
-        Files.writeString(cgroup.resolve("own.yaml"), "read_ahead: 64MiB  # more\ndownload_cache: 1GiB\n");
-        assertEquals("192m", last("MaxDirectMemorySize=", "mount a:1 /mnt"));
-        assertEquals("1216m", last("MaxDirectMemorySize=", "mount a:1 /mnt -o ro,write_buffer=64MiB,block_cache=1GiB"));
-        assertEquals("224m", last("MaxDirectMemorySize=", "mount -c own.yaml"));
-        assertEquals("1248m", last("Xmx", "gateway -c own.yaml"));
-        assertEquals("192m", last("MaxDirectMemorySize=", "mount a:1 /mnt -o block_cache=much"));
+    void subcommandsOfServersGetTheJvmOfACommandWithoutRunningJavaFirst() throws IOException {
+        Files.delete(directory.resolve("dbfs.jar"));
+
+        for (String command : new String[] {"node list", "node drain a-c --json", "supernode -v list"}) {
+            String flags = flags(command).output();
+            assertTrue(flags.contains(" -XX:CompileThresholdScaling=5 "), flags);
+        }
     }
 
-    private String last(String flag, String command) {
-        String flags = flags(command, flag).output().strip();
-        return flags.substring(flags.indexOf(flag) + flag.length());
-    }
-
-    private String heap(String file, String limit) throws IOException {
-        Files.writeString(cgroup.resolve(file), limit + "\n");
-        return flags().output().strip();
-    }
-
-    private Shell.Result flags() {
-        return flags("supernode", "Xmx");
-    }
-
-    /** The last flag of a kind counts. */
-    private Shell.Result flags(String command, String flag) {
-        return Shell.tryRun(cgroup, Duration.ofSeconds(60), """
+    private Shell.Result flags(String command) {
+        return Shell.tryRun(
+                directory, Duration.ofSeconds(60), """
                 export DBFS_CGROUP=$PWD DBFS_JAVA_OPTS=
                 . '%1$s/packages.sh'
                 . '%1$s/jvm.sh'
-                java_release=17
-                jvm_flags %2$s
-                printf '%%s\\n' "${jvm[@]}" | grep %3$s | tail -n 1
-                """.formatted(LIB, command, flag));
+                java_release=17 build=$PWD JAVA_HOME='%2$s'
+                jvm_flags "$(role_of %3$s)" %3$s
+                echo "${jvm[*]}"
+                """.formatted(LIB, System.getProperty("java.home"), command));
     }
 }

@@ -1,16 +1,14 @@
-package io.dbfs.client;
+package io.dbfs.cli.memory;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.dbfs.client.MountConfig;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** A mount needs less than 400 MiB, even when all its limits are reached at once. */
+/** On a small host, a mount needs less than 400 MiB, even when all its limits are reached at once. */
 final class MountMemoryTest {
     private static final long MEBIBYTE = 1 << 20;
     private static final long PROMISED_MEBIBYTES = 400;
@@ -59,14 +57,7 @@ final class MountMemoryTest {
     }
 
     private static String flagsOfAMount() {
-        try {
-            String script = Files.readString(Path.of("..", "scripts", "lib", "jvm.sh"));
-            Matcher mount = Pattern.compile("^ +mount\\)(.*?);;", Pattern.MULTILINE | Pattern.DOTALL)
-                    .matcher(script);
-            assertTrue(mount.find(), "jvm.sh has flags for mounts");
-            return mount.group(1);
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        AvailableMemory small = new AvailableMemory(2048, AvailableMemory.UNLIMITED, AvailableMemory.UNLIMITED);
+        return String.join(" ", JvmMemory.options("mount", new BufferSettings(List.of()), small, false));
     }
 }

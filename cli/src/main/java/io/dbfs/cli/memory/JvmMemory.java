@@ -1,0 +1,115 @@
+package io.dbfs.cli.memory;
+
+import io.dbfs.common.config.ConfigException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Prints the JVM options that size the memory of a server or mount, one per line. The launcher runs it in a JVM of its
+ * own, so it loads as few classes as possible. All sizes are in MiB.
+ */
+public final class JvmMemory {
+    /** The default sizes of the buffers, which the limits of {@link Sizes} include. */
+    static final long WRITE_BUFFER = 48;
+
+    static final long READ_AHEAD = 32;
+    static final long BLOCK_CACHE = 16;
+    static final long DOWNLOAD_CACHE = 32;
+
+    private static final long BLOCK_CACHE_MAX = 256;
+    private static final long MEMORY_PER_BLOCK_CACHE = 256;
+    private static final long MEMORY_PER_HEAP = 16;
+
+    /** A full collection of a larger heap would pause the process for too long. */
+    private static final long HEAP_MAX = 2048;
+
+    private static final long HEAP_MIN = 96;
+
+    /** The memory that a process uses for classes, code, threads and RocksDB. */
+    private static final long OTHER = 160;
+
+    /** The sizes of each role on a small host. The JVM's own young generation would be collected too often. */
+    private enum Sizes {
+        UP(128, 80, 512, 512),
+        SUPERNODE(64, 40, 192, 128),
+        // A node is also a gateway, which has the buffers of a mount.
+        NODE(64, 40, 256, 288),
+        GATEWAY(64, 40, 256, 288),
+        MOUNT(64, 32, 160, 192);
+
+        private final long initial;
+        private final long young;
+        private final long heap;
+        private final long direct;
+
+        Sizes(long initial, long young, long heap, long direct) {
+            this.initial = initial;
+            this.young = young;
+            this.heap = heap;
+            this.direct = direct;
+        }
+    }
+
+    private JvmMemory() {}
+
+    /** The arguments are the role and then those of the command. Exits with status 1 if there is too little memory. */
+    public static void main(String[] arguments) throws IOException {
+        Path cgroups = Path.of(System.getenv().getOrDefault("DBFS_CGROUP", "/sys/fs/cgroup"));
+        AvailableMemory memory = AvailableMemory.read(Path.of("/proc"), cgroups);
+        BufferSettings buffers = new BufferSettings(List.of(arguments));
+        boolean isHeapGiven = System.getenv().getOrDefault("DBFS_JAVA_OPTS", "").contains("-Xmx");
+        try {
+            System.out.println(String.join("\n", options(arguments[0], buffers, memory, isHeapGiven)));
+        } catch (ConfigException e) {
+            System.out.println(e.getMessage());
+            System.exit(1);
+        }
+    }
+
+    /**
+     * Returns the options.
+     *
+     * @param isHeapGiven whether the administrator overrides the size of the heap
+     * @throws ConfigException if the container has too little memory
+     */
+    static List<String> options(String role, BufferSettings buffers, AvailableMemory memory, boolean isHeapGiven) {
+        Sizes sizes = Sizes.valueOf(role.toUpperCase(Locale.ROOT));
+        List<String> options = new ArrayList<>();
+        long blockCache = BLOCK_CACHE;
+        if (sizes == Sizes.MOUNT) {
+            long share = Math.min(memory.physical(), memory.container()) / MEMORY_PER_BLOCK_CACHE;
+            blockCache = Math.max(BLOCK_CACHE, Math.min(share, BLOCK_CACHE_MAX));
+            options.add("-Ddbfs.block_cache=" + blockCache + "MiB");
+            options.add("-XX:MaxMetaspaceSize=96m");
+            options.add("-XX:ReservedCodeCacheSize=28m");
+        }
+        // At the limit of direct memory, each further buffer would cost a full garbage collection.
+        long direct = sizes.direct
+                + Math.max(0, buffers.mebibytes("write_buffer", 0) - WRITE_BUFFER)
+                + Math.max(0, buffers.mebibytes("read_ahead", 0) - READ_AHEAD)
+                + Math.max(0, buffers.mebibytes("block_cache", blockCache) - BLOCK_CACHE);
+        long needed = sizes.heap + Math.max(0, buffers.mebibytes("download_cache", 0) - DOWNLOAD_CACHE);
+        long heap = needed + growth(sizes, memory, needed + direct + OTHER);
+        long left = memory.container() - direct - OTHER;
+        if (left < HEAP_MIN && !isHeapGiven) {
+            throw new ConfigException("memory of this container: " + memory.container() + " MiB (expected: "
+                    + (direct + OTHER + HEAP_MIN) + " MiB or more for dbfs " + role + ")");
+        }
+        boolean shrinks = left < heap && !isHeapGiven;
+        Sizes start = shrinks ? Sizes.MOUNT : sizes;
+        options.add("-Xms" + start.initial + "m");
+        options.add("-Xmn" + start.young + "m");
+        options.add("-Xmx" + (shrinks ? left : heap) + "m");
+        options.add("-XX:MaxDirectMemorySize=" + direct + "m");
+        return options;
+    }
+
+    /** Returns the additional heap on a large host. It takes at most half of what a cgroup's limit leaves unused. */
+    private static long growth(Sizes sizes, AvailableMemory memory, long total) {
+        long wanted = Math.min(memory.physical() / MEMORY_PER_HEAP, HEAP_MAX) - sizes.heap;
+        return Math.max(0, Math.min(wanted, (memory.group() - total) / 2));
+    }
+}
