@@ -123,6 +123,22 @@ final class MountBudgetTest {
         assertArrayEquals(expected, mount.get("fragmented"));
     }
 
+    @Test
+    void tinyScatteredWritesAreCommittedWhenTheirExtentsFillTheWriteBuffer() {
+        TestMount small = system.smallMount(MountConfig.BUFFER_BYTES_MIN);
+        List<Fd> open = List.of(small.create("a"), small.create("b"));
+
+        // These writes fill neither a batch nor, with their bytes alone, the buffer.
+        for (Fd fd : open) {
+            for (int i = 0; i < 4_500; i++) {
+                small.write(fd, 2L * i, new byte[1]);
+            }
+        }
+
+        assertTrue(system.patientMount().stat("a").sizeBytes() > 0);
+        open.forEach(small::close);
+    }
+
     private void assertCachedWithinLimit() {
         long bytes = budget.cachedBytes();
         assertTrue(bytes > 0 && bytes <= CACHED_BYTES, bytes + " bytes");

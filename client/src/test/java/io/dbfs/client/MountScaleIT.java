@@ -1,0 +1,83 @@
+package io.dbfs.client;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.client.TestMount.Fd;
+import io.dbfs.common.buffer.HeapBudget;
+import io.dbfs.common.fs.FileSystem;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Large workloads under the budget of the smallest default heap. */
+final class MountScaleIT {
+    private static final long HEAP_BYTES = 160L << 20;
+
+    private final HeapBudget budget = HeapBudget.forHeap(HEAP_BYTES);
+    private TestSystem system;
+    private TestMount mount;
+
+    @BeforeEach
+    void start() throws IOException {
+        system = new TestSystem();
+        system.useBudget(budget);
+        mount = system.patientMount();
+    }
+
+    @AfterEach
+    void stop() {
+        system.close();
+    }
+
+    @Test
+    void openAndLockedFilesUseNoMoreHeapThanTheyAreCharged() {
+        List<Fd> open = new ArrayList<>();
+        for (int i = 0; i < 4_000; i++) {
+            Fd fd = mount.create("file" + i);
+            mount.write(fd, 0, new byte[10]);
+            FileSystem.Lock lock = new FileSystem.Lock(false, true, 0, 0, 1);
+            mount.fileSystem
+                    .lock(new FileSystem.LockOwner(fd.inode(), fd.handle(), 1), lock, false)
+                    .ask()
+                    .join();
+            open.add(fd);
+        }
+        long charged = budget.reservedBytes() + budget.cachedBytes();
+        long usedWhileOpen = usedHeap();
+
+        open.forEach(mount::close);
+
+        long freed = usedWhileOpen - usedHeap();
+        assertTrue(freed <= charged, freed + " bytes were freed, and " + charged + " were charged");
+        assertEquals(0, budget.reservedBytes() + budget.cachedBytes());
+    }
+
+    @Test
+    void aFileOfAMillionExtentsIsWrittenAndRead() {
+        byte[] expected = new byte[2 * 1_000_000 - 1];
+        Fd fd = mount.create("fragmented");
+        for (int at = 0; at < expected.length; at += 2) {
+            expected[at] = (byte) (at | 1);
+            mount.write(fd, at, new byte[] {expected[at]});
+        }
+        mount.fsync(fd);
+
+        for (int at = 0; at < expected.length; at += 1 << 20) {
+            int end = Math.min(expected.length, at + (1 << 20));
+            assertArrayEquals(Arrays.copyOfRange(expected, at, end), mount.read(fd, at, 1 << 20));
+            assertTrue(budget.cachedBytes() <= HEAP_BYTES / 12, budget.cachedBytes() + " bytes");
+        }
+        mount.close(fd);
+    }
+
+    private static long usedHeap() {
+        System.gc();
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+}
