@@ -22,6 +22,7 @@ import io.dbfs.proto.JoinSystemRequest;
 import io.dbfs.proto.LeaveSystemRequest;
 import io.dbfs.proto.ListCertificatesRequest;
 import io.dbfs.proto.ListTokensRequest;
+import io.dbfs.proto.RecertifyRequest;
 import io.dbfs.proto.Refusal;
 import io.dbfs.proto.RenewRequest;
 import io.dbfs.proto.RevokeCertificateRequest;
@@ -164,6 +165,7 @@ class JoiningTest {
             List<Refusal> refusals = List.of(
                     calls.join(JoinSystemRequest.getDefaultInstance()).getRefusal(),
                     calls.renew(RenewRequest.getDefaultInstance()).getRefusal(),
+                    calls.recertify(RecertifyRequest.getDefaultInstance()).getRefusal(),
                     calls.leave(LeaveSystemRequest.getDefaultInstance()).getRefusal(),
                     calls.getTrust(GetTrustRequest.getDefaultInstance()).getRefusal(),
                     calls.createToken(CreateTokenRequest.getDefaultInstance()).getRefusal(),
