@@ -1,7 +1,5 @@
 package io.dbfs.client.attributes;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.dbfs.client.coherence.CacheValidity;
 import io.dbfs.client.file.ContentsCache;
 import io.dbfs.common.ClusterId;
@@ -22,10 +20,7 @@ public final class InodeCache implements ContentsCache {
     /** Cache timeout of a new file's empty contents: its cluster does not send this mount invalidations for it yet. */
     private static final long UNWATCHED_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
-    private final Cache<InodeId, CachedInode> inodes = Caffeine.newBuilder()
-            .maximumSize(INODES_MAX)
-            .executor(Runnable::run)
-            .build();
+    private final LruCache<InodeId, CachedInode> inodes = new LruCache<>(INODES_MAX, (inode, cached) -> 1);
     private final CacheValidity validity;
     private volatile long lossStamp;
     private final CacheCounts counts = new CacheCounts();
@@ -68,21 +63,21 @@ public final class InodeCache implements ContentsCache {
     /** The identity; null when it is not cached or no longer valid. */
     @Nullable
     Identity identity(InodeId inode) {
-        CachedInode cached = inodes.getIfPresent(inode);
+        CachedInode cached = inodes.get(inode);
         return counts.found(cached != null && isIdentityValid(inode, cached) ? cached.identity() : null);
     }
 
     /** The identity of any age; good for what never changes, such as type and home cluster. */
     @Nullable
     public Identity oldIdentity(InodeId inode) {
-        CachedInode cached = inodes.getIfPresent(inode);
+        CachedInode cached = inodes.get(inode);
         return cached == null ? null : cached.identity();
     }
 
     /** The contents' attributes; null when they are not cached or no longer valid. */
     @Nullable
     ContentsAttributes contents(InodeId inode) {
-        CachedInode cached = inodes.getIfPresent(inode);
+        CachedInode cached = inodes.get(inode);
         Contents contents = cached == null ? null : cached.contents();
         return cached != null && contents != null && areContentsValid(inode, cached, contents)
                 ? contents.attributes()
@@ -92,7 +87,7 @@ public final class InodeCache implements ContentsCache {
     /** The contents' attributes, if no other mount can have changed them, so that an open may use them; otherwise null. */
     @Nullable
     ContentsAttributes certainContents(InodeId inode) {
-        CachedInode cached = inodes.getIfPresent(inode);
+        CachedInode cached = inodes.get(inode);
         Contents contents = cached == null ? null : cached.contents();
         return cached != null
                         && contents != null
@@ -105,7 +100,7 @@ public final class InodeCache implements ContentsCache {
 
     /** How long the kernel may cache the attributes, in nanoseconds; 0 when some are no longer valid here. */
     long forKernelNanos(InodeId inode) {
-        CachedInode cached = inodes.getIfPresent(inode);
+        CachedInode cached = inodes.get(inode);
         if (cached == null || !isIdentityValid(inode, cached)) {
             return 0;
         }
@@ -135,14 +130,12 @@ public final class InodeCache implements ContentsCache {
     /** Caches what the supernode returned to a request made at {@code stamp}. Returns the newest identity. */
     public Identity update(Identity received, long stamp) {
         long now = validity.nowNanos();
-        CachedInode cached = inodes.asMap()
-                .merge(
-                        received.inode(),
-                        new CachedInode(received, stamp, now, null),
-                        (old, fresh) -> isOlder(received, stamp, old)
-                                ? old
-                                : new CachedInode(received, stamp, now, old.contents()));
-        return cached == null ? received : cached.identity();
+        CachedInode cached = inodes.merge(
+                received.inode(),
+                new CachedInode(received, stamp, now, null),
+                (old, fresh) ->
+                        isOlder(received, stamp, old) ? old : new CachedInode(received, stamp, now, old.contents()));
+        return cached.identity();
     }
 
     private boolean isOlder(Identity received, long stamp, CachedInode old) {
@@ -168,7 +161,7 @@ public final class InodeCache implements ContentsCache {
     }
 
     private void update(Contents received) {
-        inodes.asMap().computeIfPresent(received.attributes().inode(), (inode, cached) -> {
+        inodes.update(received.attributes().inode(), cached -> {
             Contents old = cached.contents();
             return old != null && isOlder(received, old) ? cached : cached.with(received);
         });
@@ -188,6 +181,6 @@ public final class InodeCache implements ContentsCache {
 
     /** Drops the inode. */
     public void forget(InodeId inode) {
-        inodes.invalidate(inode);
+        inodes.remove(inode);
     }
 }

@@ -1,7 +1,6 @@
 package io.dbfs.client.namespace;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import io.dbfs.client.attributes.LruCache;
 import io.dbfs.client.coherence.CacheValidity;
 import io.dbfs.client.coherence.InvalidationTable;
 import io.dbfs.common.InodeId;
@@ -23,18 +22,10 @@ final class EntryCache {
     /** Limit of names per inode; older ones are dropped. */
     private static final int NAMES_OF_INODE_MAX = 16;
 
-    private final Cache<EntryName, CachedEntry> entries = Caffeine.newBuilder()
-            .maximumWeight(BYTES_MAX)
-            .weigher((EntryName entry, CachedEntry cached) -> bytes(entry))
-            .executor(Runnable::run)
-            .build();
+    private final LruCache<EntryName, CachedEntry> entries = new LruCache<>(BYTES_MAX, (entry, cached) -> bytes(entry));
     private final CacheValidity validity;
     /** Names that referred to an inode. */
-    private final Cache<InodeId, List<EntryName>> names = Caffeine.newBuilder()
-            .maximumWeight(BYTES_MAX)
-            .weigher((InodeId inode, List<EntryName> keys) -> bytes(keys))
-            .executor(Runnable::run)
-            .build();
+    private final LruCache<InodeId, List<EntryName>> names = new LruCache<>(BYTES_MAX, (inode, keys) -> bytes(keys));
 
     private record CachedEntry(Target target, long stamp, long fetchedNanos) {}
 
@@ -62,7 +53,7 @@ final class EntryCache {
     /** The cached target of a name; null if it is not cached or no longer valid. */
     @Nullable
     Target get(EntryName entry) {
-        CachedEntry cached = entries.getIfPresent(entry);
+        CachedEntry cached = entries.get(entry);
         return cached != null
                         && validity.isEntryValid(entry.parent(), entry.name(), cached.stamp(), cached.fetchedNanos())
                 ? cached.target()
@@ -83,13 +74,9 @@ final class EntryCache {
     /** Caches what the supernode returned to a request made at {@code stamp}. */
     void update(EntryName entry, Target target, long stamp) {
         CachedEntry latest = new CachedEntry(target, stamp, validity.nowNanos());
-        entries.asMap().merge(entry, latest, (old, fresh) -> old.stamp() > stamp ? old : fresh);
+        entries.merge(entry, latest, (old, fresh) -> old.stamp() > stamp ? old : fresh);
         if (target.inode() != null) {
-            names.asMap()
-                    .merge(
-                            target.inode(),
-                            List.of(entry),
-                            (old, added) -> old.contains(entry) ? old : with(old, entry));
+            names.merge(target.inode(), List.of(entry), (old, added) -> old.contains(entry) ? old : with(old, entry));
         }
     }
 
@@ -103,7 +90,7 @@ final class EntryCache {
 
     /** Cached names that referred to the inode. */
     List<EntryName> namesOf(InodeId inode) {
-        List<EntryName> cached = names.getIfPresent(inode);
+        List<EntryName> cached = names.get(inode);
         return cached == null ? List.of() : cached;
     }
 
