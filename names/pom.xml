@@ -9,6 +9,7 @@
   <description>The namespace's state machine.</description>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId></dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -466,6 +466,24 @@ final class DirectoryLeasesTest {
     }
 
     @Test
+    void filesWithOtherLinksAreRemovedWithFewGrants() {
+        TestMount made = other.in("old");
+        for (int i = 0; i < 100; i++) {
+            made.close(made.create("kept" + i));
+            made.link("kept" + i, "removed" + i);
+        }
+        TestMount old = holder.in("old");
+
+        Map<String, Long> calls = holder.calls(() -> IntStream.range(0, 100).forEach(i -> old.unlink("removed" + i)));
+
+        assertTrue(
+                calls.getOrDefault("Leases/AcquireLease", 0L) + calls.getOrDefault("Names/Execute", 0L) <= 8,
+                calls.toString());
+        assertEquals(100, made.list().size());
+        assertEquals(1, made.stat("kept99").linkCount());
+    }
+
+    @Test
     void aDeepTreeIsRemovedWithoutRecallingOwnLeases() {
         plant(other.in("old"), 5);
         Map<String, Long> calls = holder.calls(() -> clear(holder.in("old"), 5));

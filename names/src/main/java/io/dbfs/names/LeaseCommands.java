@@ -37,11 +37,11 @@ import java.util.stream.LongStream;
 
 /** Applies one command to a journal and its leases. */
 public final class LeaseCommands {
-    /** Entries of a directory that can be granted: they are read at once, and sent in one reply. */
+    /** Entries that are read at once and sent with a grant. A larger directory only has partial leases. */
     public static final int GRANTED_ENTRIES_MAX = 8_000;
 
     /** Leases that are granted along with the one that is needed. */
-    public static final int FURTHER_GRANTS_MAX = 64;
+    public static final int FURTHER_GRANTS_MAX = 256;
 
     /** Inode ids that a journal gets at a time. When it is discarded, the unused ones are queued for release in one commit. */
     static final int INODE_RANGE = 8_192;
@@ -125,18 +125,23 @@ public final class LeaseCommands {
     }
 
     /** Fails with EBUSY unless the journal can have this lease. */
-    public static void requireGrantable(NamesReader names, long journal, long lease) {
-        if (!isGrantable(names, journal, lease)) {
-            throw new FsException(Errno.EBUSY, "inode " + lease + " cannot be leased now");
+    public static void requireGrantable(NamesReader names, AcquireLeaseRequest request) {
+        long entriesMax = request.getPartial() ? Long.MAX_VALUE : GRANTED_ENTRIES_MAX;
+        if (!isGrantable(names, request.getJournal(), request.getInode(), entriesMax)) {
+            throw new FsException(Errno.EBUSY, "inode " + request.getInode() + " cannot be leased now");
         }
     }
 
     /** Whether the journal can have this lease. */
     public static boolean isGrantable(NamesReader names, long journal, long lease) {
+        return isGrantable(names, journal, lease, GRANTED_ENTRIES_MAX);
+    }
+
+    private static boolean isGrantable(NamesReader names, long journal, long lease, long entriesMax) {
         long holder = names.leases().holder(lease);
         boolean suits = lease > 0
                 && names.inode(new InodeId(lease))
-                        .filter(inode -> inode.getLinkCount() > 1 && inode.getSize() <= GRANTED_ENTRIES_MAX)
+                        .filter(inode -> inode.getLinkCount() > 1 && inode.getSize() <= entriesMax)
                         .isPresent();
         // Files of release 0.1 know their directory only when the index is complete.
         return suits
@@ -145,7 +150,7 @@ public final class LeaseCommands {
     }
 
     private JournalReply grant(AcquireLeaseRequest request) {
-        requireGrantable(names, journal.getId(), request.getInode());
+        requireGrantable(names, request);
         hold(request.getInode());
         request.getFurtherList().stream()
                 .filter(lease -> isGrantable(names, journal.getId(), lease))

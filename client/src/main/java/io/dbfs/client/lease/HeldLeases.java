@@ -1,5 +1,6 @@
 package io.dbfs.client.lease;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
@@ -12,6 +13,7 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.JournalState;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -136,6 +138,11 @@ final class HeldLeases {
         while (of.equals(holder) && !of.isRevoked() && of.isActive() && of.validNanos() <= 0) {
             await("a renewal of directory leases", start);
         }
+    }
+
+    /** As {@link LeaseHolder#linkedFiles}. */
+    synchronized List<Long> linkedFiles(InodeId directory, ByteString name, boolean recursive) {
+        return holder == null ? List.of() : holder.linkedFiles(directory.value(), name, recursive);
     }
 
     /** As {@link LeaseHolder#request}. Renewals begin now, because they bring the recalls. */

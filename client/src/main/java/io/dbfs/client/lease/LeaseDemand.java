@@ -37,11 +37,17 @@ final class LeaseDemand {
         gapNanos = options.shipDelay().toNanos() * LeaseOptions.IDLE_DELAYS;
     }
 
+    /** Whether a directory with this many entries is leased without them. */
+    static boolean needsPartial(long entries) {
+        return entries > LeaseCommands.GRANTED_ENTRIES_MAX;
+    }
+
     /** The supernode has changed an entry of this directory for this mount. */
     void changed(Identity directory) {
         Run run = current(directory.inode());
-        if ((run == null || !run.refused()) && directory.sizeBytes() <= LeaseCommands.GRANTED_ENTRIES_MAX) {
-            long missing = run == null ? RUN_MIN + directory.sizeBytes() / ENTRIES_PER_CHANGE : run.missing();
+        if (run == null || !run.refused()) {
+            long granted = needsPartial(directory.sizeBytes()) ? 0 : directory.sizeBytes();
+            long missing = run == null ? RUN_MIN + granted / ENTRIES_PER_CHANGE : run.missing();
             put(directory.inode(), missing - 1, false, gapNanos);
         }
     }

@@ -1,13 +1,17 @@
 package io.dbfs.client.lease;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.client.connection.Connection;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
+import io.dbfs.names.lease.EntryFetch;
 import io.dbfs.names.lease.LeaseHolder;
 import io.dbfs.names.lease.LeaseTimes;
 import io.dbfs.proto.AcquireLeaseRequest;
+import io.dbfs.proto.FetchEntriesReply;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.KeepLeasesRequest;
 import io.dbfs.proto.LeasedNames;
@@ -53,6 +57,8 @@ final class LeaseRequests {
         if (holder == null || !held.request(holder, lease)) {
             return List.of();
         }
+        boolean partial = LeaseDemand.needsPartial(
+                held.caches().entries(new InodeId(lease)).orElse(0));
         List<Long> further =
                 wanted.stream().filter(other -> held.request(holder, other)).toList();
         try {
@@ -66,6 +72,7 @@ final class LeaseRequests {
                                     .setJournal(holder.journal().id())
                                     .setInode(lease)
                                     .addAllFurther(further)
+                                    .setPartial(partial)
                                     .build(),
                             JournalReply::getRefusal));
             held.update(() -> {
@@ -83,6 +90,28 @@ final class LeaseRequests {
                 held.failed(holder, e);
             }
             return List.of();
+        }
+    }
+
+    /** Fetches an entry if its directory has a partial lease and the name is unknown. Fails if the supernode does not answer. */
+    void fetchIfMissing(InodeId directory, ByteString name) {
+        LeaseHolder holder = held.current();
+        EntryFetch fetch = holder == null
+                ? null
+                : held.get(() -> holder.missingEntry(directory.value(), name)).orElse(null);
+        if (holder == null || fetch == null) {
+            return;
+        }
+        try {
+            FetchEntriesReply reply = connection
+                    .supernode()
+                    .call(RemoteCall.of(
+                            LeasesGrpc.getFetchEntriesMethod(), fetch.request(), FetchEntriesReply::getRefusal));
+            held.update(() -> holder.fetched(fetch, reply));
+        } catch (FsException e) {
+            if (e.errno() != Errno.EBUSY) {
+                held.failed(holder, e);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import io.dbfs.client.codec.NameCommandCodec;
 import io.dbfs.client.connection.NamesClient;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.model.EntryName;
 import io.dbfs.common.model.Identity;
 import io.dbfs.common.model.NameCommand;
 import io.dbfs.common.model.NameOutcome;
@@ -67,6 +68,10 @@ record LeasedChanges(
     private Optional<NameOutcome> decide(InodeId subject, Caller caller, NameCommand command) {
         NameOperation operation = NameCommandCodec.toProto(caller, command).build();
         for (int further = 0; ; further++) {
+            if (command instanceof NameCommand.OfEntry change) {
+                fetchIfMissing(change.entry());
+                change.source().ifPresent(this::fetchIfMissing);
+            }
             try {
                 return held.decide(subject, operation).map(outcome -> {
                     Refusals.check(outcome.getRefusal());
@@ -82,6 +87,10 @@ record LeasedChanges(
         }
     }
 
+    private void fetchIfMissing(EntryName entry) {
+        requests.fetchIfMissing(entry.parent(), NameCommandCodec.bytes(entry.name()));
+    }
+
     /** A directory that moves to another parent needs all ancestors, which other mounts are likely to use. */
     private static boolean mayBeAncestor(NameCommand command, InodeId missing) {
         return command instanceof NameCommand.Rename rename
@@ -95,7 +104,7 @@ record LeasedChanges(
             return false;
         }
         boolean removes = TreeRemoval.includes(command);
-        List<LeasedNames> granted = requests.acquire(lease.value(), removes ? removal.next() : List.of());
+        List<LeasedNames> granted = requests.acquire(lease.value(), removes ? ahead(lease, command) : List.of());
         if (granted.isEmpty()) {
             demand.refused(lease);
             return false;
@@ -112,6 +121,18 @@ record LeasedChanges(
             }
         }
         return true;
+    }
+
+    /** The leases that a removal asks for along with this one. A file with several links is followed by more of its kind. */
+    private List<Long> ahead(InodeId lease, NameCommand command) {
+        if (command instanceof NameCommand.Unlink unlink
+                && !unlink.entry().parent().equals(lease)) {
+            EntryName entry = unlink.entry();
+            return removal.isUnderWay()
+                    ? held.linkedFiles(entry.parent(), NameCommandCodec.bytes(entry.name()), removal.isRecursive())
+                    : List.of();
+        }
+        return removal.next();
     }
 
     private NameOutcome send(Caller caller, NameCommand command) {

@@ -66,8 +66,9 @@ record LeasedNamesClient(
 
     @Override
     public Identity lookup(Caller caller, InodeId parent, Name name) {
-        return lookup(parent, NameCommandCodec.bytes(name))
-                .orElseGet(() -> flushed().lookup(caller, parent, name));
+        ByteString bytes = NameCommandCodec.bytes(name);
+        changes.requests().fetchIfMissing(parent, bytes);
+        return lookup(parent, bytes).orElseGet(() -> flushed().lookup(caller, parent, name));
     }
 
     private Optional<Identity> lookup(InodeId parent, ByteString name) {

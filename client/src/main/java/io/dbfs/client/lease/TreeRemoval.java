@@ -1,7 +1,6 @@
 package io.dbfs.client.lease;
 
 import io.dbfs.common.model.NameCommand;
-import io.dbfs.names.LeaseCommands;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -14,6 +13,8 @@ import java.util.stream.Stream;
  */
 final class TreeRemoval {
     private static final int AHEAD_MAX = 4_096;
+
+    private static final int DIRECTORIES_PER_GRANT = 64;
 
     /** After this many ship delays without a removal it is over. */
     private static final int PAUSE_DELAYS = 5;
@@ -55,6 +56,15 @@ final class TreeRemoval {
         return isRecursive;
     }
 
+    /** Whether a program seems to be removing many files. */
+    synchronized boolean isUnderWay() {
+        return run > RUN_MIN;
+    }
+
+    synchronized boolean isRecursive() {
+        return isRecursive;
+    }
+
     /** A lease that was granted for a removal has these sub-directories. */
     synchronized void found(List<Long> directories) {
         for (int i = directories.size() - 1; i >= 0; i--) {
@@ -67,7 +77,7 @@ final class TreeRemoval {
 
     /** Takes the leases to ask for along with the next one. */
     synchronized List<Long> next() {
-        int count = isRecursive ? Math.min(ahead.size(), LeaseCommands.FURTHER_GRANTS_MAX) : 0;
+        int count = isRecursive ? Math.min(ahead.size(), DIRECTORIES_PER_GRANT) : 0;
         return Stream.generate(ahead::pop).limit(count).toList();
     }
 }

@@ -87,6 +87,7 @@ public final class RoleTable {
                     row("Sessions/ExpectMount", MOUNT, ADMIN),
                     row("Leases/OpenJournal", MOUNT),
                     row("Leases/AcquireLease", MOUNT),
+                    row("Leases/FetchEntries", MOUNT),
                     row("Leases/ShipJournal", MOUNT),
                     row("Leases/KeepLeases", MOUNT),
                     row("Leases/AwaitJournals", SUPERNODE),

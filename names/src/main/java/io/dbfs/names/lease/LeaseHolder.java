@@ -1,14 +1,17 @@
 package io.dbfs.names.lease;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.Transaction;
 import io.dbfs.names.JournalRules;
+import io.dbfs.names.LeaseCommands;
 import io.dbfs.names.access.Capability;
 import io.dbfs.names.operation.SetIdentity;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.NamesTables;
 import io.dbfs.proto.DecidedOperation;
 import io.dbfs.proto.EntryRecord;
+import io.dbfs.proto.FetchEntriesReply;
 import io.dbfs.proto.HomeOffer;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
@@ -21,10 +24,12 @@ import io.dbfs.proto.RenameOperation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -42,6 +47,9 @@ public final class LeaseHolder {
 
     /** About 40,000 files. */
     private static final long STATE_BYTES_MAX = 16 << 20;
+
+    /** Limits the time that {@link #linkedFiles} takes. */
+    private static final int SEARCHED_ENTRIES_MAX = 1_024;
 
     private final LongSupplier nanoTime;
     private final SupernodeClock clock;
@@ -229,6 +237,7 @@ public final class LeaseHolder {
         long lease = leases.remove(inode.getId()) != null ? inode.getId() : inode.getParent();
         if (inode.getLinkCount() == 0) {
             requested.replace(inode.getId(), false);
+            state.ended(inode.getId());
             LeasedRecords.delete(changes, inode);
         } else {
             leases.remove(lease);
@@ -298,11 +307,44 @@ public final class LeaseHolder {
             giveBack(lease);
             return;
         }
-        Transaction changes = state.begin(0);
-        LeasedRecords.write(changes, lease, reply.getNames());
-        state.commit(changes);
+        state.granted(lease, reply.getNames());
         leases.put(lease, nanoTime.getAsLong());
         makeRoom();
+    }
+
+    /**
+     * The request that must precede the use of a name, if its directory has a partial lease and the name is unknown. The journal need not
+     * be shipped for it.
+     */
+    public Optional<EntryFetch> missingEntry(long directory, ByteString name) {
+        return state.missingEntry(journal.id(), directory, name);
+    }
+
+    /** Applies the reply to a {@link #missingEntry}, unless the lease has been returned in the meantime. */
+    public void fetched(EntryFetch fetch, FetchEntriesReply reply) {
+        state.fetched(fetch, reply);
+        makeRoom();
+    }
+
+    /**
+     * The files that a removal is about to reach and that need leases of their own, because they have several links: those that follow
+     * this name in its directory, then those before it, then, if {@code recursive}, those in the other leased directories.
+     */
+    public List<Long> linkedFiles(long directory, ByteString name, boolean recursive) {
+        long cookie =
+                state.storedEntry(directory, name).map(EntryRecord::getCookie).orElse(0L);
+        List<EntryRecord> entries = state.storedEntries(directory, cookie, SEARCHED_ENTRIES_MAX);
+        entries.addAll(state.storedEntries(directory, 0, SEARCHED_ENTRIES_MAX / 4));
+        for (Iterator<Long> held = leases.keySet().iterator();
+                recursive && held.hasNext() && entries.size() < SEARCHED_ENTRIES_MAX; ) {
+            entries.addAll(state.storedEntries(held.next(), 0, SEARCHED_ENTRIES_MAX / 4));
+        }
+        return entries.stream()
+                .filter(entry -> entry.getType() != InodeType.DIRECTORY && !covers(entry.getInode()))
+                .map(EntryRecord::getInode)
+                .distinct()
+                .limit(LeaseCommands.FURTHER_GRANTS_MAX)
+                .toList();
     }
 
     /** As {@link #granted} or {@link #notGranted}, for a lease that was asked for along with another. */
@@ -372,6 +414,7 @@ public final class LeaseHolder {
         }
         requested.replace(lease, false);
         if (leases.remove(lease) != null) {
+            state.ended(lease);
             List<Inode> covered = new ArrayList<>(List.of(state.inode(lease).orElseThrow()));
             for (EntryRecord entry : names().entriesAfter(new InodeId(lease), 0, Integer.MAX_VALUE)) {
                 if (!leases.containsKey(entry.getInode())) {

@@ -9,19 +9,41 @@ import io.dbfs.names.state.NamesTables;
 import io.dbfs.names.state.NamesTables.Link;
 import io.dbfs.names.state.NamesTables.Name;
 import io.dbfs.names.state.NamesTables.Pair;
+import io.dbfs.proto.AcquireLeaseRequest;
 import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.EntryRecord;
+import io.dbfs.proto.FetchEntriesReply;
+import io.dbfs.proto.FetchEntriesRequest;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.LeasedInode;
 import io.dbfs.proto.LeasedNames;
+import java.util.List;
 
 /** Copies what a lease covers from one state to another. */
 public final class LeasedRecords {
     /** Half of the longest message. */
     private static final int BYTES_MAX = 4 << 20;
 
+    /** Entries that a fetch returns after the requested one. */
+    static final int FOLLOWING_MAX = 512;
+
+    /** Reading a page of this many names takes about as long as the request itself. */
+    private static final int LISTED_NAMES = 256;
+
     private LeasedRecords() {}
+
+    /** What a grant includes. */
+    public static LeasedNames read(NamesReader names, AcquireLeaseRequest request) {
+        Inode inode = names.inode(new InodeId(request.getInode())).orElseThrow();
+        if (!request.getPartial() || inode.getType() != InodeType.DIRECTORY) {
+            return read(names, request.getInode());
+        }
+        return LeasedNames.newBuilder()
+                .addInodes(withRecords(names, inode))
+                .setPartial(true)
+                .build();
+    }
 
     /** All that a lease covers; E2BIG if xattrs and symlinks make it too much for a reply. */
     public static LeasedNames read(NamesReader names, long lease) {
@@ -30,22 +52,56 @@ public final class LeasedRecords {
         all.addInodes(withRecords(names, names.inode(id).orElseThrow()));
         long bytes = 0;
         for (EntryRecord entry : names.entriesAfter(id, 0, Integer.MAX_VALUE)) {
-            all.addEntries(DirectoryEntry.newBuilder()
-                    .setName(entry.getName())
-                    .setInodeId(entry.getInode())
-                    .setType(entry.getType())
-                    .setCookie(entry.getCookie()));
-            Inode inode = names.inode(new InodeId(entry.getInode())).orElseThrow();
-            if (names.leases().leaseOf(inode) == lease) {
-                LeasedInode covered = withRecords(names, inode);
-                all.addInodes(covered);
-                bytes += covered.getSerializedSize();
-            }
+            bytes += add(all, names, lease, entry);
             if (bytes > BYTES_MAX) {
                 throw new FsException(Errno.E2BIG, "inodes of " + id + " (expected: <= " + BYTES_MAX + " bytes)");
             }
         }
         return all.build();
+    }
+
+    /** Reads entries under a partial lease; EBUSY if the journal does not hold it. */
+    public static FetchEntriesReply fetch(NamesReader names, FetchEntriesRequest request) {
+        long lease = request.getDirectory();
+        if (names.leases().holder(lease)
+                != names.leases().activeJournal(request.getJournal()).getId()) {
+            throw new FsException(Errno.EBUSY, "the lease of directory " + lease + " was returned");
+        }
+        InodeId id = new InodeId(lease);
+        FetchEntriesReply.Builder reply = FetchEntriesReply.newBuilder();
+        names.entry(id, request.getName()).ifPresent(wanted -> {
+            long bytes = add(reply.getNamesBuilder(), names, lease, wanted);
+            int following = Math.min(request.getFollowing(), FOLLOWING_MAX);
+            for (EntryRecord entry : names.entriesAfter(id, wanted.getCookie(), following)) {
+                if (bytes > BYTES_MAX / 4) {
+                    break;
+                }
+                bytes += add(reply.getNamesBuilder(), names, lease, entry);
+            }
+        });
+        if (request.hasListAfter()) {
+            List<EntryRecord> page = names.entriesAfter(id, request.getListAfter(), LISTED_NAMES);
+            page.forEach(
+                    entry -> reply.addListedBuilder().setName(entry.getName()).setCookie(entry.getCookie()));
+            reply.setEnd(page.size() < LISTED_NAMES);
+        }
+        return reply.build();
+    }
+
+    /** Adds an entry, with its inode if the lease covers that. Returns the size of the inode's records. */
+    private static int add(LeasedNames.Builder to, NamesReader names, long lease, EntryRecord entry) {
+        to.addEntries(DirectoryEntry.newBuilder()
+                .setName(entry.getName())
+                .setInodeId(entry.getInode())
+                .setType(entry.getType())
+                .setCookie(entry.getCookie()));
+        Inode inode = names.inode(new InodeId(entry.getInode())).orElseThrow();
+        if (names.leases().leaseOf(inode) != lease) {
+            return 0;
+        }
+        LeasedInode covered = withRecords(names, inode);
+        to.addInodes(covered);
+        return covered.getSerializedSize();
     }
 
     private static LeasedInode withRecords(NamesReader names, Inode inode) {
@@ -68,7 +124,7 @@ public final class LeasedRecords {
         return leased.build();
     }
 
-    /** Writes what {@link #read} has returned. */
+    /** Writes what a grant or a fetch has returned. */
     static void write(Transaction state, long lease, LeasedNames names) {
         for (DirectoryEntry entry : names.getEntriesList()) {
             EntryRecord record = EntryRecord.newBuilder()

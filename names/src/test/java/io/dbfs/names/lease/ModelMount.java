@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
 import io.dbfs.names.JournalRules;
+import io.dbfs.names.state.NamesTables.Name;
 import io.dbfs.proto.EntryRecord;
+import io.dbfs.proto.FetchEntriesReply;
 import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalReplay;
 import io.dbfs.proto.JournalReply;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -277,13 +280,16 @@ final class ModelMount {
     }
 
     /** Runs {@code local} if the leases cover it, or can be made to; otherwise {@code remote}. */
-    private void run(Consumer<LeaseHolder> local, Runnable remote) {
+    private void run(List<Name> names, Consumer<LeaseHolder> local, Runnable remote) {
         LeaseHolder current = holder;
         if (current != null
                 && current.isActive()
                 && current.validNanos() <= 0
                 && mistake != Mistake.HOLDER_IGNORES_ITS_TIME) {
-            waiting.add(() -> run(local, remote));
+            waiting.add(() -> run(names, local, remote));
+            return;
+        }
+        if (current != null && fetchesOne(current, names, () -> run(names, local, remote))) {
             return;
         }
         try {
@@ -294,16 +300,47 @@ final class ModelMount {
             }
         } catch (NotLeasedException missing) {
             if (current != null && simulation.random.nextBoolean() && current.request(missing.inode())) {
-                acquire(current, missing.inode(), () -> run(local, remote));
+                acquire(current, missing.inode(), () -> run(names, local, remote));
                 return;
             }
         }
         flush(Mistake.DIRECT_REQUEST_OVERTAKES_JOURNAL, remote);
     }
 
+    /** Fetches the first of these names that is unknown under a partial lease; false if there is none. */
+    private boolean fetchesOne(LeaseHolder of, List<Name> names, Runnable then) {
+        Optional<EntryFetch> missing = names.stream()
+                .flatMap(name -> of.missingEntry(name.inode(), name.name()).stream())
+                .findFirst();
+        missing.ifPresent(fetch ->
+                this.<Optional<FetchEntriesReply>>call(reply -> supernode.fetch(fetch.request(), reply), reply -> {
+                    reply.ifPresent(entries -> of.fetched(fetch, entries));
+                    then.run();
+                }));
+        return missing.isPresent();
+    }
+
+    private static List<Name> namesOf(NameOperation operation) {
+        return List.of(
+                new Name(
+                        operation.getCreate().getParent(), operation.getCreate().getName()),
+                new Name(operation.getLink().getParent(), operation.getLink().getName()),
+                new Name(
+                        operation.getUnlink().getParent(), operation.getUnlink().getName()),
+                new Name(
+                        operation.getRemoveDirectory().getParent(),
+                        operation.getRemoveDirectory().getName()),
+                new Name(
+                        operation.getRename().getParent(), operation.getRename().getName()),
+                new Name(
+                        operation.getRename().getNewParent(),
+                        operation.getRename().getNewName()));
+    }
+
     void change(NameOperation operation, Consumer<NameOutcome> done) {
         Object id = new Object();
         run(
+                namesOf(operation),
                 leases -> {
                     NameOutcome outcome = decide(leases, operation);
                     simulation.note(() -> "journal " + leases.journal().id() + ": " + operation + outcome.getRefusal());
@@ -346,6 +383,7 @@ final class ModelMount {
         long dropsBefore = drops;
         checkCache();
         run(
+                List.of(),
                 leases -> {
                     supernode.reference.listed(directory, ModelNames.list(leases.names(), directory));
                     done.run();

@@ -13,6 +13,8 @@ import io.dbfs.names.state.LeaseTable;
 import io.dbfs.names.state.NamesTables;
 import io.dbfs.proto.AcquireLeaseRequest;
 import io.dbfs.proto.EntryRecord;
+import io.dbfs.proto.FetchEntriesReply;
+import io.dbfs.proto.FetchEntriesRequest;
 import io.dbfs.proto.HomeOffer;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.JournalBatch;
@@ -30,6 +32,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -148,22 +151,24 @@ final class ModelSupernode {
     }
 
     void acquire(long journal, long lease, List<Long> further, Consumer<JournalReply> answer) {
+        AcquireLeaseRequest request = AcquireLeaseRequest.newBuilder()
+                .setJournal(journal)
+                .setInode(lease)
+                .addAllFurther(further)
+                .setPartial(simulation.oneIn(3))
+                .build();
         JournalReply reply = refusing(() -> {
             JournalState unused = recalls.renew(table(), journal);
             if (recalls.isCoolingDown(lease)) {
                 throw new FsException(Errno.EBUSY);
             }
-            return apply(LeaseCommand.newBuilder()
-                    .setGrant(AcquireLeaseRequest.newBuilder()
-                            .setJournal(journal)
-                            .setInode(lease)
-                            .addAllFurther(further)));
+            return apply(LeaseCommand.newBuilder().setGrant(request));
         });
         if (reply.hasRefusal()) {
             answer.accept(reply);
             return;
         }
-        JournalReply.Builder records = reply.toBuilder().setNames(LeasedRecords.read(names.reader(), lease));
+        JournalReply.Builder records = reply.toBuilder().setNames(LeasedRecords.read(names.reader(), request));
         for (long other : further) {
             if (table().holder(other) == journal) {
                 records.putFurther(other, LeasedRecords.read(names.reader(), other));
@@ -182,6 +187,15 @@ final class ModelSupernode {
                 }
             });
         }));
+    }
+
+    /** Answers with an empty optional if the lease is not held. */
+    void fetch(FetchEntriesRequest request, Consumer<Optional<FetchEntriesReply>> answer) {
+        try {
+            answer.accept(Optional.of(LeasedRecords.fetch(names.reader(), request)));
+        } catch (FsException refused) {
+            answer.accept(Optional.empty());
+        }
     }
 
     void keep(long journal, boolean waits, Consumer<JournalReply> answer) {

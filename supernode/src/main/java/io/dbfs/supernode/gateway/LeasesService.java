@@ -6,6 +6,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.watch.InvalidationSubscribers;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.LeaseCommands;
 import io.dbfs.names.lease.LeaseRecalls;
@@ -15,6 +16,8 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.AcquireLeaseRequest;
 import io.dbfs.proto.AppliedOperation;
 import io.dbfs.proto.AwaitJournalsRequest;
+import io.dbfs.proto.FetchEntriesReply;
+import io.dbfs.proto.FetchEntriesRequest;
 import io.dbfs.proto.HomeOffer;
 import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalEntry;
@@ -65,6 +68,8 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     private final BooleanSupplier diskExhausted;
     private final InstantSource clock;
 
+    private record Fetched(FetchEntriesReply reply, JournalState holder) {}
+
     /** @param diskExhausted whether leases are refused and recalled, so that programs get ENOSPC */
     public LeasesService(
             Namespace namespace,
@@ -99,7 +104,10 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     /** Refuses without a commit what cannot be granted. */
     private LeaseCommand.Builder admit(NamesReader names, AcquireLeaseRequest request) {
         JournalState journal = namespace.recalls().renew(names.leases(), request.getJournal());
-        LeaseCommands.requireGrantable(names, journal.getId(), request.getInode());
+        if (request.getPartial() && namespace.featureLevel() < FeatureLevel.RELEASE_0_3) {
+            throw new FsException(Errno.EBUSY, "large directories are leased after dbfs upgrade finalize");
+        }
+        LeaseCommands.requireGrantable(names, request);
         if (namespace.recalls().isCoolingDown(request.getInode())
                 || diskExhausted.getAsBoolean()
                 || names.sessions().values().stream()
@@ -129,7 +137,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
         if (names.leases().holder(request.getInode()) != request.getJournal()) {
             throw new FsException(Errno.EBUSY, "the lease was recalled already");
         }
-        JournalReply.Builder reply = granted.toBuilder().setNames(LeasedRecords.read(names, request.getInode()));
+        JournalReply.Builder reply = granted.toBuilder().setNames(LeasedRecords.read(names, request));
         long bytes = 0;
         for (long lease : further(request).toList()) {
             if (names.leases().holder(lease) == request.getJournal()) {
@@ -150,13 +158,37 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
         Map<Long, LeasedNames> all = new HashMap<>(granted.getFurtherMap());
         all.put(lease, granted.getNames());
         List<CompletableFuture<Void>> drops = new ArrayList<>();
-        all.forEach((directory, names) -> drops.add(subscribers.directoryLeased(
-                directory,
-                names.getInodesList().stream()
-                        .map(leased -> leased.getInode().getId())
-                        .toList(),
-                granted.getJournal().getSession())));
+        all.forEach((directory, names) -> drops.add(invalidate(directory, names, granted.getJournal())));
         return CompletableFuture.allOf(drops.toArray(CompletableFuture[]::new)).thenApply(dropped -> granted);
+    }
+
+    private CompletableFuture<Void> invalidate(long lease, LeasedNames names, JournalState holder) {
+        List<Long> inodes = names.getInodesList().stream()
+                .map(leased -> leased.getInode().getId())
+                .toList();
+        return subscribers.directoryLeased(lease, inodes, holder.getSession());
+    }
+
+    @Override
+    public void fetchEntries(FetchEntriesRequest request, StreamObserver<FetchEntriesReply> client) {
+        NamesReplies.send(
+                namespace
+                        .read(names -> new Fetched(
+                                LeasedRecords.fetch(names, request),
+                                names.leases().journal(request.getJournal())))
+                        .thenCompose(fetched -> invalidate(request.getDirectory(), fetched)),
+                client,
+                failure -> FetchEntriesReply.newBuilder()
+                        .setRefusal(namespace.refusal("fetch entries of " + request.getDirectory(), failure))
+                        .build());
+    }
+
+    /** Other mounts may have cached the inodes since before the grant, which did not name them. */
+    private CompletableFuture<FetchEntriesReply> invalidate(long lease, Fetched fetched) {
+        FetchEntriesReply reply = fetched.reply();
+        return reply.getNames().getInodesCount() == 0
+                ? CompletableFuture.completedFuture(reply)
+                : invalidate(lease, reply.getNames(), fetched.holder()).thenApply(dropped -> reply);
     }
 
     @Override
