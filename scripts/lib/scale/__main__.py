@@ -12,16 +12,17 @@ import sys
 import tempfile
 import time
 
+import events
 import figures
 import operations
 from system import System
 
 USAGE = """scripts/bench-scale [--quick] [--only DIMENSION]... [--files N]
        scripts/bench-scale --draw"""
-ABOUT = """Measures create, stat, list, write and fsync in systems of separate processes: time and CPU of an operation, and memory of the processes,
+ABOUT = """Measures create, stat, list, write and fsync in systems of separate processes with the default settings: time and CPU of an operation, and memory of the processes,
 against each of these dimensions:
 
-  files      files in the system, up to N
+  files      files in the system, up to N; at that size also disk space, a backup, failovers, restarts and new members
   directory  files in one directory, up to N or 100000
   nodes      3 to 9 nodes in one cluster
   clusters   1 to 3 clusters of three nodes
@@ -31,6 +32,7 @@ Writes the figures to docs/figures/scale.json, draws them beside it, and prints 
 its older figures. A million files take some minutes to create. DBFS=LAUNCHER measures another build."""
 DIMENSIONS = ("files", "directory", "nodes", "clusters", "mounts")
 IDLE_SECONDS = 2
+IDLE_CPUS = 0.5
 
 
 def options(arguments):
@@ -88,17 +90,34 @@ def measure(dimension, values, quick):
                 for _ in range(value if shape else 1):
                     measure_point(system, None, quick)
             if dimension == "files":
-                with system.leasing_mount() as filler:
-                    operations.fill_system(filler, max(0, value - system.files()))
+                missing, start = max(0, value - system.files()), time.monotonic()
+                operations.fill_system(system, missing)
+                fill = {"files": missing, "seconds": round(time.monotonic() - start)}
+                settle(system)
                 before = system.files()
             while dimension == "mounts" and len(system.mounts) < value:
                 system.add_mount()
             measured.append({"value": value, **measure_point(system, value if dimension == "directory" else None, quick)})
             if dimension == "files":
                 # Measuring creates files as well.
-                measured[-1]["value"] = (before + system.files()) // 2
+                measured[-1].update(value=(before + system.files()) // 2, fill=fill)
             print(f"{dimension} {value}: {json.dumps(measured[-1])}", file=sys.stderr)
+        if dimension == "files":
+            measured[-1]["events"] = events.measure(system)
+            print(f"events: {json.dumps(measured[-1]['events'])}", file=sys.stderr)
     return measured
+
+
+def settle(system):
+    """Waits until indexing and compactions have ended."""
+    system.wait_for("the system to become idle", lambda: used_cpus(system) < IDLE_CPUS)
+
+
+def used_cpus(system):
+    """The processors that the system uses during the next seconds."""
+    cpu = system.cpu_seconds()
+    time.sleep(IDLE_SECONDS)
+    return round((system.cpu_seconds() - cpu) / IDLE_SECONDS, 3)
 
 
 def measure_point(system, size, quick):
@@ -111,10 +130,7 @@ def measure_point(system, size, quick):
         name: {key: round(statistics.median(result[name][key] for result in results), 7) for key in ("seconds", "cpu_seconds")}
         for name in results[0]
     }
-    cpu = system.cpu_seconds()
-    time.sleep(IDLE_SECONDS)
-    idle = round((system.cpu_seconds() - cpu) / IDLE_SECONDS, 3)
-    return {"operations": medians, "memory_mib": system.memory_mib(), "idle_cpus": idle}
+    return {"operations": medians, "memory_mib": system.memory_mib(), "idle_cpus": used_cpus(system)}
 
 
 def main():

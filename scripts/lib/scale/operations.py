@@ -4,10 +4,11 @@ import itertools
 import multiprocessing
 import os
 import random
+import subprocess
+import sys
 import time
 
 _FILLERS = 4
-_FILLED_DIRECTORY = 1000
 _WRITE = b"w" * (64 << 10)
 _BLOCK_BYTES = 4 << 10
 _OVERWRITTEN_BYTES = 1 << 20
@@ -27,17 +28,12 @@ def fill_directory(directory, count):
     _in_processes(lambda first: create_files(directory, range(first, count, _FILLERS)))
 
 
-def fill_system(mount, count):
-    """Creates this many files in new directories of a thousand, from several processes."""
-    base = f"{mount}/fill{next(_numbers)}"
-    os.mkdir(base)
-
-    def fill(first):
-        for start in range(first * _FILLED_DIRECTORY, count, _FILLERS * _FILLED_DIRECTORY):
-            os.mkdir(f"{base}/{start}")
-            create_files(f"{base}/{start}", range(start, min(start + _FILLED_DIRECTORY, count)))
-
-    _in_processes(fill)
+def fill_system(system, count):
+    """Creates this many files through the client library, which is faster than a mount. One in 25 has 4 KiB of contents."""
+    java = [os.environ["DBFS_SCALE_JAVA"], "-XX:+UseSerialGC", "-Xmx512m", "-Dcom.google.protobuf.use_unsafe_pre22_gencode=true"]
+    program = ["-cp", os.environ["DBFS_SCALE_JAR"], os.environ["DBFS_SCALE_FILL"]]
+    arguments = [",".join(system.supernodes), system.security, f"fill{next(_numbers)}", str(count)]
+    subprocess.run([*java, *program, *arguments], stdout=sys.stderr, check=True)
 
 
 def _in_processes(work):
@@ -86,7 +82,17 @@ def measure(system, size, count):
 def _timed(system, operation):
     cpu, start = system.cpu_seconds(), time.monotonic()
     done = operation()
+    # The changes under directory leases are included.
+    _sync(system.mounts[0])
     return {"seconds": (time.monotonic() - start) / done, "cpu_seconds": (system.cpu_seconds() - cpu) / done}
+
+
+def _sync(directory):
+    descriptor = os.open(directory, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
 
 
 def _create(directory, first, end):

@@ -5,25 +5,32 @@ import json
 import os
 import pathlib
 import random
+import re
 import socket
 import subprocess
 import time
 
-START_SECONDS = 180
+START_SECONDS = 600
 STOP_SECONDS = 60
 _TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 _PAGE_BYTES = os.sysconf("SC_PAGESIZE")
+_SERVICES = {"supernode": "supernode", "node": "disk1"}
+
+_used_ports = set()
 
 
 class System:
-    """One supernode, `clusters` clusters of `nodes` nodes each, and two mounts. A context manager: all processes end with it."""
+    """A system as `dbfs init` and `dbfs join` create it, with TLS: three supernode processes, `clusters` clusters of `nodes` nodes each,
+    and two mounts. A context manager: all processes end with it."""
 
     def __init__(self, launcher, home, nodes=3, clusters=1):
         self.mounts = []
+        self.home = pathlib.Path(home)
+        self.security = self.home / "host0/etc/security"
+        self.supernodes = []
         self._launcher = launcher
-        self._home = pathlib.Path(home)
-        self._processes = []
-        self._ports = free_ports(2 * (1 + nodes * clusters))
+        self._processes = {}
+        self._ports = {}
         try:
             self._start(nodes, clusters)
         except BaseException:
@@ -36,33 +43,78 @@ class System:
     def __exit__(self, *_):
         self.stop()
 
-    def add_mount(self, leases=False):
-        """Returns once files can be created in it. Without leases each operation reaches the servers, whose growth is measured."""
-        mount = self._home / f"mount{len(self.mounts)}"
+    def add_mount(self):
+        """Returns once files can be created in it."""
+        mount = self.home / f"mount{len(self.mounts)}"
         mount.mkdir(exist_ok=True)
         self.mounts.append(mount)
-        self._launch("mount", "mount", self._supernode, str(mount), "-o", f"leases={str(leases).lower()}")
-        self._await(f"{mount} to be usable", lambda: os.path.ismount(mount) and is_writable(mount))
+        self._launch(("mount", mount.name), "mount", ",".join(self.supernodes), str(mount), "-o", f"security={self.security}")
+        self.wait_for(f"{mount} to be usable", lambda: os.path.ismount(mount) and is_writable(mount))
 
-    @contextlib.contextmanager
-    def leasing_mount(self):
-        """One more mount for some time, with directory leases: it creates many files faster."""
-        self.add_mount(leases=True)
-        yield self.mounts[-1]
-        _, process = self._processes[-1]
-        process.terminate()
-        process.wait(STOP_SECONDS)
-        self._processes.pop()
-        self.mounts.pop()
+    def add_host(self, roles, cluster=None, founds=False):
+        """Configures a host and starts its servers. Returns its name."""
+        host = f"host{len(self._ports)}"
+        port = self._ports[host] = free_port()
+        command = ["join", json.loads(self.admin("token", "create", "--role", ",".join(roles), "--json"))["token"]] if self.supernodes else ["init"]
+        place = ["--address", "127.0.0.1", "--port", str(port), "--name", host, "--config", self.home / host / "etc", "--data", self.home / host / "data"]
+        subprocess.run([self._launcher, *command, *place, "--no-start"], stdout=subprocess.DEVNULL, check=True)
+        if "node" in roles:
+            file = self._configuration("node", host)
+            text = re.sub("^cluster: .*", f"cluster: {cluster}", file.read_text(), flags=re.M) if cluster else file.read_text()
+            file.write_text(text + f"host: {host}\n" + (f"members: [{self.address('node', host)}]\n" if founds else ""))
+        for role in roles:
+            if role != "mount":
+                self.start(role, host)
+        if "supernode" in roles:
+            address = self.address("supernode", host)
+            if self.supernodes:
+                self.wait_for(f"{address} to be added", lambda: self.admin("supernode", "add", address))
+            self.supernodes.append(address)
+            self.wait_for("the supernode", lambda: self.members("supernode"))
+        return host
+
+    def address(self, role, host):
+        """The API address of a server."""
+        return f"127.0.0.1:{self._ports[host] + (100 if role == 'node' else 0)}"
+
+    def data(self, role, host):
+        """The data directory of a server."""
+        return self.home / host / "data" / _SERVICES[role]
+
+    def start(self, role, host):
+        """Starts a server without waiting for it."""
+        self._launch((role, host), role, "-c", str(self._configuration(role, host)))
+
+    def kill(self, role, host):
+        """Ends a server as a crash does."""
+        process = self._processes.pop((role, host))
+        process.kill()
+        process.wait()
+
+    def hosts(self, role):
+        """The hosts on which a server of this role runs."""
+        return [host for kind, host in self._processes if kind == role]
+
+    def admin(self, *arguments):
+        """Runs a command as the administrator. Returns its output, or None if it failed."""
+        command = [self._launcher, *arguments, "--supernodes", ",".join(self.supernodes)]
+        with open(self.home / "admin.log", "ab") as log:
+            done = subprocess.run(command, stdout=subprocess.PIPE, stderr=log, env={**os.environ, "DBFS_SECURITY": str(self.security)}, check=False)
+        return None if done.returncode else done.stdout
+
+    def members(self, role):
+        """The Raft role of each running server of this role, by address."""
+        listed = [json.loads(line) for line in (self.admin(role, "list", "--json") or b"").splitlines()]
+        return {each["address"]: each["role"] for each in listed if each["state"] in ("running", "healthy")}
 
     def cpu_seconds(self):
         """CPU time that all processes have used so far."""
-        return sum(sum(map(int, stat_fields(process.pid)[11:13])) for _, process in self._processes) / _TICKS_PER_SECOND
+        return sum(sum(map(int, stat_fields(process.pid)[11:13])) for process in self._processes.values()) / _TICKS_PER_SECOND
 
     def memory_mib(self):
         """Mean resident memory of the processes of each kind, in MiB."""
         resident = {}
-        for kind, process in self._processes:
+        for (kind, _), process in self._processes.items():
             resident.setdefault(kind, []).append(int(stat_fields(process.pid)[21]) * _PAGE_BYTES / 2**20)
         return {kind: round(sum(each) / len(each)) for kind, each in resident.items()}
 
@@ -73,7 +125,7 @@ class System:
 
     def stop(self):
         """Stops mounts first, because they write back. What does not stop in time is killed."""
-        for _, process in reversed(self._processes):
+        for process in reversed(sorted_by_role(self._processes)):
             process.terminate()
             try:
                 process.wait(STOP_SECONDS)
@@ -86,55 +138,44 @@ class System:
                 subprocess.run(["umount", "-l", mount], check=True)
 
     def _start(self, nodes, clusters):
-        supernode_address = self._address()
-        self._supernode = supernode_address.partition("/")[0]
-        self._serve("supernode", "supernode", address=supernode_address)
-        for cluster in range(clusters):
-            addresses = [self._address() for _ in range(nodes)]
-            for node, address in enumerate(addresses):
-                name = f"c{cluster}n{node}"
-                settings = {"cluster": f"c{cluster}", "name": name, "host": name, "address": address}
-                # A cluster begins with three nodes; the others join it.
-                if node < 3:
-                    settings["members"] = addresses[:3]
-                self._serve("node", name, supernodes=[self._supernode], **settings)
-        self._await("all nodes to be healthy", lambda: self._healthy_nodes() == nodes * clusters)
+        for number in range(nodes * clusters):
+            cluster = number // nodes
+            roles = ["supernode", "node"] if number < 3 else ["node"]
+            self.add_host(roles, f"cluster{cluster}" if cluster else None, founds=cluster > 0 and number % nodes == 0)
+        self.wait_for("all nodes to be healthy", lambda: len(self.members("node")) == nodes * clusters)
+        self.wait_for("three voters", lambda: list(self.members("supernode").values()).count("voter") == 2)
         for _ in range(2):
             self.add_mount()
 
-    def _address(self):
-        return f"127.0.0.1:{self._ports.pop()}/{self._ports.pop()}"
+    def _configuration(self, role, host):
+        return self.home / host / "etc" / f"{_SERVICES[role]}.yaml"
 
-    def _serve(self, role, file_name, **settings):
-        file = self._home / f"{file_name}.yaml"
-        # JSON is YAML.
-        file.write_text(json.dumps({"role": role, "data": str(self._home / file_name), **settings}))
-        self._launch(role, role, "-c", str(file))
-
-    def _launch(self, kind, *arguments):
-        with open(self._home / f"{kind}.log", "ab") as log:
+    def _launch(self, name, *arguments):
+        with open(self._log(name), "ab") as log:
             # The launcher becomes the daemon, so this is its pid.
-            process = subprocess.Popen([self._launcher, *arguments], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
-        self._processes.append((kind, process))
+            self._processes[name] = subprocess.Popen([self._launcher, *arguments], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
-    def _await(self, what, condition):
+    def _log(self, name):
+        return self.home / f"{'-'.join(name)}.log"
+
+    def wait_for(self, what, condition):
+        """Fails if a process ends, or if the condition is not met in time."""
         end = time.monotonic() + START_SECONDS
         while not condition():
-            for kind, process in self._processes:
+            for name, process in self._processes.items():
                 if process.poll() is not None:
-                    raise RuntimeError(f"a {kind} ended with status {process.returncode}: {self._last_line(kind)}")
+                    raise RuntimeError(f"{' '.join(name)} ended with status {process.returncode}: {self._last_line(name)}")
             if time.monotonic() > end:
                 raise RuntimeError(f"waited {START_SECONDS} s for {what}")
             time.sleep(0.5)
 
-    def _last_line(self, kind):
-        return ((self._home / f"{kind}.log").read_text().splitlines() or ["no output"])[-1]
+    def _last_line(self, name):
+        return (self._log(name).read_text().splitlines() or ["no output"])[-1]
 
-    def _healthy_nodes(self):
-        command = [self._launcher, "status", "--supernodes", self._supernode, "--json"]
-        status = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, check=False).stdout
-        clusters = json.loads(status)["clusters"] if status else []
-        return sum(node["health"] == "healthy" for cluster in clusters for node in cluster["nodes"])
+
+def sorted_by_role(processes):
+    """Supernode processes first, and mounts last."""
+    return [process for role in ("supernode", "node", "mount") for (kind, _), process in processes.items() if kind == role]
 
 
 def stat_fields(pid):
@@ -150,14 +191,14 @@ def is_writable(mount):
     return False
 
 
-def free_ports(count):
-    """Ports below those that the kernel gives to outgoing connections, which could take one before a server starts."""
-    ports = []
-    first = random.randrange(12_000, 28_000)
-    for port in range(first, 32_000):
-        with socket.socket() as probe, contextlib.suppress(OSError):
-            probe.bind(("127.0.0.1", port))
-            ports.append(port)
-        if len(ports) == count:
-            return ports
-    raise RuntimeError(f"{count} free ports needed, {len(ports)} found from {first} on")
+def free_port():
+    """A port for a host, which also uses the next one and the two that are 100 higher. They are below those that the kernel gives to
+    outgoing connections, which could take one before a server starts."""
+    for port in random.sample(range(12_000, 31_000, 200), 95):
+        with contextlib.ExitStack() as probes, contextlib.suppress(OSError):
+            for offset in (0, 1, 100, 101):
+                probes.enter_context(socket.socket()).bind(("127.0.0.1", port + offset))
+            if port not in _used_ports:
+                _used_ports.add(port)
+                return port
+    raise RuntimeError("no free ports between 12000 and 31000")
