@@ -150,7 +150,11 @@ public final class LeaseCommands {
     }
 
     private JournalReply grant(AcquireLeaseRequest request) {
-        requireGrantable(names, request);
+        // A leader of release 0.2 copies the field into the log, although it does not know it.
+        boolean knowsPartial = state.at().level() >= FeatureLevel.RELEASE_0_3;
+        requireGrantable(
+                names,
+                knowsPartial ? request : request.toBuilder().clearPartial().build());
         hold(request.getInode());
         request.getFurtherList().stream()
                 .filter(lease -> isGrantable(names, journal.getId(), lease))
