@@ -7,6 +7,7 @@ import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.CommitPack;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.ExtentRecord;
@@ -55,6 +56,9 @@ public final class RewriteFile {
     private static void rewrite(ContentsState state, FileRecord.Builder file, RewriteExtents command) {
         InodeId inode = InodeId.of(command.getInode());
         NewExtents.accept(state, inode, command.getNewChunksList(), command.getExtentsList(), 0);
+        if (hasGoneBack(state, file, command)) {
+            return;
+        }
         ExtentMap map = new ExtentMap(state, file);
         for (Extent extent : command.getExtentsList()) {
             if (extent.getSourceCase() != Extent.SourceCase.CHUNK) {
@@ -69,5 +73,14 @@ public final class RewriteFile {
             }
         }
         state.putFile(file.build());
+    }
+
+    /**
+     * A mirror's copy returns to an earlier version if its source is restored from a backup. Its extents then look older than the
+     * data that was read, although they were written later.
+     */
+    private static boolean hasGoneBack(ContentsState state, FileRecord.Builder file, RewriteExtents command) {
+        return state.changes().at().level() >= FeatureLevel.RELEASE_0_3
+                && Long.compareUnsigned(file.getAttributes().getVersion(), command.getVersion()) < 0;
     }
 }

@@ -73,6 +73,11 @@ public final class ContentsView implements AutoCloseable {
                         FileAttributes.newBuilder().setInode(inode.value()).build());
     }
 
+    /** Returns the number of a file's extents. */
+    public long extentCount(InodeId inode) {
+        return ContentsTables.FILES.get(view, inode).map(FileRecord::getExtents).orElse(0L);
+    }
+
     /** Visits a file's extents that reach beyond {@code from}, in order, until {@code visitor} returns false. */
     public void extents(InodeId inode, long from, Predicate<Extent> visitor) {
         versionedExtents(inode, from, piece -> visitor.test(piece.getExtent()));

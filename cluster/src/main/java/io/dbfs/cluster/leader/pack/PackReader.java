@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -70,13 +72,15 @@ public final class PackReader {
 
     /**
      * Reads the extents that are in packs. Returns a function that turns each of them into an inline extent. It leaves other
-     * extents as they are, and also those that could not be read or would have exceeded the number of requests.
+     * extents as they are, and also those that could not be read or would have exceeded the number of requests. A node that
+     * does not respond is not asked again, so the call waits for at most one timeout per node.
      *
      * @param chunks those that the extents name
      */
     UnaryOperator<Extent> read(Collection<Extent> extents, Collection<ChunkInfo> chunks, int requestsMax) {
         Map<Extent, Extent> inline = new HashMap<>();
-        runs(extents, chunks).stream().limit(requestsMax).forEach(run -> read(run, inline));
+        Set<Integer> unreachable = new HashSet<>();
+        runs(extents, chunks).stream().limit(requestsMax).forEach(run -> read(run, inline, unreachable));
         return extent -> extent.hasChunk() ? inline.getOrDefault(extent, extent) : extent;
     }
 
@@ -105,8 +109,8 @@ public final class PackReader {
         return extent.getChunk().getChunkOffset();
     }
 
-    private void read(Run run, Map<Extent, Extent> inline) {
-        fetch(run).ifPresent(bytes -> {
+    private void read(Run run, Map<Extent, Extent> inline, Set<Integer> unreachable) {
+        fetch(run, unreachable).ifPresent(bytes -> {
             for (Extent extent : run.extents) {
                 int at = start(extent) - run.from;
                 // A copy, so that a reply does not keep the gaps in memory.
@@ -117,15 +121,20 @@ public final class PackReader {
         });
     }
 
-    private Optional<ByteString> fetch(Run run) {
+    private Optional<ByteString> fetch(Run run, Set<Integer> unreachable) {
         ChunkId pack = new ChunkId(run.pack.getId());
         for (NodeAddress node : nodes.addresses(run.pack.getReplicasList())) {
+            if (unreachable.contains(node.getNodeId())) {
+                continue;
+            }
             try {
                 return Optional.of(io.read(pack, run.from, run.to - run.from, node));
             } catch (FsException failure) {
                 LOG.debug("read of pack {} from {}: {}", pack, node.getAddress(), failure.getMessage());
                 if (failure.errno() == Errno.EIO || failure.errno() == Errno.ENOENT) {
                     suspect.accept(pack, node.getNodeId());
+                } else {
+                    unreachable.add(node.getNodeId());
                 }
             }
         }

@@ -176,7 +176,8 @@ public final class Packer {
 
     private PackBatch.Pieces pieces(ContentsView view, InodeId file) {
         FileAttributes attributes = view.attributes(file);
-        boolean movesWhole = attributes.getSize() <= WHOLE_FILE_BYTES_MAX;
+        // With more extents, every pass would move the same ones again and never reach the others.
+        boolean movesWhole = attributes.getSize() <= WHOLE_FILE_BYTES_MAX && view.extentCount(file) <= FILE_EXTENTS_MAX;
         Map<Long, Optional<ChunkInfo>> sources = new HashMap<>();
         List<Extent> extents = new ArrayList<>();
         long[] bytes = new long[1];

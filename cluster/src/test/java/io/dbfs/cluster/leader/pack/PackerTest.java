@@ -11,17 +11,32 @@ import io.dbfs.cluster.leader.work.SettlePolicy;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.rpc.Refusals;
 import io.dbfs.machine.FeatureLevel;
+import io.dbfs.machine.UnknownOutcomeException;
+import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.CloneOperation;
+import io.dbfs.proto.ClusterDuty;
+import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.ContentsOperation;
+import io.dbfs.proto.Extent;
+import io.dbfs.proto.FileAttributes;
+import io.dbfs.proto.MirrorContents;
 import io.dbfs.proto.SetContentsOperation;
+import io.dbfs.proto.SetDuty;
 import io.dbfs.testing.Seeds;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +84,7 @@ final class PackerTest {
     }
 
     private void assertContents() {
+        cluster.deleteDropped();
         files.forEach((inode, bytes) -> assertArrayEquals(bytes, cluster.contents(inode), "file " + inode));
     }
 
@@ -175,7 +191,7 @@ final class PackerTest {
                 }
             };
             assertThrows(Crash.class, this::settle);
-            assertEquals(stored, cluster.storedBytes());
+            assertEquals(last == Step.COMMITTED ? files.size() * 30_000L : stored, cluster.storedBytes());
             assertContents();
 
             cluster.atStep = step -> {};
@@ -207,6 +223,124 @@ final class PackerTest {
         cluster.pass(Duration.ofSeconds(10));
         packer.tick();
         assertEquals(0, inlineBytes());
+    }
+
+    private static CompletableFuture<?> unknownOutcome() {
+        return CompletableFuture.failedFuture(new UnknownOutcomeException("the leader has changed"));
+    }
+
+    @Test
+    void aPackIsKeptIfOnlyTheReplyToItsCommitIsLost() {
+        create(10, 1000);
+        cluster.commits = commit -> {
+            commit.get().join();
+            return unknownOutcome();
+        };
+
+        settle();
+
+        assertEquals(0, inlineBytes());
+        assertContents();
+    }
+
+    @Test
+    void aCommitThatArrivesAfterItsPackWasAbandonedChangesNothing() {
+        create(10, 1000);
+        List<Supplier<CompletableFuture<?>>> late = new ArrayList<>();
+        cluster.commits = commit -> {
+            late.add(commit);
+            return unknownOutcome();
+        };
+        settle();
+        cluster.deleteDropped();
+
+        late.get(0).get().join();
+
+        assertEquals(Map.of(), cluster.chunks);
+        assertEquals(10_000, inlineBytes());
+        assertContents();
+    }
+
+    @Test
+    void aMirrorKeepsACopyThatReturnsToAnEarlierVersionWhileItIsPacked() {
+        cluster.group
+                .propose(ContentsCommand.newBuilder()
+                        .setSetDuty(SetDuty.newBuilder()
+                                .setDuty(ClusterDuty.newBuilder().setEpoch(1).setCopies("source")))
+                        .build())
+                .join();
+        mirror(2, 5);
+        cluster.atStep = step -> {
+            if (step == Step.WRITTEN) {
+                // The source was restored from a backup.
+                mirror(2, 3);
+            }
+        };
+
+        settle();
+
+        assertContents();
+        assertEquals(0, cluster.record().getChunks());
+    }
+
+    private void mirror(long inode, long version) {
+        byte[] bytes = new byte[1000];
+        random.nextBytes(bytes);
+        MirrorContents.Builder copy = MirrorContents.newBuilder()
+                .setEpoch(1)
+                .setSource(FileAttributes.newBuilder()
+                        .setInode(inode)
+                        .setExists(true)
+                        .setVersion(version)
+                        .setSize(bytes.length))
+                .addExtents(Extent.newBuilder().setLength(bytes.length).setInline(ByteString.copyFrom(bytes)));
+        Refusals.check(cluster.group
+                .propose(ContentsCommand.newBuilder().setMirrorContents(copy).build())
+                .join()
+                .getRefusal());
+        files.put(inode, bytes);
+    }
+
+    @Test
+    void aSmallFileWithMoreExtentsThanOnePackTakesComesToRest() {
+        for (int extent = 0; extent < 750; extent++) {
+            write(2, extent * 100, 50);
+            if (extent % 250 == 249) {
+                settle();
+            }
+        }
+
+        settle();
+
+        assertEquals(0, inlineBytes());
+        assertContents();
+    }
+
+    @Test
+    void aReplyWaitsOnlyOnceForANodeThatDoesNotRespond() {
+        for (long inode = 2; inode < 7; inode++) {
+            write(inode, 0, 1000);
+            settle();
+        }
+        List<Extent> extents = new ArrayList<>();
+        files.keySet()
+                .forEach(inode -> cluster.group.readNow(view -> {
+                    view.extents(new InodeId(inode), 0, extents::add);
+                    return extents;
+                }));
+        List<ChunkInfo> packs = cluster.chunks.keySet().stream()
+                .map(id -> ChunkInfo.newBuilder()
+                        .setId(id)
+                        .setPack(true)
+                        .addAllReplicas(cluster.chain)
+                        .build())
+                .toList();
+        cluster.unreachable = Set.of(1);
+
+        UnaryOperator<Extent> inline = cluster.packs.read(extents, packs, Integer.MAX_VALUE);
+
+        assertEquals(5, extents.stream().map(inline).filter(Extent::hasInline).count());
+        assertEquals(1 + 5, cluster.reads);
     }
 
     @Test

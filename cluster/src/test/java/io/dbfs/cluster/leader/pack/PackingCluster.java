@@ -1,5 +1,6 @@
 package io.dbfs.cluster.leader.pack;
 
+import com.google.common.reflect.Reflection;
 import com.google.protobuf.ByteString;
 import io.dbfs.cluster.chunk.ReplicaIo;
 import io.dbfs.cluster.contents.ContentsMachine;
@@ -14,6 +15,8 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.rpc.Refusals;
+import io.dbfs.machine.Proposal;
+import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.proto.AllocateReply;
@@ -27,14 +30,19 @@ import io.dbfs.proto.Extent;
 import io.dbfs.proto.JoinRequest;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.Placement;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A cluster in memory with two nodes and a manual clock, whose packer can be interrupted between any two steps. */
 final class PackingCluster implements ReplicaIo, AutoCloseable {
@@ -43,7 +51,8 @@ final class PackingCluster implements ReplicaIo, AutoCloseable {
         SELECTED,
         ALLOCATED,
         READ,
-        WRITTEN
+        WRITTEN,
+        COMMITTED
     }
 
     final Map<Long, ByteString> chunks = new HashMap<>();
@@ -53,10 +62,17 @@ final class PackingCluster implements ReplicaIo, AutoCloseable {
     List<Integer> chain = List.of(1, 2);
     int reads;
 
+    /** Nodes whose reads time out. */
+    Set<Integer> unreachable = Set.of();
+
+    /** Is given the action that applies the commit of a pack, and returns what the leader learns. */
+    Function<Supplier<CompletableFuture<?>>, CompletableFuture<?>> commits = Supplier::get;
+
     private Instant now = Instant.parse("2027-01-01T00:00:00Z");
     final SettlePolicy settling = new SettlePolicy(nodes, () -> now);
     final PackReader packs = new PackReader(this, nodes, (chunk, node) -> {});
     private long lastChunk;
+    private boolean isCommitNext;
 
     PackingCluster(int level) {
         group = new ContentsGroup(new LocalGroup(new ContentsMachine(), new MemoryKvStore(), () -> now, level));
@@ -75,8 +91,30 @@ final class PackingCluster implements ReplicaIo, AutoCloseable {
 
     /** The packer of a new leader. */
     Packer newPacker() {
+        ContentsGroup intercepted = new ContentsGroup(Reflection.newProxy(ReplicatedGroup.class, this::intercept));
         return new Packer(
-                group, nodes, settling, new PackWriter(group, this::allocate, packs, this), 1 << 20, () -> true);
+                group, nodes, settling, new PackWriter(intercepted, this::allocate, packs, this), 1 << 20, () -> true);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The proxy returns the future to its caller.
+    private @Nullable Object intercept(Object proxy, Method method, Object[] arguments)
+            throws ReflectiveOperationException {
+        if (!isCommitNext || !method.getName().equals("propose")) {
+            return method.invoke(group.group(), arguments);
+        }
+        return commit((Proposal<?>) arguments[0]);
+    }
+
+    private CompletableFuture<?> commit(Proposal<?> proposal) {
+        isCommitNext = false;
+        CompletableFuture<?> outcome = commits.apply(() -> group.group().propose(proposal));
+        atStep.accept(Step.COMMITTED);
+        return outcome;
+    }
+
+    /** Deletes the chunks that the first node has been told to delete. */
+    void deleteDropped() {
+        chunks.keySet().removeIf(chunk -> group.readNow(view -> view.drops(1, new ChunkId(chunk))));
     }
 
     void pass(Duration time) {
@@ -95,6 +133,9 @@ final class PackingCluster implements ReplicaIo, AutoCloseable {
     @Override
     public ByteString read(ChunkId chunk, int offset, int length, NodeAddress node) {
         reads++;
+        if (unreachable.contains(node.getNodeId())) {
+            throw new FsException(Errno.ETIMEDOUT, "the node does not respond");
+        }
         ByteString bytes = chunks.get(chunk.value());
         if (bytes == null) {
             throw new FsException(Errno.ENOENT, "no such chunk");
@@ -107,6 +148,7 @@ final class PackingCluster implements ReplicaIo, AutoCloseable {
         atStep.accept(Step.READ);
         chunks.put(placement.getChunkId(), ByteString.copyFrom(bytes));
         atStep.accept(Step.WRITTEN);
+        isCommitNext = true;
         return ChunkInfo.newBuilder()
                 .setId(placement.getChunkId())
                 .setLength(bytes.length)
