@@ -72,7 +72,7 @@ is_noexec() {
 # computes them. JVM warnings go to standard error, because standard output is the result.
 size_memory() {
   local output
-  output=$(LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" -Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
+  output=$(LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" -Xms8m -Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
     -Xlog:disable -XX:+DisplayVMOutputToStderr -cp "$build/dbfs.jar" io.dbfs.cli.memory.JvmMemory "$@") ||
     die "${output:-the memory limits could not be computed; see the error of Java above}"
   mapfile -t -O "${#jvm[@]}" jvm < <(grep '^-' <<<"$output")

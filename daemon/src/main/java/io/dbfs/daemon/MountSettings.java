@@ -2,6 +2,7 @@ package io.dbfs.daemon;
 
 import io.dbfs.client.MountConfig;
 import io.dbfs.common.Version;
+import io.dbfs.common.config.MemorySetting;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.Setting;
@@ -109,7 +110,8 @@ public final class MountSettings {
                     LEASES,
                     SecurityDirectory.SETTING,
                     MetricsEndpoint.SETTING,
-                    LogFormat.SETTING));
+                    LogFormat.SETTING,
+                    MemorySetting.SETTING));
 
     private MountSettings() {}
 

@@ -1,5 +1,6 @@
 package io.dbfs.cli.local;
 
+import io.dbfs.common.config.MemorySetting;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.Setting;
@@ -90,7 +91,8 @@ public final class GatewaySettings {
                     SERVICES,
                     SecurityDirectory.SETTING,
                     MetricsEndpoint.SETTING,
-                    LogFormat.SETTING));
+                    LogFormat.SETTING,
+                    MemorySetting.SETTING));
 
     private GatewaySettings() {}
 

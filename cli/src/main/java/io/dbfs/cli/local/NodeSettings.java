@@ -5,6 +5,7 @@ import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.cluster.node.BackgroundSettings;
 import io.dbfs.cluster.node.NodeConfig;
 import io.dbfs.cluster.node.NodeDescription;
+import io.dbfs.common.config.MemorySetting;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.ServerAddress;
@@ -168,7 +169,8 @@ public final class NodeSettings {
                     BACKGROUND_BANDWIDTH,
                     SecurityDirectory.SETTING,
                     MetricsEndpoint.SETTING,
-                    LogFormat.SETTING));
+                    LogFormat.SETTING,
+                    MemorySetting.SETTING));
 
     private static final int FOUNDERS_MAX = 5;
     private static final long BLOCK_BYTES = 64 << 10;

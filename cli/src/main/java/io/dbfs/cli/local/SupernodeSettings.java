@@ -1,6 +1,7 @@
 package io.dbfs.cli.local;
 
 import io.dbfs.common.Caller;
+import io.dbfs.common.config.MemorySetting;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.ServerAddress;
@@ -131,7 +132,8 @@ public final class SupernodeSettings {
                     CONSOLE,
                     SecurityDirectory.SETTING,
                     MetricsEndpoint.SETTING,
-                    LogFormat.SETTING));
+                    LogFormat.SETTING,
+                    MemorySetting.SETTING));
 
     private SupernodeSettings() {}
 

@@ -38,6 +38,11 @@ record AvailableMemory(long physical, long container, long group) {
         return new AvailableMemory(physical(proc.resolve("meminfo")), container, group);
     }
 
+    /** Returns the memory that is available within a further limit, which is as strict as that of a container. */
+    AvailableMemory limitedTo(long limit) {
+        return new AvailableMemory(physical, Math.min(container, limit), Math.min(group, limit));
+    }
+
     private static long physical(Path meminfo) throws IOException {
         for (String line : Files.readAllLines(meminfo)) {
             if (line.startsWith("MemTotal:")) {

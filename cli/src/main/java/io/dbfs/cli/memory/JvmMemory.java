@@ -1,6 +1,7 @@
 package io.dbfs.cli.memory;
 
 import io.dbfs.common.config.ConfigException;
+import io.dbfs.common.config.MemorySetting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +23,17 @@ public final class JvmMemory {
     private static final long BLOCK_CACHE_MAX = 256;
     private static final long MEMORY_PER_BLOCK_CACHE = 256;
     private static final long MEMORY_PER_HEAP = 16;
+
+    /** The smallest block cache of RocksDB, which {@link #OTHER} includes. */
+    private static final long METADATA_CACHE = 32;
+
+    private static final long METADATA_CACHE_MAX = 1024;
+    private static final long MEMORY_PER_METADATA_CACHE = 64;
+
+    /** Growth takes only parts of the memory that a limit leaves unused. The rest is for the page cache. */
+    private static final long SPARE_PER_HEAP = 2;
+
+    private static final long SPARE_PER_METADATA_CACHE = 8;
 
     /** A full collection of a larger heap would pause the process for too long. */
     private static final long HEAP_MAX = 2048;
@@ -73,10 +85,13 @@ public final class JvmMemory {
      * Returns the options.
      *
      * @param isHeapGiven whether the administrator overrides the size of the heap
-     * @throws ConfigException if the container has too little memory
+     * @throws ConfigException if the container or the key {@code memory} allows too little
      */
-    static List<String> options(String role, BufferSettings buffers, AvailableMemory memory, boolean isHeapGiven) {
+    static List<String> options(String role, BufferSettings buffers, AvailableMemory host, boolean isHeapGiven) {
         Sizes sizes = Sizes.valueOf(role.toUpperCase(Locale.ROOT));
+        long configured = buffers.mebibytes(MemorySetting.KEY, AvailableMemory.UNLIMITED);
+        boolean isConfigured = configured != AvailableMemory.UNLIMITED;
+        AvailableMemory memory = isConfigured ? host.limitedTo(configured) : host;
         List<String> options = new ArrayList<>();
         long blockCache = BLOCK_CACHE;
         if (sizes == Sizes.MOUNT) {
@@ -92,11 +107,23 @@ public final class JvmMemory {
                 + Math.max(0, buffers.mebibytes("read_ahead", 0) - READ_AHEAD)
                 + Math.max(0, buffers.mebibytes("block_cache", blockCache) - BLOCK_CACHE);
         long needed = sizes.heap + Math.max(0, buffers.mebibytes("download_cache", 0) - DOWNLOAD_CACHE);
-        long heap = needed + growth(sizes, memory, needed + direct + OTHER);
         long left = memory.container() - direct - OTHER;
         if (left < HEAP_MIN && !isHeapGiven) {
-            throw new ConfigException("memory of this container: " + memory.container() + " MiB (expected: "
-                    + (direct + OTHER + HEAP_MIN) + " MiB or more for dbfs " + role + ")");
+            throw new ConfigException(
+                    (configured < host.container() ? "memory: " : "memory of this container: ") + memory.container()
+                            + " MiB (expected: " + (direct + OTHER + HEAP_MIN) + " MiB or more for dbfs " + role + ")");
+        }
+        long spare = Math.max(0, Math.min(memory.group(), memory.physical()) - needed - direct - OTHER);
+        long heap = needed + spare / SPARE_PER_HEAP;
+        long metadataCache = METADATA_CACHE + spare / SPARE_PER_METADATA_CACHE;
+        if (!isConfigured) {
+            heap = Math.min(heap, needed - sizes.heap + share(memory, MEMORY_PER_HEAP, sizes.heap, HEAP_MAX));
+            metadataCache = Math.min(
+                    metadataCache, share(memory, MEMORY_PER_METADATA_CACHE, METADATA_CACHE, METADATA_CACHE_MAX));
+        }
+        // `dbfs up` has several databases, which keep the smallest cache.
+        if (sizes == Sizes.SUPERNODE || sizes == Sizes.NODE) {
+            options.add("-Ddbfs.metadata_cache_mib=" + metadataCache);
         }
         boolean shrinks = left < heap && !isHeapGiven;
         Sizes start = shrinks ? Sizes.MOUNT : sizes;
@@ -107,9 +134,7 @@ public final class JvmMemory {
         return options;
     }
 
-    /** Returns the additional heap on a large host. It takes at most half of what a cgroup's limit leaves unused. */
-    private static long growth(Sizes sizes, AvailableMemory memory, long total) {
-        long wanted = Math.min(memory.physical() / MEMORY_PER_HEAP, HEAP_MAX) - sizes.heap;
-        return Math.max(0, Math.min(wanted, (memory.group() - total) / 2));
+    private static long share(AvailableMemory memory, long divisor, long min, long max) {
+        return Math.max(min, Math.min(memory.physical() / divisor, max));
     }
 }

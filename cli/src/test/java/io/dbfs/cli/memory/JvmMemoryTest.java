@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class JvmMemoryTest {
     private static final AvailableMemory SMALL = host(2048);
     private static final String DIRECT = "-XX:MaxDirectMemorySize=";
+    private static final String METADATA_CACHE = "-Ddbfs.metadata_cache_mib=";
 
     @TempDir
     Path directory;
@@ -33,6 +34,28 @@ final class JvmMemoryTest {
     void theLimitOfAUnitOnlyRestrictsGrowth() {
         assertEquals("464m", option("-Xmx", new AvailableMemory(65_536, UNLIMITED, 1024), "supernode"));
         assertEquals("192m", option("-Xmx", new AvailableMemory(65_536, UNLIMITED, 300), "supernode"));
+    }
+
+    @Test
+    void theCacheOfRocksDbFollowsTheHostWithinTheLimitOfAUnit() {
+        assertEquals("32", option(METADATA_CACHE, SMALL, "supernode"));
+        assertEquals("128", option(METADATA_CACHE, host(8192), "node"));
+        assertEquals("1024", option(METADATA_CACHE, host(1 << 20), "supernode"));
+        assertEquals("100", option(METADATA_CACHE, new AvailableMemory(65_536, UNLIMITED, 1024), "supernode"));
+    }
+
+    @Test
+    void theKeyMemoryReplacesTheShareOfTheHost() throws IOException {
+        String file = Files.writeString(directory.resolve("own.yaml"), "memory: 8 GiB\n")
+                .toString();
+        assertEquals("4048m", option("-Xmx", host(16_384), "supernode", "-c", file));
+        assertEquals("996", option(METADATA_CACHE, host(16_384), "supernode", "-c", file));
+        assertEquals("464m", option("-Xmx", new AvailableMemory(16_384, UNLIMITED, 1024), "supernode", "-c", file));
+        assertEquals("160m", option("-Xmx", host(1 << 20), "mount", "-o", "memory=512MiB"));
+        assertEquals(
+                "memory: 400 MiB (expected: 448 MiB or more for dbfs mount)",
+                assertThrows(ConfigException.class, () -> option("-Xmx", SMALL, "mount", "-o", "memory=400MiB"))
+                        .getMessage());
     }
 
     @Test

@@ -123,7 +123,7 @@ public final class HeapBudget {
         if (own + use.bytes() > OWN_TO_FREE_RATIO_MAX * (reservedBytesMax - reservedBytes - use.bytes())) {
             String message = "no memory for another " + use.name() + ": user " + Integer.toUnsignedString(uid)
                     + " holds " + (own >> 10) + " KiB, and all users hold " + (reservedBytes >> 10) + " of "
-                    + (reservedBytesMax >> 10) + " KiB; close some, or raise -Xmx in DBFS_JAVA_OPTS";
+                    + (reservedBytesMax >> 10) + " KiB; close some, or raise the setting `memory`";
             if (!refusalLogged) {
                 refusalLogged = true;
                 LOG.warn("{}", message);

@@ -18,9 +18,9 @@ public record RocksOptions(long blockCacheBytes, long memtableBytes, int openFil
         requirePositive("openFilesMax", openFilesMax);
     }
 
-    /** About 64 MiB in total. */
+    /** About 64 MiB in total, unless the launcher has chosen a larger block cache for the memory of the host. */
     public static RocksOptions defaults() {
-        return new RocksOptions(32 * MEBIBYTE, 8 * MEBIBYTE, 256);
+        return new RocksOptions(Long.getLong("dbfs.metadata_cache_mib", 32) * MEBIBYTE, 8 * MEBIBYTE, 256);
     }
 
     private static void requirePositive(String name, long value) {
