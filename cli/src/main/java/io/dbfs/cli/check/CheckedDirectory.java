@@ -3,6 +3,7 @@ package io.dbfs.cli.check;
 import io.dbfs.proto.DirectoryPart;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A directory whose entries are being counted. Not thread-safe. */
@@ -24,9 +25,9 @@ final class CheckedDirectory {
         this.name = name;
     }
 
-    /** The path of an entry. */
-    String path(String entry) {
-        return new CheckedDirectory(this, entry).path();
+    /** Returns the path of an entry, which is built on demand and until then needs memory only for the name. */
+    Supplier<String> entry(String entry) {
+        return new CheckedDirectory(this, entry)::path;
     }
 
     String path() {

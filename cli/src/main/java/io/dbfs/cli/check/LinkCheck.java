@@ -44,9 +44,9 @@ final class LinkCheck {
             int names = paths.getOrDefault(id, List.of()).size();
             // A file that was linked or renamed meanwhile cannot be judged.
             if (earlier.getCtimeNanos() == inode.getCtimeNanos() && names != inode.getLinkCount()) {
-                LinkedFile file = suspects.getOrDefault(id, new LinkedFile("inode " + id, 0));
+                LinkedFile file = suspects.getOrDefault(id, new LinkedFile(() -> "inode " + id, 0));
                 found.add(
-                        file.path(),
+                        file.path().get(),
                         "has " + names + " directory entries, but its link count is " + inode.getLinkCount());
             }
         });

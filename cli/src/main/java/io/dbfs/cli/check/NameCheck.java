@@ -11,6 +11,7 @@ import io.dbfs.proto.InodeType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Compares all names with the inodes that they refer to. Each entry and its inode are of one state. Not thread-safe. */
@@ -24,7 +25,7 @@ final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
     private long names;
 
     /** @param names that are still to be found */
-    record LinkedFile(String path, int names) {}
+    record LinkedFile(Supplier<String> path, int names) {}
 
     /** @param clusters ids of those that exist */
     NameCheck(Set<Integer> clusters, Inconsistencies found, ItemProgress progress) {
@@ -64,21 +65,23 @@ final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
     }
 
     private void check(CheckedDirectory directory, Inode parent, DirectoryEntry entry) {
-        String path = directory.path(FileText.path(entry.getName()));
+        Supplier<String> path = directory.entry(FileText.path(entry.getName()));
         if (!entry.hasInode()) {
-            found.add(path, "refers to inode " + Long.toUnsignedString(entry.getInodeId()) + ", which does not exist");
+            found.add(
+                    path.get(),
+                    "refers to inode " + Long.toUnsignedString(entry.getInodeId()) + ", which does not exist");
             return;
         }
         Inode inode = entry.getInode();
         if (inode.getType() != entry.getType()) {
-            found.add(path, "is a " + inode.getType() + ", but its directory entry says " + entry.getType());
+            found.add(path.get(), "is a " + inode.getType() + ", but its directory entry says " + entry.getType());
         }
         if (inode.getLinkCount() == 0) {
-            found.add(path, "refers to an inode that was deleted");
+            found.add(path.get(), "refers to an inode that was deleted");
         } else if (inode.getType() == InodeType.DIRECTORY) {
             if (inode.getParent() != parent.getId()) {
                 found.add(
-                        path,
+                        path.get(),
                         "is a directory whose recorded parent is a different directory, inode "
                                 + Long.toUnsignedString(inode.getParent()));
             }
@@ -87,16 +90,16 @@ final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
         } else if (inode.getCookie() != 0
                 && (inode.getParent() != parent.getId() || inode.getCookie() != entry.getCookie())) {
             found.add(
-                    path,
+                    path.get(),
                     "refers to an inode that is recorded under a different name, in directory "
                             + Long.toUnsignedString(inode.getParent()));
         }
         if (inode.getType() == InodeType.REGULAR && !clusters.contains(inode.getHomeCluster())) {
-            found.add(path, "has its contents in cluster " + inode.getHomeCluster() + ", which does not exist");
+            found.add(path.get(), "has its contents in cluster " + inode.getHomeCluster() + ", which does not exist");
         }
     }
 
-    private static @Nullable LinkedFile next(String path, Inode inode, @Nullable LinkedFile known) {
+    private static @Nullable LinkedFile next(Supplier<String> path, Inode inode, @Nullable LinkedFile known) {
         LinkedFile next = known == null
                 ? new LinkedFile(path, inode.getLinkCount() - 1)
                 : new LinkedFile(known.path(), known.names() - 1);

@@ -7,7 +7,6 @@ import io.dbfs.client.connection.GroupCalls;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.NamesGrpc;
@@ -16,7 +15,6 @@ import io.dbfs.proto.ReadDirectoryRequest;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.SetPolicyReply;
 import io.dbfs.proto.SetPolicyRequest;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Reads and sets the policy of directories at the supernode. */
@@ -45,20 +43,11 @@ record DirectoryTree(SystemAccess system) {
 
     /** Sets the policy of a directory and all below it; returns their number. */
     long setBelow(long top, boolean mirrored) {
-        List<Long> waiting = new ArrayList<>(List.of(top));
-        long count = 0;
-        while (!waiting.isEmpty()) {
-            List<Long> last = waiting.subList(Math.max(0, waiting.size() - BATCH), waiting.size());
-            List<Long> batch = List.copyOf(last);
-            last.clear();
-            // Before they are listed: directories that are made meanwhile inherit it.
-            system.supernode(calls -> set(calls, batch, mirrored));
-            count += batch.size();
-            for (long directory : batch) {
-                system.supernode(calls -> waiting.addAll(directoriesIn(calls, directory)));
-            }
-        }
-        return count;
+        return DirectoryBatches.visit(
+                top,
+                BATCH,
+                (directory, cookie) -> system.supernode(calls -> read(calls, directory, cookie)),
+                batch -> system.supernode(calls -> set(calls, batch, mirrored)));
     }
 
     private static SetPolicyReply set(GroupCalls calls, List<Long> directories, boolean mirrored) {
@@ -71,29 +60,21 @@ record DirectoryTree(SystemAccess system) {
                 SetPolicyReply::getRefusal));
     }
 
-    private static List<Long> directoriesIn(GroupCalls calls, long directory) {
-        List<Long> found = new ArrayList<>();
-        ReadDirectoryRequest.Builder request =
-                ReadDirectoryRequest.newBuilder().setDirectory(directory).setLimit(BATCH);
-        ReadDirectoryReply page;
-        do {
-            try {
-                page = calls.call(RemoteCall.of(
-                        NamesGrpc.getReadDirectoryMethod(), request.build(), ReadDirectoryReply::getRefusal));
-            } catch (FsException refused) {
-                if (refused.errno() == Errno.ENOENT) {
-                    // It was removed meanwhile.
-                    return found;
-                }
-                throw refused;
+    private static ReadDirectoryReply read(GroupCalls calls, long directory, long afterCookie) {
+        ReadDirectoryRequest request = ReadDirectoryRequest.newBuilder()
+                .setDirectory(directory)
+                .setAfterCookie(afterCookie)
+                .setLimit(BATCH)
+                .build();
+        try {
+            return calls.call(
+                    RemoteCall.of(NamesGrpc.getReadDirectoryMethod(), request, ReadDirectoryReply::getRefusal));
+        } catch (FsException refused) {
+            if (refused.errno() == Errno.ENOENT) {
+                // It was removed meanwhile.
+                return ReadDirectoryReply.newBuilder().setEnd(true).build();
             }
-            for (DirectoryEntry entry : page.getEntriesList()) {
-                if (entry.getType() == InodeType.DIRECTORY) {
-                    found.add(entry.getInodeId());
-                }
-                request.setAfterCookie(entry.getCookie());
-            }
-        } while (!page.getEnd() && page.getEntriesCount() > 0);
-        return found;
+            throw refused;
+        }
     }
 }

@@ -21,6 +21,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -118,7 +119,11 @@ final class NameCheckTest {
     @Test
     void filesWithMissingNamesAreSuspects() {
         entry("one of three", file(2).setLinkCount(3));
-        assertEquals(Map.of(2L, new LinkedFile("/one of three", 2)), check(1).suspects());
+        Map<Long, LinkedFile> suspects = check(1).suspects();
+        assertEquals(1, suspects.size());
+        LinkedFile suspect = Objects.requireNonNull(suspects.get(2L));
+        assertEquals("/one of three", suspect.path().get());
+        assertEquals(2, suspect.names());
         assertEquals(List.of(), paths());
     }
 }
