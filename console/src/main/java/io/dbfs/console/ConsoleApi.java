@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.FairShares;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
@@ -42,7 +43,7 @@ final class ConsoleApi {
     private final SharedPages pages;
     private final PageStream streams;
     private final Semaphore logins = new Semaphore(LOGINS_AT_ONCE);
-    private final MemoryBudget memory = new MemoryBudget();
+    private final MemoryBudget memory = new MemoryBudget(Duration.ofSeconds(3), System::nanoTime);
 
     ConsoleApi(ConsoleLogin login, ConsoleSessions sessions, SharedPages pages, PageStream streams) {
         this.login = login;
@@ -128,9 +129,9 @@ final class ConsoleApi {
         if (request.wantsEvents() && page.isShared() && account.administers()) {
             streams.send(request.exchange(), account, query);
         } else if (page == ConsolePage.FILES) {
-            memory.serve(request.exchange(), LISTING_BYTES, () -> WebReply.json(account.read(query)));
+            memory.serve(request.exchange(), account.name(), LISTING_BYTES, () -> WebReply.json(account.read(query)));
         } else if (page == ConsolePage.SEARCH || page == ConsolePage.CHANGES || page == ConsolePage.TRANSFERS) {
-            memory.serve(request.exchange(), RESULT_BYTES, () -> WebReply.json(account.read(query)));
+            memory.serve(request.exchange(), account.name(), RESULT_BYTES, () -> WebReply.json(account.read(query)));
         } else {
             WebReply.json(pages.read(account, query)).send(request.exchange());
         }
@@ -143,7 +144,7 @@ final class ConsoleApi {
         HttpExchange exchange = request.exchange();
         if (request.method().equals("GET")) {
             int length = (int) arguments.number("length", 1, PART_BYTES_MAX);
-            memory.serve(exchange, length, () -> {
+            memory.serve(exchange, account.name(), length, () -> {
                 FilePart part = account.readFile(arguments.text("path"), offset, length);
                 exchange.getResponseHeaders().set("X-File-Version", part.version());
                 exchange.getResponseHeaders().set("X-File-Size", String.valueOf(part.size()));
@@ -151,7 +152,7 @@ final class ConsoleApi {
             });
         } else if (request.method().equals("PUT")) {
             int length = request.length(PART_BYTES_MAX);
-            memory.serve(exchange, length, () -> {
+            memory.serve(exchange, account.name(), length, () -> {
                 account.writeFile(arguments.text("transfer"), offset, request.part(length), arguments.isTrue("last"));
                 return DONE;
             });

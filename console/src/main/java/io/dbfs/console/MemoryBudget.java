@@ -1,9 +1,13 @@
 package io.dbfs.console;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
-import java.util.concurrent.Semaphore;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Bounds the heap that large requests and replies take from the supernode. It counts bytes, not requests: a slow browser sends small
@@ -11,26 +15,38 @@ import java.util.concurrent.TimeUnit;
  */
 final class MemoryBudget {
     private static final int BYTES_MAX = 24 << 20;
-    private static final long WAIT_SECONDS = 3;
 
-    private final Semaphore free = new Semaphore(BYTES_MAX);
+    /** One account leaves room for the longest listing of another. */
+    private static final int ACCOUNT_BYTES_MAX = 16 << 20;
+
+    private final Duration patience;
+    private final LongSupplier nanoTime;
+
+    @GuardedBy("this")
+    private final Map<String, Integer> bytesByAccount = new HashMap<>();
+
+    @GuardedBy("this")
+    private int usedBytes;
 
     /** Builds a reply. */
     interface Work {
         WebReply run() throws IOException;
     }
 
+    /** @param patience how long a request waits for memory */
+    MemoryBudget(Duration patience, LongSupplier nanoTime) {
+        this.patience = patience;
+        this.nanoTime = nanoTime;
+    }
+
     /**
-     * Reserves bytes until the reply has been sent.
+     * Reserves bytes for an account until the reply has been sent.
      *
      * @throws ConsoleRefusal if they do not become free in time
      */
-    void serve(HttpExchange exchange, int bytes, Work work) throws IOException {
+    void serve(HttpExchange exchange, String account, int bytes, Work work) throws IOException {
         try {
-            if (!free.tryAcquire(bytes, WAIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new ConsoleRefusal(
-                        WebReply.UNAVAILABLE, "too many transfers and listings are running; try again");
-            }
+            reserve(account, bytes);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConsoleRefusal(WebReply.UNAVAILABLE, "the console is stopping");
@@ -38,7 +54,28 @@ final class MemoryBudget {
         try {
             work.run().send(exchange);
         } finally {
-            free.release(bytes);
+            add(account, -bytes);
         }
+    }
+
+    private synchronized void reserve(String account, int bytes) throws InterruptedException {
+        long deadline = nanoTime.getAsLong() + patience.toNanos();
+        while (usedBytes + bytes > BYTES_MAX || bytesByAccount.getOrDefault(account, 0) + bytes > ACCOUNT_BYTES_MAX) {
+            long leftNanos = deadline - nanoTime.getAsLong();
+            if (leftNanos <= 0) {
+                throw new ConsoleRefusal(
+                        WebReply.UNAVAILABLE, "too many transfers and listings are running; try again");
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
+        }
+        add(account, bytes);
+    }
+
+    private synchronized void add(String account, int bytes) {
+        usedBytes += bytes;
+        if (bytesByAccount.merge(account, bytes, Integer::sum) == 0) {
+            bytesByAccount.remove(account);
+        }
+        notifyAll();
     }
 }
