@@ -345,7 +345,12 @@ class Client:
 
     def transfers(self):
         """The user's uploads that are running or were interrupted."""
-        return list(self._call("ListTransfers", _pb.ListTransfersRequest()).transfers)
+        found = []
+        while True:
+            page = self._call("ListTransfers", _pb.ListTransfersRequest(after=found[-1].id if found else ""))
+            found.extend(page.transfers)
+            if not page.more:
+                return found
 
     def cancel(self, transfer):
         """Deletes a transfer with the bytes it has."""

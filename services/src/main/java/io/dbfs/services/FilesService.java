@@ -67,6 +67,12 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     /** A page of entries for each of the deepest levels. */
     private static final HeapBudget.Use TREE_LISTING = new HeapBudget.Use("recursive listing", 4 << 20, Errno.EAGAIN);
 
+    /** As a recursive listing. */
+    private static final HeapBudget.Use TREE_DELETION = new HeapBudget.Use("recursive deletion", 4 << 20, Errno.EAGAIN);
+
+    /** The reply, and the directories above its files. */
+    private static final HeapBudget.Use SEARCH = new HeapBudget.Use("search", 3 << 20, Errno.EAGAIN);
+
     private final FairShares<Integer> longCalls = new FairShares<>("recursive deletions and digests", LONG_CALLS_MAX);
     private final Supplier<Backend> backend;
     private final int messageBytes;
@@ -80,7 +86,7 @@ final class FilesService extends FilesGrpc.FilesImplBase {
      * @param messageBytes of file data in one message of a download
      * @param threads run uploads, downloads and listings
      * @param queue of uploads and downloads
-     * @param budget memory for listings
+     * @param budget memory for listings, searches, deletions and watches
      * @param wallNanos nanoseconds since the epoch
      */
     FilesService(
@@ -189,6 +195,7 @@ final class FilesService extends FilesGrpc.FilesImplBase {
             new WatchCall(
                             backend.get().changeLogs(),
                             target,
+                            budget.account(user.uid()),
                             (ServerCallStreamObserver<WatchReply>) client,
                             threads,
                             Failures::of)
@@ -200,7 +207,7 @@ final class FilesService extends FilesGrpc.FilesImplBase {
 
     @Override
     public void search(SearchRequest request, StreamObserver<SearchReply> client) {
-        reply(client, () -> backend.get().search().find(user(), request));
+        reply(client, () -> reserving(SEARCH, () -> backend.get().search().find(user(), request)));
     }
 
     private static DownloadMessage waiting(int ahead) {
@@ -250,7 +257,7 @@ final class FilesService extends FilesGrpc.FilesImplBase {
                                 request.getRecursive(),
                                 Context.current()::isCancelled))
                 .build();
-        reply(client, request.getRecursive() ? () -> longCall(deletion) : deletion);
+        reply(client, request.getRecursive() ? () -> longCall(() -> reserving(TREE_DELETION, deletion)) : deletion);
     }
 
     @Override
@@ -323,6 +330,15 @@ final class FilesService extends FilesGrpc.FilesImplBase {
         }
     }
 
+    private <A> A reserving(HeapBudget.Use use, Supplier<A> work) {
+        HeapBudget.Reservation memory = budget.account(user().uid()).reserve(use);
+        try {
+            return work.get();
+        } finally {
+            memory.close();
+        }
+    }
+
     private Transfer describe(TransferState transfer) {
         Transfer.Builder described = Messages.of(transfer).toBuilder();
         queue.ahead(transfer.id())
@@ -332,13 +348,12 @@ final class FilesService extends FilesGrpc.FilesImplBase {
 
     @Override
     public void listTransfers(ListTransfersRequest request, StreamObserver<ListTransfersReply> client) {
-        reply(
-                client,
-                () -> ListTransfersReply.newBuilder()
-                        .addAllTransfers(backend.get().transfers().list(user()).stream()
-                                .map(this::describe)
-                                .toList())
-                        .build());
+        reply(client, () -> {
+            try (TransferPage page = new TransferPage(budget.account(user().uid()), request.hasAfter())) {
+                backend.get().transfers().list(user(), request.getAfter(), transfer -> page.offer(describe(transfer)));
+                return page.reply();
+            }
+        });
     }
 
     @Override

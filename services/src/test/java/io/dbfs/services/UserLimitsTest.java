@@ -28,6 +28,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -104,7 +105,9 @@ final class UserLimitsTest extends GatewaySystem {
             transfers.begin(new ServiceUser(2000, 200, Set.of(200)), target);
             transfers.cancel(alice, first.id());
             transfers.begin(alice, target);
-            assertEquals(2, transfers.list(alice).size());
+            List<TransferState> listed = new ArrayList<>();
+            transfers.list(alice, "", listed::add);
+            assertEquals(2, listed.size());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.dbfs.cli.console;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import io.dbfs.cli.files.ListedChange;
@@ -46,11 +45,7 @@ final class FileQueries {
             case FILE -> describe(client.stat(path(arguments), false)).toString();
             case SEARCH -> search(client, arguments);
             case CHANGES -> changes(client, arguments);
-            case TRANSFERS -> {
-                JsonArray transfers = new JsonArray();
-                client.transfers().forEach(transfer -> transfers.add(JsonText.tree(ListedTransfer.of(transfer))));
-                yield transfers.toString();
-            }
+            case TRANSFERS -> transfers(client);
             default ->
                 throw new ConsoleRefusal(
                         Refused.FORBIDDEN, query.page().text() + " is available to administrators only");
@@ -118,6 +113,15 @@ final class FileQueries {
             return true;
         });
         return page("found", found, isCut.get());
+    }
+
+    private static String transfers(FilesClient client) {
+        JsonRows transfers = new JsonRows(Integer.MAX_VALUE, RESULT_BYTES_MAX);
+        client.transfers(transfer -> {
+            transfers.add(JsonText.tree(ListedTransfer.of(transfer)));
+            return !transfers.isFull();
+        });
+        return transfers.toJsonArray();
     }
 
     /** Those since a cursor, or in the last seconds; a page's cursor goes on after it. */

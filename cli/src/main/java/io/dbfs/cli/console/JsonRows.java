@@ -40,6 +40,10 @@ final class JsonRows {
         return rows.stream().collect(Collectors.joining(",", "{\"" + name + "\":[", "]," + members));
     }
 
+    String toJsonArray() {
+        return rows.stream().collect(Collectors.joining(",", "[", "]"));
+    }
+
     private static String ascii(String json) {
         StringBuilder escaped = new StringBuilder(json.length());
         for (int at = 0; at < json.length(); at++) {

@@ -8,6 +8,7 @@ import io.dbfs.files.Destination;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.ListPart;
 import io.dbfs.files.ListRequest;
+import io.dbfs.files.ListTransfersReply;
 import io.dbfs.files.ListTransfersRequest;
 import io.dbfs.files.MakeDirectoryRequest;
 import io.dbfs.files.MakeLinkRequest;
@@ -25,6 +26,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -215,8 +217,24 @@ public final class FilesClient implements AutoCloseable {
 
     /** The caller's transfers. */
     public List<Transfer> transfers() {
-        return gateways.call(stub -> stub.listTransfers(ListTransfersRequest.getDefaultInstance()))
-                .getTransfersList();
+        List<Transfer> all = new ArrayList<>();
+        transfers(all::add);
+        return List.copyOf(all);
+    }
+
+    /** Passes the caller's transfers to {@code consumer} until it returns false. */
+    public void transfers(Predicate<Transfer> consumer) {
+        ListTransfersRequest.Builder request = ListTransfersRequest.newBuilder().setAfter("");
+        ListTransfersReply page;
+        do {
+            page = gateways.call(stub -> stub.listTransfers(request.build()));
+            for (Transfer transfer : page.getTransfersList()) {
+                if (!consumer.test(transfer)) {
+                    return;
+                }
+                request.setAfter(transfer.getId());
+            }
+        } while (page.getMore());
     }
 
     /** Deletes a transfer with the bytes it has. */

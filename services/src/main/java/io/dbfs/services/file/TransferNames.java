@@ -10,12 +10,12 @@ import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.References;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
@@ -35,9 +35,14 @@ final class TransferNames {
 
     /** The last name of each transfer. */
     Collection<Name> all() {
-        Map<String, Name> last = new HashMap<>();
+        return after("");
+    }
+
+    /** Returns the last name of each transfer whose id is greater than {@code id}, in the order of the ids. */
+    Collection<Name> after(String id) {
+        NavigableMap<String, Name> last = new TreeMap<>();
         Listing.names(files.fileSystem(), InodeId.TRANSFERS).forEach(name -> last.merge(id(name), name, LAST));
-        return last.values();
+        return last.tailMap(id, false).values();
     }
 
     /** Returns the number of transfers whose files belong to a user. */

@@ -15,11 +15,10 @@ import io.dbfs.services.path.ServiceUser;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -220,13 +219,19 @@ public final class Transfers {
                 .build();
     }
 
-    /** The user's transfers; root's are all. */
-    public List<TransferState> list(ServiceUser user) {
-        List<TransferState> found = new ArrayList<>();
-        for (Name name : names.all()) {
+    /**
+     * Passes the user's transfers, or all of them for root, to {@code visitor} in the order of their ids, until it returns
+     * false.
+     *
+     * @param after the id after which the list starts; empty for the beginning
+     */
+    public void list(ServiceUser user, String after, Predicate<TransferState> visitor) {
+        for (Name name : names.after(after)) {
             Cancellation.check();
             try (References references = new References(fileSystem)) {
-                found.add(state(user, name.toString(), name, references));
+                if (!visitor.test(state(user, name.toString(), name, references))) {
+                    return;
+                }
             } catch (FsException e) {
                 // Another user's, or completed meanwhile.
                 if (e.errno() != Errno.ENOENT) {
@@ -234,7 +239,6 @@ public final class Transfers {
                 }
             }
         }
-        return found;
     }
 
     /** Deletes a transfer with its bytes; does nothing if there is none. */

@@ -2,6 +2,8 @@ package io.dbfs.services.file;
 
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
@@ -22,6 +24,9 @@ import java.util.Optional;
  * for the deepest levels. Not thread-safe.
  */
 final class TreeCursor {
+    /** The levels take about 2 MiB at this depth, and a path of the longest names still fits into a message. */
+    private static final int DEPTH_MAX = 4096;
+
     private static final int PAGE_ENTRIES = 1000;
     private static final int BUFFERED_LEVELS = 8;
 
@@ -52,8 +57,17 @@ final class TreeCursor {
         return child;
     }
 
-    /** Makes a subdirectory the current directory. */
+    /**
+     * Makes a subdirectory the current directory.
+     *
+     * @throws FsException ENAMETOOLONG if it is more than {@link #DEPTH_MAX} levels below the top
+     */
     void enter(Child directory) {
+        if (levels.size() > DEPTH_MAX) {
+            throw new FsException(
+                    Errno.ENAMETOOLONG,
+                    "the tree has more than " + DEPTH_MAX + " levels, which is the limit of a gateway; use a mount");
+        }
         if (levels.size() >= BUFFERED_LEVELS) {
             levels.get(levels.size() - BUFFERED_LEVELS).dropPage();
         }

@@ -22,7 +22,9 @@ import java.util.Set;
  * Used by one thread at a time.
  */
 public final class VisiblePaths {
-    private static final int REMEMBERED_MAX = 50_000;
+    /** With long names, this many directories take about 2 MiB, which the reservation of a call must cover. */
+    private static final int REMEMBERED_MAX = 5_000;
+
     private static final int ASKED_MAX = 1000;
     /** As PATH_MAX allows. */
     private static final int DEPTH_MAX = 2048;

@@ -3,6 +3,8 @@ package io.dbfs.services.watch;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.buffer.HeapBudget;
+import io.dbfs.common.buffer.HeapBudget.Reservation;
 import io.dbfs.common.changes.GroupLogs;
 import io.dbfs.files.FileChange;
 import io.dbfs.files.WatchReply;
@@ -14,9 +16,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +33,10 @@ public final class WatchCall {
     /** A reply ends at this size, and no change is larger. Clients accept 4 MiB by default. */
     private static final int REPLY_BYTES = 1 << 20;
 
+    /** The heap of a received change beyond its serialized size, with the place of its file. */
+    private static final int CHANGE_BYTES = 400;
+
+    private final HeapBudget.Account account;
     private final ServerCallStreamObserver<WatchReply> client;
     private final Executor threads;
     private final Function<RuntimeException, RuntimeException> failures;
@@ -51,6 +59,10 @@ public final class WatchCall {
     @GuardedBy("this")
     private final Deque<Received> arrived = new ArrayDeque<>();
 
+    /** The memory of the replies that have arrived and are not delivered yet. */
+    @GuardedBy("this")
+    private final Set<Reservation> reserved = new HashSet<>();
+
     /** Something has happened since the working thread looked. */
     @GuardedBy("this")
     private boolean signalled;
@@ -65,7 +77,7 @@ public final class WatchCall {
     @GuardedBy("this")
     private boolean ended;
 
-    private record Received(int group, FollowReply reply) {}
+    private record Received(int group, FollowReply reply, Reservation memory) {}
 
     /** A reply of a log that is being delivered. */
     private static final class Batch {
@@ -85,12 +97,14 @@ public final class WatchCall {
     }
 
     /**
+     * @param account pays for undelivered changes; if it cannot, the call ends and the client resumes it later
      * @param threads find paths, which blocks
      * @param failures maps a failure to that of the call
      */
     public WatchCall(
             ChangeLogs logs,
             WatchTarget target,
+            HeapBudget.Account account,
             ServerCallStreamObserver<WatchReply> client,
             Executor threads,
             Function<RuntimeException, RuntimeException> failures) {
@@ -98,6 +112,7 @@ public final class WatchCall {
         this.changes = new FileChanges(
                 tree, logs.namespace(), logs.caches().earlyWrites().newShare());
         this.uid = target.user().uid();
+        this.account = account;
         this.client = client;
         this.threads = threads;
         this.failures = failures;
@@ -117,10 +132,26 @@ public final class WatchCall {
     }
 
     private void receive(int group, FollowReply reply) {
-        synchronized (this) {
-            arrived.add(new Received(group, reply));
+        try {
+            keep(group, reply);
+            signal();
+        } catch (FsException e) {
+            fail(e);
         }
-        signal();
+    }
+
+    private synchronized void keep(int group, FollowReply reply) {
+        if (!ended) {
+            int bytes = reply.getSerializedSize() + CHANGE_BYTES * reply.getChangesCount();
+            Reservation memory = account.reserve(new HeapBudget.Use("batch of changes", bytes, Errno.EAGAIN));
+            reserved.add(memory);
+            arrived.add(new Received(group, reply, memory));
+        }
+    }
+
+    private synchronized void release(Received delivered) {
+        reserved.remove(delivered.memory);
+        delivered.memory.close();
     }
 
     private void tick() {
@@ -201,6 +232,7 @@ public final class WatchCall {
         boolean isComplete = next.done == next.received.reply.getChangesCount();
         batch = isComplete ? null : next;
         if (isComplete) {
+            release(next.received);
             logs.reached(group, next.received.reply);
             logs.proceed(group);
         } else {
@@ -282,6 +314,8 @@ public final class WatchCall {
     private void end() {
         synchronized (this) {
             ended = true;
+            reserved.forEach(Reservation::close);
+            reserved.clear();
         }
         logs.close();
         tree.close();
