@@ -31,8 +31,6 @@ against each of these dimensions:
 Writes the figures to docs/figures/scale.json, draws them beside it, and prints a table for docs/scalability.md. What is not measured keeps
 its older figures. A million files take some minutes to create. DBFS=LAUNCHER measures another build."""
 DIMENSIONS = ("files", "directory", "nodes", "clusters", "mounts")
-IDLE_SECONDS = 2
-IDLE_CPUS = 0.5
 
 
 def options(arguments):
@@ -93,7 +91,7 @@ def measure(dimension, values, quick):
                 missing, start = max(0, value - system.files()), time.monotonic()
                 operations.fill_system(system, missing)
                 fill = {"files": missing, "seconds": round(time.monotonic() - start)}
-                settle(system)
+                system.settle()
                 before = system.files()
             while dimension == "mounts" and len(system.mounts) < value:
                 system.add_mount()
@@ -108,18 +106,6 @@ def measure(dimension, values, quick):
     return measured
 
 
-def settle(system):
-    """Waits until indexing and compactions have ended."""
-    system.wait_for("the system to become idle", lambda: used_cpus(system) < IDLE_CPUS)
-
-
-def used_cpus(system):
-    """The processors that the system uses during the next seconds."""
-    cpu = system.cpu_seconds()
-    time.sleep(IDLE_SECONDS)
-    return round((system.cpu_seconds() - cpu) / IDLE_SECONDS, 3)
-
-
 def measure_point(system, size, quick):
     """Medians of several rounds in directories of this size (None: small ones), and the processors used while nothing happens."""
     count, rounds = (200, 2) if quick else (500, 5)
@@ -130,7 +116,7 @@ def measure_point(system, size, quick):
         name: {key: round(statistics.median(result[name][key] for result in results), 7) for key in ("seconds", "cpu_seconds")}
         for name in results[0]
     }
-    return {"operations": medians, "memory_mib": system.memory_mib(), "idle_cpus": used_cpus(system)}
+    return {"operations": medians, "memory_mib": system.memory_mib(), "idle_cpus": system.used_cpus()}
 
 
 def main():

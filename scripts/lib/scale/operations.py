@@ -9,6 +9,8 @@ import sys
 import time
 
 _FILLERS = 4
+# Filling a larger directory leaves background work behind.
+_SETTLED_DIRECTORY = 5_000
 _WRITE = b"w" * (64 << 10)
 _BLOCK_BYTES = 4 << 10
 _OVERWRITTEN_BYTES = 1 << 20
@@ -59,6 +61,8 @@ def measure(system, size, count):
     directories = [f"{base}/{number}" for number in range(2 * (count // share))]
     for directory in directories:
         fill_directory(writer / directory, size - share)
+    if size > _SETTLED_DIRECTORY:
+        system.settle()
     for mount in system.mounts[2:]:
         # Those that have the directories in their caches are notified of changes.
         for directory in directories:

@@ -12,6 +12,8 @@ import time
 
 START_SECONDS = 600
 STOP_SECONDS = 60
+IDLE_SECONDS = 2
+IDLE_CPUS = 0.5
 _TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 _PAGE_BYTES = os.sysconf("SC_PAGESIZE")
 _SERVICES = {"supernode": "supernode", "node": "disk1"}
@@ -110,6 +112,16 @@ class System:
     def cpu_seconds(self):
         """CPU time that all processes have used so far."""
         return sum(sum(map(int, stat_fields(process.pid)[11:13])) for process in self._processes.values()) / _TICKS_PER_SECOND
+
+    def used_cpus(self):
+        """The processors that the system uses during the next seconds."""
+        cpu = self.cpu_seconds()
+        time.sleep(IDLE_SECONDS)
+        return round((self.cpu_seconds() - cpu) / IDLE_SECONDS, 3)
+
+    def settle(self):
+        """Waits until indexing and compactions have ended."""
+        self.wait_for("the system to become idle", lambda: self.used_cpus() < IDLE_CPUS)
 
     def memory_mib(self):
         """Mean resident memory of the processes of each kind, in MiB."""
