@@ -15,6 +15,8 @@ final class JRaftProcess {
         setDefault("jraft.append.entries.threads.send", 2);
         setDefault("jraft.closure.threadpool.size.min", 2);
         setDefault("jraft.internal.closure.threadpool.size.min", 1);
+        // JRaft would keep up to 256 buffers of replicated entries for each thread, each of up to 4 MiB.
+        setDefault("jraft.max_collector_size_per_thread", 0);
         setDefault("com.google.protobuf.use_unsafe_pre22_gencode", true);
     }
 
