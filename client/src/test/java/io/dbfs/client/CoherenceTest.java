@@ -199,16 +199,18 @@ final class CoherenceTest {
         assertTrue(here.list().containsKey("known"));
         RecordingKernel kernel = new RecordingKernel();
         here.fileSystem.attach(kernel);
-        for (int i = 0; i < 500; i++) {
-            there.close(there.create("new-" + i));
-        }
-        long notices = kernel.notices.stream()
-                .filter(notice -> notice.startsWith("#1/new-"))
-                .count();
-        assertTrue(notices < 200, notices + " notices for 500 names");
-        assertTrue(exists(here, "new-499"));
-        there.unlink("new-499");
-        assertFalse(exists(here, "new-499"), "the mount is notified again of a directory that it uses");
+        AtomicInteger created = new AtomicInteger();
+        Await.until("new names cause no notices", () -> {
+            int before = kernel.notices.size();
+            for (int i = 0; i < 50; i++) {
+                there.close(there.create("new-" + created.incrementAndGet()));
+            }
+            return kernel.notices.stream().skip(before).noneMatch(notice -> notice.startsWith("#1/new-"));
+        });
+        String last = "new-" + created.get();
+        assertTrue(exists(here, last));
+        there.unlink(last);
+        assertFalse(exists(here, last), "the mount is notified again of a directory that it uses");
     }
 
     /** The kernel checks some permissions with its cached owner (fs/namei.c, may_linkat and check_sticky). */

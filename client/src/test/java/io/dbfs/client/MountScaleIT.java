@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Large workloads under the budget of the smallest default heap. */
 final class MountScaleIT {
     private static final long HEAP_BYTES = 160L << 20;
+    private static final int SERVER_BYTES_PER_LOCK = 400;
 
     private final HeapBudget budget = HeapBudget.forHeap(HEAP_BYTES);
     private TestSystem system;
@@ -54,7 +55,10 @@ final class MountScaleIT {
         open.forEach(mount::close);
 
         long freed = usedWhileOpen - usedHeap();
-        assertTrue(freed <= charged, freed + " bytes were freed, and " + charged + " were charged");
+        // The servers run in this JVM, and free their records of the locks as well.
+        assertTrue(
+                freed <= charged + (long) open.size() * SERVER_BYTES_PER_LOCK,
+                freed + " bytes were freed, and " + charged + " were charged");
         assertEquals(0, budget.reservedBytes() + budget.cachedBytes());
     }
 

@@ -138,8 +138,14 @@ final class UserLimitsTest extends GatewaySystem {
                 List.of("127.0.0.1:" + gateway.port()), ALICE, Duration.ofMinutes(1), GatewayConfig.MESSAGE_BYTES_MAX);
         closed.add(0, client);
         UploadSource source = offset -> new ByteArrayInputStream(bytes, (int) offset, bytes.length - (int) offset);
-        var file = destination("/f").setSha256(sha256(bytes)).build();
-        Callable<FileInfo> upload = () -> client.upload(source, file, copied -> {});
+        // An upload whose last reply is lost can confirm its result only if no other one has replaced its file.
+        AtomicInteger files = new AtomicInteger();
+        Callable<FileInfo> upload = () -> client.upload(
+                source,
+                destination("/f" + files.incrementAndGet())
+                        .setSha256(sha256(bytes))
+                        .build(),
+                copied -> {});
 
         for (Future<FileInfo> sent : threads.invokeAll(Collections.nCopies(10, upload))) {
             assertEquals(bytes.length, sent.get().getSize());

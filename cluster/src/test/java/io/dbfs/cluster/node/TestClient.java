@@ -2,6 +2,7 @@ package io.dbfs.cluster.node;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.bulk.BlockChecksums;
@@ -65,6 +66,9 @@ final class TestClient implements AutoCloseable {
     List<Integer> write(String leader, long inode, byte[] bytes, AllocateRequest wanted) {
         AllocateReply allocated = contents(leader).allocate(wanted);
         Refusals.check(allocated.getRefusal());
+        if (allocated.getPlacementsCount() == 0) {
+            throw new FsException(Errno.ENOSPC, "too few nodes have reported to the leader");
+        }
         Placement placement = allocated.getPlacements(0);
         ChunkWriteReply stored = upload(placement, bytes);
         Refusals.check(stored.getRefusal());
