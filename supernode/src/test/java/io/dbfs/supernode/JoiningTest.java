@@ -94,7 +94,7 @@ class JoiningTest {
             if (reply.getRefusal().getErrno() == 0) {
                 return;
             }
-            assertEquals(Errno.EOPNOTSUPP.code(), reply.getRefusal().getErrno(), () -> "refused otherwise");
+            assertEquals(Errno.EAGAIN.code(), reply.getRefusal().getErrno(), () -> "refused otherwise");
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         } while (System.nanoTime() < deadline);
         throw new AssertionError("no authority: " + reply);

@@ -113,6 +113,10 @@ public final class AuthorityFiles {
                 Credentials.allowsPlain(directory)));
     }
 
+    boolean hasFounded() {
+        return Files.exists(directory.resolve(AUTHORITY_KEY));
+    }
+
     /** The state has the authority now. */
     void deleteFounded() throws IOException {
         Files.deleteIfExists(directory.resolve(AUTHORITY_KEY));

@@ -32,6 +32,11 @@ public final class AuthorityKeys {
         return requireGroupKey().bytes();
     }
 
+    /** Whether this process has the files of an authority that it has yet to add to the state. */
+    boolean hasNewAuthority() {
+        return files.filter(AuthorityFiles::hasFounded).isPresent();
+    }
+
     private synchronized GroupKey requireGroupKey() {
         if (groupKey == null) {
             try {

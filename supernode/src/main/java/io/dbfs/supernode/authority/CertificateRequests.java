@@ -90,8 +90,8 @@ public final class CertificateRequests {
                                         + " does not exist or has expired")));
     }
 
-    private static Optional<CertificateRecord> find(SecurityReader security, long serial) {
-        SystemAuthority.require(security);
+    private Optional<CertificateRecord> find(SecurityReader security, long serial) {
+        authority.require(security);
         List<CertificateRecord> found = new ArrayList<>();
         security.identitiesAfter(ByteString.EMPTY, (key, identity) -> {
             identity.getCertificatesList().stream()
@@ -105,7 +105,7 @@ public final class CertificateRequests {
     /** One page of the certificates. */
     public CompletableFuture<ListCertificatesReply> list(ListCertificatesRequest request) {
         return authority.read(security -> {
-            SystemAuthority.require(security);
+            authority.require(security);
             ListCertificatesReply.Builder page = ListCertificatesReply.newBuilder();
             security.identitiesAfter(request.getAfter(), (key, identity) -> {
                 List<CertificateRecord> certificates = identity.getCertificatesList();

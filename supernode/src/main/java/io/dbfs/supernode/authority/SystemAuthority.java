@@ -1,5 +1,6 @@
 package io.dbfs.supernode.authority;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -7,6 +8,7 @@ import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.Sha256;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.proto.AddAuthorityCommand;
 import io.dbfs.proto.AllowPlainCommand;
@@ -100,14 +102,18 @@ public final class SystemAuthority {
 
     /** The authorities, the one that issues first. */
     public CompletableFuture<SecurityRecord> authorities() {
-        return read(SystemAuthority::require);
+        return read(this::require);
     }
 
-    /** The authorities of a state; EOPNOTSUPP. */
-    static SecurityRecord require(SecurityReader security) {
+    /** The authorities of a state; EOPNOTSUPP, or EAGAIN while the first one has not been committed yet. */
+    @CanIgnoreReturnValue
+    SecurityRecord require(SecurityReader security) {
         return security.authorities()
-                .orElseThrow(() -> new FsException(
-                        Errno.EOPNOTSUPP, "this system runs without security: it has no CA to issue certificates"));
+                .orElseThrow(() -> keys.hasNewAuthority() && namespace.featureLevel() >= FeatureLevel.LOCAL_DECISIONS
+                        ? new FsException(Errno.EAGAIN, "the CA of this system is being set up")
+                        : new FsException(
+                                Errno.EOPNOTSUPP,
+                                "this system runs without security: it has no CA to issue certificates"));
     }
 
     /** Whom to trust now. */

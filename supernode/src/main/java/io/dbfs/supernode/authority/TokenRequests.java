@@ -133,7 +133,7 @@ public final class TokenRequests {
     /** All that have not expired. */
     public CompletableFuture<List<TokenInfo>> list() {
         return authority.read(security -> {
-            SystemAuthority.require(security);
+            authority.require(security);
             return security.tokens().stream()
                     .filter(token -> token.getExpires() > authority.now())
                     .map(TokenRequests::describe)

@@ -71,7 +71,7 @@ public final class UserRequests {
     /** One page of the users; none if the caller has them all. */
     public CompletableFuture<ListUsersReply> list(ListUsersRequest request) {
         return authority.read(security -> {
-            SystemAuthority.require(security);
+            authority.require(security);
             return page(security, request);
         });
     }

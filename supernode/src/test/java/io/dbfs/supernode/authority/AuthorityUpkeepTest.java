@@ -2,11 +2,13 @@ package io.dbfs.supernode.authority;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Caller;
+import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.capability.CapabilityKey;
 import io.dbfs.common.capability.CapabilityKeys;
@@ -102,6 +104,17 @@ class AuthorityUpkeepTest {
                         ByteString.copyFrom(
                                 CertificateAuthority.newKeys().getPublic().getEncoded()))
                 .join();
+    }
+
+    @Test
+    void callsAreToldToRetryUntilTheAuthorityIsInTheState() throws IOException {
+        found();
+
+        CompletionException failure = assertThrows(CompletionException.class, this::certificates);
+
+        assertEquals(
+                Errno.EAGAIN,
+                assertInstanceOf(FsException.class, failure.getCause()).errno());
     }
 
     @Test
