@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,9 @@ public final class ProvisionalCertificate {
     private final InstantSource clock;
     private String lastProblem = "";
 
+    /** Whether this replica started without the CA, and has not been asked to store it since. */
+    private boolean awaitsAuthority;
+
     /** @param directory contains the credentials that {@code security} uses */
     public ProvisionalCertificate(
             Namespace namespace, AuthorityKeys keys, Path directory, TransportSecurity security, InstantSource clock) {
@@ -45,10 +49,15 @@ public final class ProvisionalCertificate {
         this.directory = directory;
         this.security = security;
         this.clock = clock;
+        this.awaitsAuthority = !hasAuthority();
     }
 
     /** Called about once a second. */
     public void tick() {
+        if (awaitsAuthority && hasAuthority()) {
+            awaitsAuthority = false;
+            storeAuthority();
+        }
         if (security.certificate().filter(this::isNeededFor).isEmpty()) {
             return;
         }
@@ -66,6 +75,24 @@ public final class ProvisionalCertificate {
                 LOG.warn("the certificate in {} is not valid and cannot be extended: {}", directory, e.getMessage());
             }
         }
+    }
+
+    private boolean hasAuthority() {
+        try {
+            return namespace.readHere(names -> names.security().authorities()).isPresent();
+        } catch (NotLeaderException closed) {
+            // The replica is being opened again.
+            return false;
+        }
+    }
+
+    /** Without a leader, a restarted replica has only the state of its last snapshot, and a new one has none for a minute. */
+    private void storeAuthority() {
+        CompletableFuture<Void> unused = namespace.snapshot().whenComplete((done, failure) -> {
+            if (failure != null) {
+                LOG.info("the CA will be stored with the next regular Raft snapshot: {}", failure.toString());
+            }
+        });
     }
 
     private boolean isNeededFor(X509Certificate own) {

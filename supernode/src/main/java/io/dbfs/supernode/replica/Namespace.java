@@ -372,6 +372,11 @@ public final class Namespace {
         }
     }
 
+    /** Takes a Raft snapshot of this replica. */
+    public CompletableFuture<Void> snapshot() {
+        return group.snapshot();
+    }
+
     /** The Raft term, as this process knows it. */
     public long term() {
         return group.leadership().term();
