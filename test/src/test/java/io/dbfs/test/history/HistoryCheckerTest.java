@@ -160,6 +160,13 @@ final class HistoryCheckerTest {
     }
 
     @Test
+    void aFileThatWasMadeAtAnUnknownPlaceInTheLogMayHaveTheInodeThatWasReturned() {
+        call("p2", 0, 1, new Missing(), "7", CallKind.CREATE, "/a");
+        read(2, 1, "7", CallKind.LOOKUP, "/a");
+        assertRight();
+    }
+
+    @Test
     void aFileThatWasMadeWithoutAnAnswerHasOneInode() {
         call("p2", 0, 1, new Missing(), "", CallKind.CREATE, "/a");
         call("p3", 0, 1, new Missing(), "", CallKind.RENAME, "/a", "/b");

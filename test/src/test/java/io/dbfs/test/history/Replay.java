@@ -39,8 +39,11 @@ final class Replay {
                                 && call.kind().changes()))
                 .collect(Collectors.groupingBy(order::firstGap));
         this.strayInodes = results(calls, CallKind.LOOKUP);
-        strayInodes.removeAll(results(calls, CallKind.CREATE));
-        strayInodes.removeAll(results(calls, CallKind.MAKE));
+        // A call without a place in the log may have returned its inode all the same.
+        List<RecordedCall> answered =
+                calls.stream().filter(RecordedCall::isAnswered).toList();
+        strayInodes.removeAll(results(answered, CallKind.CREATE));
+        strayInodes.removeAll(results(answered, CallKind.MAKE));
     }
 
     private static Set<String> results(Collection<RecordedCall> calls, CallKind kind) {

@@ -75,7 +75,7 @@ public final class PrometheusServer implements AutoCloseable {
                 .replace("targets:\n", list)
                 .replaceAll("_interval: \\d+s", "_interval: 1s")
                 .replaceAll("(?m)^    # ((?:  )?\\w+:)", "    $1")
-                .replaceAll("/etc/prometheus/dbfs", Matcher.quoteReplacement(certificate.toString()));
+                .replaceAll("/etc/dbfs/security/client", Matcher.quoteReplacement(certificate.toString()));
     }
 
     /** Waits until an expression has this value. */
