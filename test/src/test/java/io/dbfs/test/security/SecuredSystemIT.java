@@ -78,8 +78,8 @@ final class SecuredSystemIT {
         String node = system.status().getClusters(0).getNodes(0).getName();
         DbfsCommand.Result loss = system.dbfs("whatif", "--lose", node);
         assertTrue(loss.out().contains("no file is lost"), () -> loss.out() + loss.err());
-        DbfsCommand.Result backup = DbfsCommand.runSecured(
-                security, "backup", "create", directory.resolve("backup").toString());
+        DbfsCommand.Result backup =
+                system.dbfs("backup", "create", directory.resolve("backup").toString());
         assertEquals(0, backup.status(), backup::err);
         String scrubbed = scrub("/three");
         assertTrue(scrubbed.contains(node + ": ") && scrubbed.contains(" intact\n"), scrubbed);
