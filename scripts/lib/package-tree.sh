@@ -2,11 +2,14 @@
 # shellcheck shell=bash
 
 # lay_out_package TREE: fills an empty directory with what the build in $build has on an installed system. For tests of upgrades, that may be
-# of an earlier release, with its units in $units and its mount helper in $mount_helper.
+# of an earlier release, with its units in $units and its scripts in $release_scripts.
 lay_out_package() {
   local unit example
   lay_out_program "$1/usr/share/dbfs"
-  [[ -z ${mount_helper:-} ]] || cp "$mount_helper" "$1/usr/share/dbfs/scripts/mount.dbfs"
+  if [[ -n ${release_scripts:-} ]]; then
+    cp "$release_scripts"/{dbfs,mount.dbfs} "$1/usr/share/dbfs/scripts/"
+    cp "$release_scripts"/lib/{packages,jvm}.sh "$1/usr/share/dbfs/scripts/lib/"
+  fi
   chmod -R u=rwX,go=rX "$1"
   # An empty directory that belongs to the package, for class archives.
   mkdir -p "$1"/{etc/dbfs,usr/{bin,sbin,lib/systemd/system},usr/share/{man/man1,man/man8,doc/dbfs},var/cache/dbfs}

@@ -32,6 +32,6 @@ make_previous_deb() (
   home=$root/target/releases/$previous_release
   build=$(readlink -f "$home/target/dbfs/current")
   units=$home/systemd
-  mount_helper=$home/scripts/mount.dbfs
+  release_scripts=$home/scripts
   make_deb "$previous_release" "$1"
 )
