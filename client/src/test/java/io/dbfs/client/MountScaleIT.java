@@ -1,12 +1,13 @@
 package io.dbfs.client;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
+import io.dbfs.common.Caller;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.FileSystem;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,6 +50,7 @@ final class MountScaleIT {
                     .join();
             open.add(fd);
         }
+        mount.fileSystem.sync(Caller.ROOT);
         long charged = budget.reservedBytes() + budget.cachedBytes();
         long usedWhileOpen = usedHeap();
 
@@ -59,7 +61,7 @@ final class MountScaleIT {
         assertTrue(
                 freed <= charged + (long) open.size() * SERVER_BYTES_PER_LOCK,
                 freed + " bytes were freed, and " + charged + " were charged");
-        assertEquals(0, budget.reservedBytes() + budget.cachedBytes());
+        Await.until("nothing is charged", () -> budget.reservedBytes() + budget.cachedBytes() == 0);
     }
 
     @Test
