@@ -135,6 +135,7 @@ final class AgingIT {
         for (String role : List.of("supernode", "node", "gateway", "mount", "admin")) {
             b.dbfs("cert", "revoke", role + "/a");
         }
+        b.dbfs("health", "forget", "a");
         HostNetwork.awaitNodes(b, 3);
         system.verify("the first host is replaced");
         system.runTimer(system.laptop);
