@@ -9,6 +9,7 @@ import io.dbfs.fuse.libfuse.Unmounter;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -158,6 +159,9 @@ public final class MountPoints {
         }
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
             return !entries.iterator().hasNext();
+        } catch (AccessDeniedException e) {
+            throw new MountException(
+                    "mount point " + directory + " cannot be read by this user; use another directory, or sudo", e);
         } catch (IOException e) {
             throw new MountException("mount point " + directory + " cannot be read: " + e.getMessage(), e);
         }
