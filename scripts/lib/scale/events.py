@@ -34,7 +34,7 @@ def _back_up(system: System) -> None:
 
 
 def _crash_leader(system: System, role: str) -> dict[str, float]:
-    """Returns the time until a new file is synced again, and the time until the restarted process is a running member."""
+    """Returns the time until a new file is synced again, and the time until the restarted process runs."""
     members = system.members(role)
     host = next(host for host in system.hosts(role) if members.get(system.address(role, host)) == "leader")
     address = system.address(role, host)

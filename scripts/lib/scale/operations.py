@@ -91,7 +91,7 @@ def _timed(system, operation):
     return {"seconds": (time.monotonic() - start) / done, "cpu_seconds": (system.cpu_seconds() - cpu) / done}
 
 
-def _sync(directory):
+def _sync(directory: os.PathLike[str]) -> None:
     descriptor = os.open(directory, os.O_RDONLY)
     try:
         os.fsync(descriptor)

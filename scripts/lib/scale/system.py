@@ -9,6 +9,7 @@ import re
 import socket
 import subprocess
 import time
+from collections.abc import Callable
 
 START_SECONDS = 600
 STOP_SECONDS = 60
@@ -53,7 +54,7 @@ class System:
         self._launch(("mount", mount.name), "mount", ",".join(self.supernodes), str(mount), "-o", f"security={self.security}")
         self.wait_for(f"{mount} to be usable", lambda: os.path.ismount(mount) and is_writable(mount))
 
-    def add_host(self, roles, cluster=None, founds=False):
+    def add_host(self, roles: list[str], cluster: str | None = None, founds: bool = False) -> str:
         """Configures a host and starts its servers. Returns its name."""
         host = f"host{len(self._ports)}"
         port = self._ports[host] = free_port()
@@ -75,36 +76,36 @@ class System:
             self.wait_for("the supernode", lambda: self.members("supernode"))
         return host
 
-    def address(self, role, host):
+    def address(self, role: str, host: str) -> str:
         """The API address of a server."""
         return f"127.0.0.1:{self._ports[host] + (100 if role == 'node' else 0)}"
 
-    def data(self, role, host):
+    def data(self, role: str, host: str) -> pathlib.Path:
         """The data directory of a server."""
         return self.home / host / "data" / _SERVICES[role]
 
-    def start(self, role, host):
+    def start(self, role: str, host: str) -> None:
         """Starts a server without waiting for it."""
         self._launch((role, host), role, "-c", str(self._configuration(role, host)))
 
-    def kill(self, role, host):
+    def kill(self, role: str, host: str) -> None:
         """Ends a server as a crash does."""
         process = self._processes.pop((role, host))
         process.kill()
         process.wait()
 
-    def hosts(self, role):
+    def hosts(self, role: str) -> list[str]:
         """The hosts on which a server of this role runs."""
         return [host for kind, host in self._processes if kind == role]
 
-    def admin(self, *arguments):
+    def admin(self, *arguments: str) -> bytes | None:
         """Runs a command as the administrator. Returns its output, or None if it failed."""
         command = [self._launcher, *arguments, "--supernodes", ",".join(self.supernodes)]
         with open(self.home / "admin.log", "ab") as log:
             done = subprocess.run(command, stdout=subprocess.PIPE, stderr=log, env={**os.environ, "DBFS_SECURITY": str(self.security)}, check=False)
         return None if done.returncode else done.stdout
 
-    def members(self, role):
+    def members(self, role: str) -> dict[str, str]:
         """The Raft role of each running server of this role, by address."""
         listed = [json.loads(line) for line in (self.admin(role, "list", "--json") or b"").splitlines()]
         return {each["address"]: each["role"] for each in listed if each["state"] in ("running", "healthy")}
@@ -113,13 +114,13 @@ class System:
         """CPU time that all processes have used so far."""
         return sum(sum(map(int, stat_fields(process.pid)[11:13])) for process in self._processes.values()) / _TICKS_PER_SECOND
 
-    def used_cpus(self):
+    def used_cpus(self) -> float:
         """The processors that the system uses during the next seconds."""
         cpu = self.cpu_seconds()
         time.sleep(IDLE_SECONDS)
         return round((self.cpu_seconds() - cpu) / IDLE_SECONDS, 3)
 
-    def settle(self):
+    def settle(self) -> None:
         """Waits until indexing and compactions have ended."""
         self.wait_for("the system to become idle", lambda: self.used_cpus() < IDLE_CPUS)
 
@@ -159,7 +160,7 @@ class System:
         for _ in range(2):
             self.add_mount()
 
-    def _configuration(self, role, host):
+    def _configuration(self, role: str, host: str) -> pathlib.Path:
         return self.home / host / "etc" / f"{_SERVICES[role]}.yaml"
 
     def _launch(self, name, *arguments):
@@ -167,10 +168,10 @@ class System:
             # The launcher becomes the daemon, so this is its pid.
             self._processes[name] = subprocess.Popen([self._launcher, *arguments], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
-    def _log(self, name):
+    def _log(self, name: tuple[str, str]) -> pathlib.Path:
         return self.home / f"{'-'.join(name)}.log"
 
-    def wait_for(self, what, condition):
+    def wait_for(self, what: str, condition: Callable[[], object]) -> None:
         """Fails if a process ends, or if the condition is not met in time."""
         end = time.monotonic() + START_SECONDS
         while not condition():
@@ -185,7 +186,7 @@ class System:
         return (self._log(name).read_text().splitlines() or ["no output"])[-1]
 
 
-def sorted_by_role(processes):
+def sorted_by_role(processes: dict[tuple[str, str], subprocess.Popen[bytes]]) -> list[subprocess.Popen[bytes]]:
     """Supernode processes first, and mounts last."""
     return [process for role in ("supernode", "node", "mount") for (kind, _), process in processes.items() if kind == role]
 
@@ -203,7 +204,7 @@ def is_writable(mount):
     return False
 
 
-def free_port():
+def free_port() -> int:
     """A port for a host, which also uses the next one and the two that are 100 higher. They are below those that the kernel gives to
     outgoing connections, which could take one before a server starts."""
     for port in random.sample(range(12_000, 31_000, 200), 95):
