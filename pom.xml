@@ -18,12 +18,12 @@
   <modules>
     <module>proto</module>
     <module>testing</module>
-    <module>common</module>
-    <module>native</module>
-    <module>machine</module>
-    <module>raft</module>
-    <module>names</module>
-    <module>search</module>
+    <module>lib/common</module>
+    <module>lib/native</module>
+    <module>lib/machine</module>
+    <module>lib/raft</module>
+    <module>lib/names</module>
+    <module>lib/search</module>
     <module>supernode</module>
     <module>cluster</module>
     <module>fuse-mount</module>

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from xml.etree import ElementTree
 
+REPORTS = "*/target/*-reports/TEST-*.xml"
 SLOWEST_CLASSES = 10
 ASSUMPTION_PREFIXES = ("org.opentest4j.TestAbortedException", "Assumption failed")
 
@@ -34,11 +35,11 @@ def skip_reason(skipped: ElementTree.Element) -> str:
 
 
 def read_cases() -> Iterator[Case]:
-    for report in sorted(Path().glob("*/target/*-reports/TEST-*.xml")):
+    for report in sorted(report for parent in (".", "lib", "sdk") for report in Path(parent).glob(REPORTS)):
         for case in ElementTree.parse(report).iter("testcase"):
             skipped = case.find("skipped")
             yield Case(
-                module=report.parts[0],
+                module=str(report.parents[2]),
                 class_name=case.get("classname", "").partition("[")[0],
                 name=case.get("name", ""),
                 seconds=float(case.get("time", "0").replace(",", "")),

@@ -5,7 +5,7 @@ export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b GIT_COMMITTER_NAME=a GIT_COMMITTER
 clean() { [[ -z $(git -C "$1" status --porcelain) ]]; }
 
 git init -q -b main repo
-cp -r "$ROOT/common/src" "$ROOT/raft/src" repo/
+cp -r "$ROOT/lib/common/src" "$ROOT/lib/raft/src" repo/
 git -C repo add .
 git -C repo commit -qm first
 for i in $(seq 1 20); do

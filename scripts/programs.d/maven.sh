@@ -3,17 +3,16 @@
 # heavy: yes
 mkdir tree
 cp -r "$ROOT/pom.xml" "$ROOT/.mvn" tree/
-for module in proto testing common; do
-  mkdir tree/$module
+for module in proto testing lib/common; do
+  mkdir -p tree/$module
   cp -r "$ROOT/$module/pom.xml" "$ROOT/$module/src" tree/$module/
 done
 cd tree
 build() { mvn -o -q -B -f build.xml -Dmaven.test.skip=true -Djacoco.skip=true -Dspotless.check.skip=true "$@"; }
 sed '/<module>/ { /proto\|testing\|common/! d }' pom.xml >build.xml
-sed -i 's|<relativePath>.*</relativePath>||' */pom.xml
 build package
-unzip -tq common/target/dbfs-common-*.jar
+unzip -tq lib/common/target/dbfs-common-*.jar
 build clean
-[[ ! -e common/target && ! -e proto/target ]]
+[[ ! -e lib/common/target && ! -e proto/target ]]
 build package
-unzip -tq common/target/dbfs-common-*.jar
+unzip -tq lib/common/target/dbfs-common-*.jar

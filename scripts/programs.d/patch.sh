@@ -1,6 +1,6 @@
 # diff and patch: applied, with backups, in reverse, rejected.
 # deadline: 300
-cp -r "$ROOT/common/src" old
+cp -r "$ROOT/lib/common/src" old
 cp -r old new
 find new -name '*.java' | sed -n 1,30p | xargs sed -i -e 's/final/FINAL/' -e '$ a // end'
 rm "$(find new -name '*.java' | sed -n '$p')"

@@ -1,7 +1,7 @@
 # Ten concurrent find and grep -r over a source tree, while files are created and removed in it.
 # deadline: 360
 mkdir tree
-cp -r "$ROOT"/{common,raft,supernode,cluster,daemon}/src tree/ 2>/dev/null || cp -r "$ROOT"/*/src tree/
+cp -r "$ROOT"/{lib/common,lib/raft,supernode,cluster,daemon}/src tree/ 2>/dev/null || cp -r "$ROOT"/*/src tree/
 for module in common raft supernode cluster daemon; do cp -r "$ROOT/$module/src" "tree/$module"; done
 expected=$(cd tree && find . -type f | LC_ALL=C sort | sha256sum)
 matches=$(grep -r -c 'final class' tree | LC_ALL=C sort | sha256sum)

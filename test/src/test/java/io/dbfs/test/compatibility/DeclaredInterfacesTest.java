@@ -41,7 +41,7 @@ final class DeclaredInterfacesTest {
         // The distribution's interpreter is the one that has the gRPC packages.
         Shell.run(
                 Path.of("").toAbsolutePath(),
-                "PYTHONPATH=../clients/python DBFS_STUBS='" + scratch.resolve("stubs") + "' /usr/bin/python3 -B"
+                "PYTHONPATH=../sdk/python DBFS_STUBS='" + scratch.resolve("stubs") + "' /usr/bin/python3 -B"
                         + " src/test/resources/compatibility/describe_python_client.py >'" + facts + "'");
         GoldenFile.named("python-client").check(Facts.parse(Files.readAllLines(facts)));
     }

@@ -188,7 +188,7 @@ final class SecuredUsersIT {
     void aPythonProgramShowsAToken() throws IOException {
         user("add", "erin", "--uid", "1004", "--gid", "1004");
         Path token = Files.writeString(directory.resolve("token"), user("token", "erin"));
-        Path client = Path.of("../clients/python").toAbsolutePath().normalize();
+        Path client = Path.of("../sdk/python").toAbsolutePath().normalize();
         Path authority = security.of(Role.ADMIN).resolve(Credentials.AUTHORITIES_FILE);
         Files.writeString(directory.resolve("program.py"), """
                 from dbfs_files import Client
