@@ -19,6 +19,7 @@
     <module>proto</module>
     <module>testing</module>
     <module>lib/common</module>
+    <module>lib/rpc</module>
     <module>lib/native</module>
     <module>lib/machine</module>
     <module>lib/raft</module>
@@ -72,6 +73,7 @@
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-proto</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-raft</artifactId><version>${project.version}</version></dependency>

@@ -12,7 +12,7 @@
     <test.forks>3</test.forks>
   </properties>
   <dependencies>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-names</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>

@@ -8,7 +8,7 @@
   <name>DBFS console</name>
   <description>The web console: HTTP, logins and pages.</description>
   <dependencies>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>

@@ -9,6 +9,7 @@
   <description>Replicates state machines: JRaft, RocksDB, the log, snapshots.</description>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
     <dependency><groupId>com.alipay.sofa</groupId><artifactId>jraft-core</artifactId></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>

@@ -9,6 +9,7 @@
   <description>The index that finds files by name, owner, size, time and tags.</description>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-names</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>

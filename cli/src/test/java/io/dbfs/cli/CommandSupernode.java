@@ -1,7 +1,7 @@
 package io.dbfs.cli;
 
-import io.dbfs.common.rpc.Channels;
 import io.dbfs.proto.SessionsGrpc;
+import io.dbfs.rpc.Channels;
 import io.dbfs.supernode.SupernodeServer;
 import io.grpc.Channel;
 import java.util.ArrayList;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
-import io.dbfs.common.rpc.RpcServer;
 import io.dbfs.daemon.process.ExitCode;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileType;
@@ -14,6 +13,7 @@ import io.dbfs.files.SearchOrder;
 import io.dbfs.files.SearchReply;
 import io.dbfs.files.SearchRequest;
 import io.dbfs.files.SearchedTag;
+import io.dbfs.rpc.RpcServer;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.dbfs.cli.system.Replicas;
 import io.dbfs.cli.system.StatusJson;
 import io.dbfs.cli.system.StatusMerge;
 import io.dbfs.cli.system.StatusText;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;

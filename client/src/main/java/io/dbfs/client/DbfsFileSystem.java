@@ -57,7 +57,7 @@ import io.dbfs.common.fs.KernelCache;
 import io.dbfs.common.fs.OwnerIndex;
 import io.dbfs.common.fs.RequestOrder;
 import io.dbfs.common.metrics.Metrics;
-import io.dbfs.common.rpc.Channels;
+import io.dbfs.rpc.Channels;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.dbfs.client;
 import io.dbfs.client.attributes.InodeCache;
 import io.dbfs.client.handle.OpenFiles;
 import io.dbfs.client.lease.MountCaches;
+import io.dbfs.client.model.Identity;
 import io.dbfs.client.operations.RemoteInvalidations;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.Identity;
 import java.util.OptionalLong;
 
 /** The caches of a {@link DbfsFileSystem}, as directory leases see them. */

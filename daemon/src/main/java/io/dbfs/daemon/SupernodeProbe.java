@@ -1,11 +1,11 @@
 package io.dbfs.daemon;
 
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.SupernodeContact;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.GetRoutesReply;
 import io.dbfs.proto.GetRoutesRequest;
 import io.dbfs.proto.RegistryGrpc;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.SupernodeContact;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -2,7 +2,7 @@ package io.dbfs.services;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.rpc.RecheckedStream;
+import io.dbfs.rpc.RecheckedStream;
 import io.dbfs.services.file.StreamAccess;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;

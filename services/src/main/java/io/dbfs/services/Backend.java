@@ -1,7 +1,7 @@
 package io.dbfs.services;
 
 import io.dbfs.common.fs.FileSystem;
-import io.dbfs.common.rpc.Channels;
+import io.dbfs.rpc.Channels;
 import io.dbfs.services.file.DownloadCache;
 import io.dbfs.services.file.FileStore;
 import io.dbfs.services.file.Removal;

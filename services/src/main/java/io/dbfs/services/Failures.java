@@ -2,7 +2,7 @@ package io.dbfs.services;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.rpc.Overload;
+import io.dbfs.rpc.Overload;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

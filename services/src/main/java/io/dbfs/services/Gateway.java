@@ -1,8 +1,8 @@
 package io.dbfs.services;
 
 import io.dbfs.common.metrics.Metrics;
-import io.dbfs.common.rpc.RefusedCalls;
-import io.dbfs.common.rpc.RpcServer;
+import io.dbfs.rpc.RefusedCalls;
+import io.dbfs.rpc.RpcServer;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;

@@ -3,11 +3,11 @@ package io.dbfs.services;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.rpc.RpcServer;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FilesGrpc;
 import io.dbfs.files.SearchReply;
 import io.dbfs.files.SearchRequest;
+import io.dbfs.rpc.RpcServer;
 import io.dbfs.services.client.FilesClient;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;

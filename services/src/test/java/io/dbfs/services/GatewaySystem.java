@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.cluster.node.MemoryCluster;
-import io.dbfs.common.rpc.RefusedCalls;
 import io.dbfs.files.DeleteRequest;
 import io.dbfs.files.Destination;
 import io.dbfs.files.DownloadMessage;
@@ -22,6 +21,7 @@ import io.dbfs.files.TransferRequest;
 import io.dbfs.files.UpdateRequest;
 import io.dbfs.files.UploadHeader;
 import io.dbfs.files.UploadMessage;
+import io.dbfs.rpc.RefusedCalls;
 import io.dbfs.services.file.Digests;
 import io.dbfs.supernode.SupernodeServer;
 import io.grpc.ManagedChannel;

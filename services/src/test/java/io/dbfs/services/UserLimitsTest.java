@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.rpc.Overload;
-import io.dbfs.common.rpc.RpcServer;
 import io.dbfs.files.DownloadRequest;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FilesGrpc;
@@ -14,6 +12,8 @@ import io.dbfs.files.StatRequest;
 import io.dbfs.files.TagChange;
 import io.dbfs.files.UpdateRequest;
 import io.dbfs.files.WriteRange;
+import io.dbfs.rpc.Overload;
+import io.dbfs.rpc.RpcServer;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.client.UploadSource;
 import io.dbfs.services.file.Listing;

@@ -1,8 +1,8 @@
 package io.dbfs.supernode;
 
-import io.dbfs.common.audit.AuditLog;
-import io.dbfs.common.process.ProcessProbe;
 import io.dbfs.proto.SupernodeStatus;
+import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.rpc.process.ProcessProbe;
 import io.dbfs.supernode.backup.BackupWorker;
 import java.util.Optional;
 

@@ -1,7 +1,5 @@
 package io.dbfs.supernode;
 
-import io.dbfs.common.audit.AuditLog;
-import io.dbfs.common.audit.AuditedCalls;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.AddSupernodeReply;
 import io.dbfs.proto.AddSupernodeRequest;
@@ -21,6 +19,8 @@ import io.dbfs.proto.RemoveSupernodeRequest;
 import io.dbfs.proto.SessionsGrpc;
 import io.dbfs.proto.SetPolicyReply;
 import io.dbfs.proto.StrayReply;
+import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.rpc.audit.AuditedCalls;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.authority.AuthorityKeys;
 import io.dbfs.supernode.authority.AuthorityUpkeep;

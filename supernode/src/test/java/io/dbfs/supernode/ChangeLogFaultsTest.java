@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.changes.LogFollower;
-import io.dbfs.common.rpc.Channels;
 import io.dbfs.proto.Change;
 import io.dbfs.proto.ChangeKind;
 import io.dbfs.proto.ChangeLogGrpc;
 import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.FollowReply;
 import io.dbfs.proto.FollowRequest;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.changes.LogFollower;
 import io.dbfs.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
-import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.PeerIdentity;
@@ -30,6 +29,7 @@ import io.dbfs.proto.RevokeTokenRequest;
 import io.dbfs.proto.RotateAuthorityRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.proto.SecurityGrpc.SecurityBlockingStub;
+import io.dbfs.rpc.Channels;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.authority.CertificateAuthority;
 import java.io.ByteArrayInputStream;

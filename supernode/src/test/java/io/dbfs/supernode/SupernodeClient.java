@@ -2,7 +2,6 @@ package io.dbfs.supernode;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
-import io.dbfs.common.rpc.Channels;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.GetStatusRequest;
@@ -25,6 +24,7 @@ import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.RegistryGrpc.RegistryBlockingStub;
 import io.dbfs.proto.SessionsGrpc;
 import io.dbfs.proto.UnlinkOperation;
+import io.dbfs.rpc.Channels;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;

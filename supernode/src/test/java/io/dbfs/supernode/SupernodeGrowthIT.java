@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.Errno;
-import io.dbfs.common.rpc.Channels;
 import io.dbfs.proto.AddSupernodeReply;
 import io.dbfs.proto.AddSupernodeRequest;
 import io.dbfs.proto.GetStatusReply;
@@ -15,6 +14,7 @@ import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.RemoveSupernodeReply;
 import io.dbfs.proto.RemoveSupernodeRequest;
 import io.dbfs.proto.SupernodeStatus;
+import io.dbfs.rpc.Channels;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.dbfs.cli.console;
 
-import io.dbfs.common.audit.AuditLog;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.console.ConsoleAccount;
 import io.dbfs.console.FilePart;
 import io.dbfs.console.PageOrder;
 import io.dbfs.console.PageQuery;
+import io.dbfs.rpc.audit.AuditLog;
 import java.util.List;
 import java.util.stream.Collectors;
 

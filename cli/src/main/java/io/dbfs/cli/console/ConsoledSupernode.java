@@ -2,11 +2,11 @@ package io.dbfs.cli.console;
 
 import io.dbfs.cli.local.Servers;
 import io.dbfs.cli.local.SupernodeSettings;
-import io.dbfs.common.audit.AuditLog;
 import io.dbfs.common.config.Settings;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.console.ConsoleServer;
+import io.dbfs.rpc.audit.AuditLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.dbfs.cli.console;
 import com.google.gson.JsonObject;
 import io.dbfs.cli.system.StatusJson;
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.GetStatusReply;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.dbfs.cli.doctor;
 
 import io.dbfs.common.config.Quantities;
-import io.dbfs.common.host.DiskSpace;
+import io.dbfs.rpc.host.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package io.dbfs.cli.doctor;
 
-import io.dbfs.common.rpc.HostPort;
+import io.dbfs.rpc.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

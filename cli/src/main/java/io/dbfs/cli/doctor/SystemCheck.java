@@ -2,7 +2,7 @@ package io.dbfs.cli.doctor;
 
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.common.Version;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.DescribeReply;
 import io.dbfs.proto.DescribeRequest;

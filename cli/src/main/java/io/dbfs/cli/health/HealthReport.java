@@ -6,7 +6,7 @@ import io.dbfs.cli.system.Replicas;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.ExitCode;
 import io.dbfs.proto.GetFindingsReply;

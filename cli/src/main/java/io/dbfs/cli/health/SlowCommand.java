@@ -4,7 +4,7 @@ import io.dbfs.cli.paths.PathOptions;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemQuery;
 import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.GetSlowOperationsReply;
 import io.dbfs.proto.GetSlowOperationsRequest;
 import io.dbfs.proto.GetStatusReply;

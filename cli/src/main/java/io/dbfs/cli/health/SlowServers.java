@@ -1,7 +1,6 @@
 package io.dbfs.cli.health;
 
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.common.rpc.HostPort;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ListSlowRequestsReply;
@@ -10,6 +9,7 @@ import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.SlowRequest;
 import io.dbfs.proto.WireGrpc;
+import io.dbfs.rpc.HostPort;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

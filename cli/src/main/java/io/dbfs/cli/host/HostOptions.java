@@ -1,10 +1,10 @@
 package io.dbfs.cli.host;
 
-import io.dbfs.common.host.HostName;
-import io.dbfs.common.rpc.HostPort;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.User;
+import io.dbfs.rpc.HostPort;
+import io.dbfs.rpc.host.HostName;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,8 +1,8 @@
 package io.dbfs.cli.host;
 
 import io.dbfs.common.config.YamlAddresses;
-import io.dbfs.common.rpc.HostPort;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.rpc.HostPort;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.dbfs.cli.io;
 
-import io.dbfs.common.bulk.DirectIo;
+import io.dbfs.common.buffer.DirectIo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -2,9 +2,9 @@ package io.dbfs.cli.local;
 
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.metrics.Metrics;
-import io.dbfs.common.metrics.http.MetricsEndpoint;
 import io.dbfs.common.security.Role;
 import io.dbfs.daemon.process.ProcessMetrics;
+import io.dbfs.rpc.metrics.MetricsEndpoint;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

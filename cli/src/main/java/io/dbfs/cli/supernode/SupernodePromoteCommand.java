@@ -3,7 +3,7 @@ package io.dbfs.cli.supernode;
 import io.dbfs.cli.options.CommonOptions;
 import io.dbfs.cli.options.Logs;
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.PromoteSupernodeReply;

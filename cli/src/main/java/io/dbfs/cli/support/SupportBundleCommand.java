@@ -2,11 +2,11 @@ package io.dbfs.cli.support;
 
 import io.dbfs.cli.options.CommonOptions;
 import io.dbfs.cli.options.Logs;
-import io.dbfs.common.host.HostName;
 import io.dbfs.daemon.process.Programs;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
 import io.dbfs.daemon.process.User;
+import io.dbfs.rpc.host.HostName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.dbfs.cli.system;
 
 import io.dbfs.common.config.SettingType;
-import io.dbfs.common.rpc.HostPort;
 import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.rpc.HostPort;
 import java.util.List;
 
 /** Parses server addresses in arguments. */

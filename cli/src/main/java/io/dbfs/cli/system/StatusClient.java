@@ -1,12 +1,12 @@
 package io.dbfs.cli.system;
 
 import com.google.common.util.concurrent.ListenableFuture;
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.GetStatusRequest;
 import io.dbfs.proto.RegistryGrpc;
+import io.dbfs.rpc.Channels;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.dbfs.cli.system;
 
 import io.dbfs.cli.progress.Verdict;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;

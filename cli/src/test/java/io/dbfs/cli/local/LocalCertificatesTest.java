@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.dbfs.common.file.FileTrees;
-import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.LocalPeers;
 import io.dbfs.common.security.Role;
@@ -14,6 +13,7 @@ import io.dbfs.natives.ProcessUser;
 import io.dbfs.proto.GetTrustRequest;
 import io.dbfs.proto.RevokeCertificateRequest;
 import io.dbfs.proto.SecurityGrpc;
+import io.dbfs.rpc.Channels;
 import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.supernode.authority.NewSystem;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.dbfs.client.attributes;
 
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.Identity;
 import io.dbfs.common.Attributes;
-import io.dbfs.common.model.ContentsAttributes;
-import io.dbfs.common.model.Identity;
 
 /** Merges an inode's identity and contents' attributes into those of stat(2). */
 final class AttributeViews {

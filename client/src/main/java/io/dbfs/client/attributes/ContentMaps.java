@@ -1,8 +1,8 @@
 package io.dbfs.client.attributes;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.model.FileExtents;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.FileExtents;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

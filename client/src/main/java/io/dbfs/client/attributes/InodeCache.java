@@ -2,11 +2,11 @@ package io.dbfs.client.attributes;
 
 import io.dbfs.client.coherence.CacheValidity;
 import io.dbfs.client.file.ContentsCache;
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.Identity;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.metrics.CacheCounts;
-import io.dbfs.common.model.ContentsAttributes;
-import io.dbfs.common.model.Identity;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.dbfs.client.attributes;
 
+import io.dbfs.client.model.Identity;
+import io.dbfs.client.model.NameCommand;
 import io.dbfs.common.AttributeChange.TimeChange;
-import io.dbfs.common.model.Identity;
-import io.dbfs.common.model.NameCommand;
 
 /**
  * A directory, pipe, socket or device without links. The supernode has deleted it, but POSIX lets programs that hold it open, or

@@ -1,7 +1,7 @@
 package io.dbfs.client.chunk;
 
+import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.model.ChunkPlacement;
 
 /** Notified of missing or damaged replicas, so that they are repaired. Called on network threads: must not block. */
 public interface BadReplicaListener {

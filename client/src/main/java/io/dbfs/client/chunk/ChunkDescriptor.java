@@ -2,8 +2,8 @@ package io.dbfs.client.chunk;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.bulk.BlockChecksums;
 import io.dbfs.natives.ReadableFile;
+import io.dbfs.rpc.bulk.BlockChecksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

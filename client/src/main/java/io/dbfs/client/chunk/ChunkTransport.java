@@ -1,7 +1,7 @@
 package io.dbfs.client.chunk;
 
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;

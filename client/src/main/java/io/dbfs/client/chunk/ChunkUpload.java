@@ -1,6 +1,6 @@
 package io.dbfs.client.chunk;
 
-import io.dbfs.common.model.StoredChunk;
+import io.dbfs.client.model.StoredChunk;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 

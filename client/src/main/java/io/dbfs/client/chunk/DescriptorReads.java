@@ -1,14 +1,14 @@
 package io.dbfs.client.chunk;
 
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.bulk.DirectIo;
-import io.dbfs.common.bulk.ShortCircuit;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
+import io.dbfs.common.buffer.DirectIo;
 import io.dbfs.natives.ProcessUser;
 import io.dbfs.proto.DescriptorSocket;
+import io.dbfs.rpc.bulk.ShortCircuit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.dbfs.client.chunk;
 
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;

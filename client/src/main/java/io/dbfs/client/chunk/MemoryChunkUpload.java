@@ -1,11 +1,11 @@
 package io.dbfs.client.chunk;
 
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.client.model.StoredChunk;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
-import io.dbfs.common.model.StoredChunk;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.dbfs.client.chunk;
 
-import io.dbfs.common.bulk.ChunkRead;
-import io.dbfs.common.model.ChunkReplica;
+import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.rpc.bulk.ChunkRead;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 

@@ -1,7 +1,7 @@
 package io.dbfs.client.chunk;
 
-import io.dbfs.common.model.ChunkReplica;
-import io.dbfs.common.rpc.HostPort;
+import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.rpc.HostPort;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

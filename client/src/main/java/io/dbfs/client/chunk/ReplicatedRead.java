@@ -1,10 +1,10 @@
 package io.dbfs.client.chunk;
 
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.bulk.ChunkRead;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
+import io.dbfs.rpc.bulk.ChunkRead;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

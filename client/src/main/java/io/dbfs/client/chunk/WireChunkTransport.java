@@ -1,19 +1,19 @@
 package io.dbfs.client.chunk;
 
 import io.dbfs.client.codec.PlacementCodec;
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.bulk.BlockChecksums;
-import io.dbfs.common.bulk.ChunkRead;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.log.CurrentOperation;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ChunkControlGrpc;
 import io.dbfs.proto.SyncChunksReply;
 import io.dbfs.proto.SyncChunksRequest;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.bulk.BlockChecksums;
+import io.dbfs.rpc.bulk.ChunkRead;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.nio.ByteBuffer;

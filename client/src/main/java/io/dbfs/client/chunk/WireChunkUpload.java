@@ -1,19 +1,19 @@
 package io.dbfs.client.chunk;
 
 import io.dbfs.client.codec.PlacementCodec;
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.client.model.StoredChunk;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.bulk.BlockChecksums;
-import io.dbfs.common.bulk.ChunkWrite;
 import io.dbfs.common.log.CurrentOperation;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
-import io.dbfs.common.model.StoredChunk;
-import io.dbfs.common.rpc.Refusals;
-import io.dbfs.common.wire.WirePool;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ChunkWriteBegin;
 import io.dbfs.proto.ChunkWriteReply;
+import io.dbfs.rpc.bulk.BlockChecksums;
+import io.dbfs.rpc.bulk.ChunkWrite;
+import io.dbfs.rpc.wire.WirePool;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;

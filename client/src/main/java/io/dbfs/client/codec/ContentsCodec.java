@@ -1,9 +1,9 @@
 package io.dbfs.client.codec;
 
+import io.dbfs.client.model.ContentsCommand;
+import io.dbfs.client.model.ContentsOutcome;
+import io.dbfs.client.model.lock.LockFence;
 import io.dbfs.common.AttributeChange.TimeChange;
-import io.dbfs.common.model.ContentsCommand;
-import io.dbfs.common.model.ContentsOutcome;
-import io.dbfs.common.model.lock.LockFence;
 import io.dbfs.proto.AppendOperation;
 import io.dbfs.proto.CloneOperation;
 import io.dbfs.proto.CommitOperation;

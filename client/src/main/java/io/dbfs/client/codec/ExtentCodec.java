@@ -1,14 +1,14 @@
 package io.dbfs.client.codec;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.client.model.Extent;
+import io.dbfs.client.model.ExtentSource;
+import io.dbfs.client.model.FileExtents;
+import io.dbfs.client.model.RewrittenChunks;
+import io.dbfs.client.model.StoredChunk;
 import io.dbfs.common.ChunkId;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
-import io.dbfs.common.model.Extent;
-import io.dbfs.common.model.ExtentSource;
-import io.dbfs.common.model.FileExtents;
-import io.dbfs.common.model.RewrittenChunks;
-import io.dbfs.common.model.StoredChunk;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.GetExtentsReply;

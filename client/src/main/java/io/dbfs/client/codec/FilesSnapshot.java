@@ -1,7 +1,7 @@
 package io.dbfs.client.codec;
 
-import io.dbfs.common.model.ContentsAttributes;
-import io.dbfs.common.model.FileExtents;
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.FileExtents;
 import java.util.List;
 
 /**

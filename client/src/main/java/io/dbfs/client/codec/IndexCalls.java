@@ -1,12 +1,12 @@
 package io.dbfs.client.codec;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.client.model.DirectoryPlace;
+import io.dbfs.client.model.EntryName;
+import io.dbfs.client.model.OwnedPage;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.OwnerIndex.Position;
-import io.dbfs.common.model.DirectoryPlace;
-import io.dbfs.common.model.EntryName;
-import io.dbfs.common.model.OwnedPage;
 import io.dbfs.proto.GetPlacesReply;
 import io.dbfs.proto.GetPlacesRequest;
 import io.dbfs.proto.ListOwnedReply;

@@ -1,11 +1,11 @@
 package io.dbfs.client.codec;
 
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.Identity;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
-import io.dbfs.common.model.ContentsAttributes;
-import io.dbfs.common.model.Identity;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.Inode;
 

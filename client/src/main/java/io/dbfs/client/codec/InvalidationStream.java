@@ -1,10 +1,10 @@
 package io.dbfs.client.codec;
 
+import io.dbfs.client.model.EntryName;
+import io.dbfs.client.model.Invalidations;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.common.model.EntryName;
-import io.dbfs.common.model.Invalidations;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ChangesGrpc;
 import io.dbfs.proto.WatchReply;
 import io.dbfs.proto.WatchRequest;

@@ -1,14 +1,13 @@
 package io.dbfs.client.codec;
 
+import io.dbfs.client.model.OperationId;
+import io.dbfs.client.model.lock.LockNews;
+import io.dbfs.client.model.lock.LockOutcome;
+import io.dbfs.client.model.lock.LockRenewal;
+import io.dbfs.client.model.lock.LockRequest;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.capability.SignedCapability;
+import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
-import io.dbfs.common.model.OperationId;
-import io.dbfs.common.model.lock.LockHolder;
-import io.dbfs.common.model.lock.LockNews;
-import io.dbfs.common.model.lock.LockOutcome;
-import io.dbfs.common.model.lock.LockRenewal;
-import io.dbfs.common.model.lock.LockRequest;
 import io.dbfs.proto.KeepLocksReply;
 import io.dbfs.proto.KeepLocksRequest;
 import io.dbfs.proto.LockReply;
@@ -17,6 +16,7 @@ import io.dbfs.proto.SettledReply;
 import io.dbfs.proto.SettledRequest;
 import io.dbfs.proto.TestLockReply;
 import io.dbfs.proto.TestLockRequest;
+import io.dbfs.rpc.capability.SignedCapability;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.dbfs.client.codec;
 
+import io.dbfs.client.model.lock.LockCommand;
+import io.dbfs.client.model.lock.LockNews;
+import io.dbfs.client.model.lock.LockOutcome;
+import io.dbfs.client.model.lock.LockRenewal;
+import io.dbfs.client.model.lock.LockRequest;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem.Lock;
-import io.dbfs.common.model.lock.LockCommand;
-import io.dbfs.common.model.lock.LockNews;
-import io.dbfs.common.model.lock.LockOutcome;
-import io.dbfs.common.model.lock.LockRenewal;
-import io.dbfs.common.model.lock.LockRequest;
 import io.dbfs.proto.AcquireLock;
 import io.dbfs.proto.CancelWait;
 import io.dbfs.proto.DropHolder;

@@ -1,17 +1,16 @@
 package io.dbfs.client.codec;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.client.model.DirectoryEntry;
+import io.dbfs.client.model.DirectoryPage;
+import io.dbfs.client.model.FilesystemUsage;
+import io.dbfs.client.model.Identity;
+import io.dbfs.client.model.NameCommand;
+import io.dbfs.client.model.NameOutcome;
+import io.dbfs.client.model.OperationId;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.common.capability.SignedCapability;
-import io.dbfs.common.model.DirectoryEntry;
-import io.dbfs.common.model.DirectoryPage;
-import io.dbfs.common.model.FilesystemUsage;
-import io.dbfs.common.model.Identity;
-import io.dbfs.common.model.NameCommand;
-import io.dbfs.common.model.NameOutcome;
-import io.dbfs.common.model.OperationId;
 import io.dbfs.proto.GetInodesReply;
 import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.GetXattrReply;
@@ -29,6 +28,7 @@ import io.dbfs.proto.ReadLinkReply;
 import io.dbfs.proto.ReadLinkRequest;
 import io.dbfs.proto.StatFilesystemReply;
 import io.dbfs.proto.StatFilesystemRequest;
+import io.dbfs.rpc.capability.SignedCapability;
 import java.util.ArrayList;
 import java.util.List;
 

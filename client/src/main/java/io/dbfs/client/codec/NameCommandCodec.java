@@ -2,12 +2,12 @@ package io.dbfs.client.codec;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.dbfs.client.model.NameCommand;
 import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem.RenameMode;
 import io.dbfs.common.fs.FileSystem.XattrMode;
-import io.dbfs.common.model.NameCommand;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.CreateUnnamedOperation;
 import io.dbfs.proto.LinkOperation;

@@ -1,6 +1,6 @@
 package io.dbfs.client.codec;
 
-import io.dbfs.common.model.OperationId;
+import io.dbfs.client.model.OperationId;
 import io.dbfs.proto.OpId;
 
 /** Converts operation ids. */

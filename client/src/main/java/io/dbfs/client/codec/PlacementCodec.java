@@ -2,16 +2,16 @@ package io.dbfs.client.codec;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.client.model.PlacementOffer;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.capability.SignedCapability;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
-import io.dbfs.common.model.PlacementOffer;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.Placement;
+import io.dbfs.rpc.capability.SignedCapability;
 import java.time.Duration;
 
 /** Converts placements of chunks. */

@@ -2,9 +2,9 @@ package io.dbfs.client.codec;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.rpc.Refusals;
-import io.dbfs.common.wire.call.WireChannel;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.Refusal;
+import io.dbfs.rpc.wire.call.WireChannel;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
@@ -61,7 +61,7 @@ public final class RemoteCall<R> {
      * Sends the request and blocks until the reply arrives.
      *
      * @throws FsException the errno of a refusal; EIO for an invalid reply
-     * @throws io.dbfs.common.rpc.NotLeaderRefusal when another process leads
+     * @throws io.dbfs.common.refusal.NotLeaderRefusal when another process leads
      * @throws io.grpc.StatusRuntimeException when no reply arrived; DEADLINE_EXCEEDED after the timeout
      */
     public R send(Channel channel, long timeoutNanos) throws InterruptedException {

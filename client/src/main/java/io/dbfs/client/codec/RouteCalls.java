@@ -1,7 +1,7 @@
 package io.dbfs.client.codec;
 
+import io.dbfs.client.model.ClusterRoute;
 import io.dbfs.common.ClusterId;
-import io.dbfs.common.model.ClusterRoute;
 import io.dbfs.proto.DescribeRequest;
 import io.dbfs.proto.GetRoutesReply;
 import io.dbfs.proto.GetRoutesRequest;

@@ -1,5 +1,5 @@
 /**
- * Converts between protobuf messages and the records of {@link io.dbfs.common.model}, so that the rest of the client is free of
+ * Converts between protobuf messages and the records of {@link io.dbfs.client.model}, so that the rest of the client is free of
  * protobuf. Uses no other package of the client.
  */
 @NullMarked

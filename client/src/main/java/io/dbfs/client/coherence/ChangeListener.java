@@ -1,7 +1,7 @@
 package io.dbfs.client.coherence;
 
+import io.dbfs.client.model.Invalidations;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.Invalidations;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,8 +1,8 @@
 package io.dbfs.client.coherence;
 
+import io.dbfs.client.model.EntryName;
+import io.dbfs.client.model.Invalidations;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.EntryName;
-import io.dbfs.common.model.Invalidations;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableSet;

@@ -1,9 +1,9 @@
 package io.dbfs.client.coherence;
 
+import io.dbfs.client.model.EntryName;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.KernelCache;
-import io.dbfs.common.model.EntryName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,16 +1,16 @@
 package io.dbfs.client.connection;
 
 import io.dbfs.client.codec.FilesSnapshot;
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.ContentsCommand;
+import io.dbfs.client.model.ContentsOutcome;
+import io.dbfs.client.model.FileExtents;
+import io.dbfs.client.model.PlacementOffer;
+import io.dbfs.client.model.RewrittenChunks;
+import io.dbfs.client.model.lock.LockFence;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ContentsAttributes;
-import io.dbfs.common.model.ContentsCommand;
-import io.dbfs.common.model.ContentsOutcome;
-import io.dbfs.common.model.FileExtents;
-import io.dbfs.common.model.PlacementOffer;
-import io.dbfs.common.model.RewrittenChunks;
-import io.dbfs.common.model.lock.LockFence;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.dbfs.client.connection;
 
 import io.dbfs.client.codec.LockCalls;
+import io.dbfs.client.model.lock.LockNews;
+import io.dbfs.client.model.lock.LockOutcome;
+import io.dbfs.client.model.lock.LockRenewal;
+import io.dbfs.client.model.lock.LockRequest;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
-import io.dbfs.common.model.lock.LockHolder;
-import io.dbfs.common.model.lock.LockNews;
-import io.dbfs.common.model.lock.LockOutcome;
-import io.dbfs.common.model.lock.LockRenewal;
-import io.dbfs.common.model.lock.LockRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

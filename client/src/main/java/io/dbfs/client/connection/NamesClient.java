@@ -1,16 +1,16 @@
 package io.dbfs.client.connection;
 
+import io.dbfs.client.model.DirectoryPage;
+import io.dbfs.client.model.DirectoryPlace;
+import io.dbfs.client.model.FilesystemUsage;
+import io.dbfs.client.model.Identity;
+import io.dbfs.client.model.NameCommand;
+import io.dbfs.client.model.NameOutcome;
+import io.dbfs.client.model.OwnedPage;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.OwnerIndex.Position;
-import io.dbfs.common.model.DirectoryPage;
-import io.dbfs.common.model.DirectoryPlace;
-import io.dbfs.common.model.FilesystemUsage;
-import io.dbfs.common.model.Identity;
-import io.dbfs.common.model.NameCommand;
-import io.dbfs.common.model.NameOutcome;
-import io.dbfs.common.model.OwnedPage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.dbfs.client.connection;
 
+import io.dbfs.client.model.OperationId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.model.OperationId;
 import java.util.BitSet;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;

@@ -1,6 +1,6 @@
 package io.dbfs.client.connection;
 
-import io.dbfs.common.model.OperationId;
+import io.dbfs.client.model.OperationId;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 

@@ -1,8 +1,8 @@
 package io.dbfs.client.connection;
 
 import io.dbfs.client.codec.RouteCalls;
+import io.dbfs.client.model.ClusterRoute;
 import io.dbfs.common.ClusterId;
-import io.dbfs.common.model.ClusterRoute;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;

@@ -1,7 +1,7 @@
 package io.dbfs.client.extent;
 
+import io.dbfs.client.model.ExtentSource;
 import io.dbfs.client.upload.ChunkBuffer;
-import io.dbfs.common.model.ExtentSource;
 
 /** Uncommitted bytes in {@code buffer}, starting at {@code from}. */
 public record Buffered(ChunkBuffer buffer, int from) implements ExtentSource.Uncommitted {

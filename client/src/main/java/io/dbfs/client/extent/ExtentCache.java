@@ -1,8 +1,8 @@
 package io.dbfs.client.extent;
 
+import io.dbfs.client.model.Extent;
+import io.dbfs.client.model.ExtentSource;
 import io.dbfs.common.buffer.HeapBudget;
-import io.dbfs.common.model.Extent;
-import io.dbfs.common.model.ExtentSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

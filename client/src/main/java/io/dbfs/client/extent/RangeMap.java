@@ -1,7 +1,7 @@
 package io.dbfs.client.extent;
 
-import io.dbfs.common.model.Extent;
-import io.dbfs.common.model.ExtentSource;
+import io.dbfs.client.model.Extent;
+import io.dbfs.client.model.ExtentSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

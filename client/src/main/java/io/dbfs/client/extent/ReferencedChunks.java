@@ -1,15 +1,15 @@
 package io.dbfs.client.extent;
 
 import io.dbfs.client.connection.ContentsClient;
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.Extent;
+import io.dbfs.client.model.ExtentSource;
+import io.dbfs.client.model.FileExtents;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ContentsAttributes;
-import io.dbfs.common.model.Extent;
-import io.dbfs.common.model.ExtentSource;
-import io.dbfs.common.model.FileExtents;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.dbfs.client.extent;
 
-import io.dbfs.common.model.ContentsAttributes;
+import io.dbfs.client.model.ContentsAttributes;
 
 /**
  * The result of lseek(2) with SEEK_DATA or SEEK_HOLE, as far as it follows from cached extents.

@@ -1,7 +1,7 @@
 package io.dbfs.client.file;
 
+import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.common.ClusterId;
-import io.dbfs.common.model.ContentsAttributes;
 
 /** Cached attributes of files' contents, updated by the reply to each commit. Thread-safe. */
 public interface ContentsCache {

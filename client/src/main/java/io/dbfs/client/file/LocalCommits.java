@@ -1,12 +1,12 @@
 package io.dbfs.client.file;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.ContentsOutcome;
+import io.dbfs.client.model.Extent;
 import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.ContentsAttributes;
-import io.dbfs.common.model.ContentsOutcome;
-import io.dbfs.common.model.Extent;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,13 +2,13 @@ package io.dbfs.client.file;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.client.extent.Buffered;
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.Extent;
+import io.dbfs.client.model.Identity;
 import io.dbfs.client.upload.UploadContext;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FileSize;
 import io.dbfs.common.FsException;
-import io.dbfs.common.model.ContentsAttributes;
-import io.dbfs.common.model.Extent;
-import io.dbfs.common.model.Identity;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;

@@ -1,8 +1,8 @@
 package io.dbfs.client.file;
 
+import io.dbfs.client.model.ExtentSource;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.model.ExtentSource;
 import java.util.List;
 
 /**

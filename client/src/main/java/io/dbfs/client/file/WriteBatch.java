@@ -2,11 +2,11 @@ package io.dbfs.client.file;
 
 import io.dbfs.client.extent.Buffered;
 import io.dbfs.client.extent.RangeMap;
+import io.dbfs.client.model.Extent;
+import io.dbfs.client.model.ExtentSource;
 import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.client.upload.UploadContext;
 import io.dbfs.common.buffer.BufferPool;
-import io.dbfs.common.model.Extent;
-import io.dbfs.common.model.ExtentSource;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

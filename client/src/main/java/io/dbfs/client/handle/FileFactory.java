@@ -1,6 +1,7 @@
 package io.dbfs.client.handle;
 
 import io.dbfs.client.file.FileState;
+import io.dbfs.client.model.Identity;
 import io.dbfs.client.read.FileReader;
 import io.dbfs.client.read.ReadAhead;
 import io.dbfs.client.read.ReadServices;
@@ -9,7 +10,6 @@ import io.dbfs.client.upload.HomeClusters;
 import io.dbfs.client.write.FileWriter;
 import io.dbfs.client.write.WriteServices;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.Identity;
 
 /** Creates the state, reader and writer of an open file. Thread-safe; sends no request. */
 public final class FileFactory {

@@ -1,12 +1,12 @@
 package io.dbfs.client.handle;
 
+import io.dbfs.client.model.Identity;
 import io.dbfs.client.read.ReadAhead;
 import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.buffer.HeapBudget;
-import io.dbfs.common.model.Identity;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -3,12 +3,12 @@ package io.dbfs.client.handle;
 import io.dbfs.client.file.EofPages;
 import io.dbfs.client.file.FileState;
 import io.dbfs.client.file.WriteErrors;
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.FileExtents;
+import io.dbfs.client.model.Identity;
 import io.dbfs.client.read.FileReader;
 import io.dbfs.client.write.FileWriter;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.ContentsAttributes;
-import io.dbfs.common.model.FileExtents;
-import io.dbfs.common.model.Identity;
 
 /** A regular file that is open on this mount, shared by all its handles. */
 public final class OpenFile {

@@ -1,9 +1,9 @@
 package io.dbfs.client.inflight;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.common.model.SessionRenewal.ProfileOrder;
-import io.dbfs.common.process.ProfileResult;
-import io.dbfs.common.process.ProfileResult.MeasuredOperation;
+import io.dbfs.client.model.SessionRenewal.ProfileOrder;
+import io.dbfs.rpc.process.ProfileResult;
+import io.dbfs.rpc.process.ProfileResult.MeasuredOperation;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;

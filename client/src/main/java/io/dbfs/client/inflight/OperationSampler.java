@@ -1,8 +1,8 @@
 package io.dbfs.client.inflight;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.common.process.OperationSample;
-import io.dbfs.common.process.RecentOperations;
+import io.dbfs.rpc.process.OperationSample;
+import io.dbfs.rpc.process.RecentOperations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

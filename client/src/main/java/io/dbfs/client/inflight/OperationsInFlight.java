@@ -1,15 +1,15 @@
 package io.dbfs.client.inflight;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.model.SessionRenewal.ProfileOrder;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.HandleId;
-import io.dbfs.common.model.SessionRenewal.ProfileOrder;
-import io.dbfs.common.process.OperationSample;
-import io.dbfs.common.process.OperationsReport;
-import io.dbfs.common.process.ProfileResult;
-import io.dbfs.common.process.RecentOperations;
-import io.dbfs.common.process.SlowWait;
+import io.dbfs.rpc.process.OperationSample;
+import io.dbfs.rpc.process.OperationsReport;
+import io.dbfs.rpc.process.ProfileResult;
+import io.dbfs.rpc.process.RecentOperations;
+import io.dbfs.rpc.process.SlowWait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

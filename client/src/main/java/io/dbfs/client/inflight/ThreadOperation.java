@@ -1,7 +1,7 @@
 package io.dbfs.client.inflight;
 
-import io.dbfs.common.process.RecentOperations;
-import io.dbfs.common.process.SlowWait;
+import io.dbfs.rpc.process.RecentOperations;
+import io.dbfs.rpc.process.SlowWait;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,17 +1,17 @@
 package io.dbfs.client.lease;
 
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.ContentsCommand;
+import io.dbfs.client.model.ContentsCommand.Commit;
+import io.dbfs.client.model.ContentsCommand.NewData;
+import io.dbfs.client.model.Extent;
+import io.dbfs.client.model.ExtentSource;
+import io.dbfs.client.model.FileExtents;
+import io.dbfs.client.model.Identity;
 import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.FileSize;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.ContentsAttributes;
-import io.dbfs.common.model.ContentsCommand;
-import io.dbfs.common.model.ContentsCommand.Commit;
-import io.dbfs.common.model.ContentsCommand.NewData;
-import io.dbfs.common.model.Extent;
-import io.dbfs.common.model.ExtentSource;
-import io.dbfs.common.model.FileExtents;
-import io.dbfs.common.model.Identity;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -2,8 +2,8 @@ package io.dbfs.client.lease;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.dbfs.client.model.Identity;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.Identity;
 import io.dbfs.names.LeaseCommands;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

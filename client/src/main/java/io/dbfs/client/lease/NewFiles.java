@@ -2,12 +2,12 @@ package io.dbfs.client.lease;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.client.connection.Clusters;
+import io.dbfs.client.model.ContentsCommand;
+import io.dbfs.client.model.ContentsOutcome;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.ContentsCommand;
-import io.dbfs.common.model.ContentsOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

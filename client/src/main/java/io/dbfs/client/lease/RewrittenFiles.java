@@ -1,10 +1,10 @@
 package io.dbfs.client.lease;
 
 import io.dbfs.client.connection.Clusters;
+import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.ContentsAttributes;
 import io.dbfs.names.lease.LeaseJournal;
 import io.dbfs.proto.Inode;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.dbfs.client.lease;
 
-import io.dbfs.common.model.NameCommand;
+import io.dbfs.client.model.NameCommand;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

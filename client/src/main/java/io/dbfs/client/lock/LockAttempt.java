@@ -2,10 +2,10 @@ package io.dbfs.client.lock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.client.lock.LockIdentities.Identity;
+import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem.PendingLock;
-import io.dbfs.common.model.ContentsAttributes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.dbfs.client.lock;
 
+import io.dbfs.client.model.lock.LockOutcome;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.model.lock.LockOutcome;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -2,10 +2,10 @@ package io.dbfs.client.lock;
 
 import io.dbfs.client.connection.LocksClient;
 import io.dbfs.client.lock.LockKeeper.Round;
+import io.dbfs.client.model.lock.LockNews;
+import io.dbfs.client.model.lock.LockRenewal;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.model.lock.LockNews;
-import io.dbfs.common.model.lock.LockRenewal;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;

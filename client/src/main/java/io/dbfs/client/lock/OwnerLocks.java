@@ -1,6 +1,8 @@
 package io.dbfs.client.lock;
 
 import io.dbfs.client.lock.LockIdentities.Identity;
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.lock.LockCommand;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -10,8 +12,6 @@ import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.RequestOrder;
-import io.dbfs.common.model.ContentsAttributes;
-import io.dbfs.common.model.lock.LockCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

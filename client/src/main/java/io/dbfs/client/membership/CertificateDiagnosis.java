@@ -2,14 +2,14 @@ package io.dbfs.client.membership;
 
 import io.dbfs.client.codec.SecurityCalls;
 import io.dbfs.common.FsException;
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.TransportFailures;
 import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.TransportFailures;
 import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;

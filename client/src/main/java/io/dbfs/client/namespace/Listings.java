@@ -4,9 +4,9 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.dbfs.client.coherence.CacheValidity;
 import io.dbfs.client.coherence.InvalidationTable;
+import io.dbfs.client.model.DirectoryEntry;
+import io.dbfs.client.model.DirectoryPage;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.DirectoryEntry;
-import io.dbfs.common.model.DirectoryPage;
 import org.jspecify.annotations.Nullable;
 
 /** Caches pages of directory listings, without attributes, until the directory changes. Bounded; thread-safe. */

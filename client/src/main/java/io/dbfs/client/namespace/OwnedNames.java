@@ -2,13 +2,13 @@ package io.dbfs.client.namespace;
 
 import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.connection.NamesClient;
+import io.dbfs.client.model.DirectoryPlace;
+import io.dbfs.client.model.EntryName;
+import io.dbfs.client.model.Identity;
+import io.dbfs.client.model.OwnedPage;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.OwnerIndex;
-import io.dbfs.common.model.DirectoryPlace;
-import io.dbfs.common.model.EntryName;
-import io.dbfs.common.model.Identity;
-import io.dbfs.common.model.OwnedPage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,8 @@ package io.dbfs.client.operations;
 
 import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.handle.OpenFile;
+import io.dbfs.client.model.Identity;
+import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.namespace.NameOperations;
 import io.dbfs.client.write.ContentsChange;
 import io.dbfs.common.AttributeChange;
@@ -12,8 +14,6 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
-import io.dbfs.common.model.Identity;
-import io.dbfs.common.model.NameCommand;
 import java.time.InstantSource;
 import java.util.OptionalLong;
 

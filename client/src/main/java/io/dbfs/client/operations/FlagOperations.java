@@ -2,13 +2,13 @@ package io.dbfs.client.operations;
 
 import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.coherence.KernelNotices;
+import io.dbfs.client.model.Identity;
+import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.namespace.NameOperations;
 import io.dbfs.client.write.ContentsChange;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.Identity;
-import io.dbfs.common.model.NameCommand;
 
 /**
  * lsattr(1) and chattr(1). The supernode keeps an inode's flags and enforces them for names and identity. The cluster of a

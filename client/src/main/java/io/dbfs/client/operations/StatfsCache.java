@@ -1,10 +1,10 @@
 package io.dbfs.client.operations;
 
 import io.dbfs.client.connection.NamesClient;
+import io.dbfs.client.model.FilesystemUsage;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem.Statistics;
-import io.dbfs.common.model.FilesystemUsage;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

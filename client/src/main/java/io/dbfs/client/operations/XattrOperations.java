@@ -2,6 +2,7 @@ package io.dbfs.client.operations;
 
 import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.connection.NamesClient;
+import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.namespace.NameOperations;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
@@ -9,7 +10,6 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.access.XattrRules;
 import io.dbfs.common.fs.FileSystem.XattrMode;
-import io.dbfs.common.model.NameCommand;
 import java.util.List;
 
 /** Extended attributes. The kernel reads one before every write, so inodes without any are answered from the cache. */

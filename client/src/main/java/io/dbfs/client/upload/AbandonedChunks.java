@@ -1,8 +1,8 @@
 package io.dbfs.client.upload;
 
 import io.dbfs.client.connection.ContentsClient;
+import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.common.FsException;
-import io.dbfs.common.model.ChunkPlacement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

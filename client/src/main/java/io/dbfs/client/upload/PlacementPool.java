@@ -2,12 +2,12 @@ package io.dbfs.client.upload;
 
 import io.dbfs.client.connection.ContentsClient;
 import io.dbfs.client.inflight.ThreadOperation;
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.client.model.PlacementOffer;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
-import io.dbfs.common.model.PlacementOffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

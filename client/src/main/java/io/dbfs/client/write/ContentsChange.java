@@ -1,10 +1,10 @@
 package io.dbfs.client.write;
 
+import io.dbfs.client.model.ContentsCommand;
+import io.dbfs.client.model.Identity;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.InodeFlags;
-import io.dbfs.common.model.ContentsCommand;
-import io.dbfs.common.model.Identity;
 import java.util.Optional;
 import java.util.OptionalLong;
 

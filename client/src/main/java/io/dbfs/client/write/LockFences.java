@@ -1,8 +1,8 @@
 package io.dbfs.client.write;
 
+import io.dbfs.client.model.lock.LockFence;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.model.lock.LockFence;
 import java.util.Optional;
 
 /** The locks that this mount's writes depend on. */

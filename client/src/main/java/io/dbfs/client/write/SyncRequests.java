@@ -2,12 +2,12 @@ package io.dbfs.client.write;
 
 import io.dbfs.client.chunk.ChunkTransport;
 import io.dbfs.client.inflight.ThreadOperation;
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

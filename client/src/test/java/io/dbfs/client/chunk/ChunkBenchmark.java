@@ -1,12 +1,12 @@
 package io.dbfs.client.chunk;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.client.model.StoredChunk;
 import io.dbfs.cluster.chunk.ChunkServiceOptions;
 import io.dbfs.cluster.chunk.store.ChunkStoreOptions;
 import io.dbfs.cluster.chunk.store.FileChunkStore;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
-import io.dbfs.common.model.StoredChunk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;

@@ -1,5 +1,7 @@
 package io.dbfs.client.chunk;
 
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.cluster.capability.LimitedCallers;
 import io.dbfs.cluster.chunk.ChunkControlService;
 import io.dbfs.cluster.chunk.ChunkService;
@@ -7,11 +9,9 @@ import io.dbfs.cluster.chunk.ChunkServiceOptions;
 import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
-import io.dbfs.common.request.RequestsInFlight;
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.RpcServer;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.RpcServer;
+import io.dbfs.rpc.request.RequestsInFlight;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

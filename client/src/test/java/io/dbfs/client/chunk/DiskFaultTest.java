@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.cluster.chunk.ChunkServiceOptions;
 import io.dbfs.cluster.chunk.store.ChunkStoreOptions;
 import io.dbfs.cluster.chunk.store.FileChunkStore;
 import io.dbfs.common.Errno;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.model.ChunkReplica;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.dbfs.client.chunk;
 
+import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.cluster.chunk.ChunkServiceOptions;
 import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.cluster.chunk.store.MemoryChunkStore;
-import io.dbfs.common.model.ChunkPlacement;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -3,9 +3,9 @@ package io.dbfs.client.codec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.model.Extent;
-import io.dbfs.common.model.ExtentSource;
-import io.dbfs.common.model.FileExtents;
+import io.dbfs.client.model.Extent;
+import io.dbfs.client.model.ExtentSource;
+import io.dbfs.client.model.FileExtents;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.OpenReply;
 import java.nio.ByteBuffer;

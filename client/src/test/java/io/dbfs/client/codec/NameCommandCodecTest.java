@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.client.model.EntryName;
+import io.dbfs.client.model.NameCommand;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.Caller;
@@ -11,8 +13,6 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem.RenameMode;
 import io.dbfs.common.fs.FileSystem.XattrMode;
-import io.dbfs.common.model.EntryName;
-import io.dbfs.common.model.NameCommand;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOperation.OperationCase;

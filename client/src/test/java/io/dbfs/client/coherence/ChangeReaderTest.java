@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.client.model.EntryName;
+import io.dbfs.client.model.Invalidations;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.common.model.EntryName;
-import io.dbfs.common.model.Invalidations;
-import io.dbfs.common.watch.WatchTimes;
+import io.dbfs.rpc.invalidation.WatchTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -3,9 +3,9 @@ package io.dbfs.client.connection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.dbfs.client.model.OperationId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.model.OperationId;
 import org.junit.jupiter.api.Test;
 
 final class OpSequencerTest {

@@ -3,11 +3,11 @@ package io.dbfs.client.file;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.client.extent.ExtentCache;
+import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.MirrorVersions;
 import io.dbfs.common.buffer.HeapBudget;
-import io.dbfs.common.model.ContentsAttributes;
 import org.junit.jupiter.api.Test;
 
 class FileContentsTest {

@@ -1,17 +1,17 @@
 package io.dbfs.client.lock;
 
 import io.dbfs.client.connection.LocksClient;
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.lock.LockCommand;
+import io.dbfs.client.model.lock.LockNews;
+import io.dbfs.client.model.lock.LockOutcome;
+import io.dbfs.client.model.lock.LockRenewal;
+import io.dbfs.client.model.lock.LockRequest;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
-import io.dbfs.common.model.ContentsAttributes;
-import io.dbfs.common.model.lock.LockCommand;
-import io.dbfs.common.model.lock.LockHolder;
-import io.dbfs.common.model.lock.LockNews;
-import io.dbfs.common.model.lock.LockOutcome;
-import io.dbfs.common.model.lock.LockRenewal;
-import io.dbfs.common.model.lock.LockRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.lock.MemoryLocks.Place;
 import io.dbfs.client.lock.OwnerLocks.LockedFile;
+import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -15,7 +16,6 @@ import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.RequestOrder;
-import io.dbfs.common.model.ContentsAttributes;
 import io.dbfs.testing.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;

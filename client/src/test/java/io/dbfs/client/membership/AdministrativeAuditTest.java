@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.Empty;
 import io.dbfs.cluster.leader.AuditedMembers;
-import io.dbfs.common.audit.AuditLog;
-import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.RoleTable;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.proto.GetTrustRequest;
 import io.dbfs.proto.SecurityGrpc;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.supernode.SupernodeConfig;
 import io.dbfs.supernode.SupernodeMember;
 import io.dbfs.supernode.SupernodeServer;

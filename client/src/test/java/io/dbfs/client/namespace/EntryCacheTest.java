@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.coherence.CacheValidity;
 import io.dbfs.client.coherence.InvalidationTable;
+import io.dbfs.client.model.EntryName;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.common.model.EntryName;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.chunk.ChunkUpload;
 import io.dbfs.client.chunk.MemoryChunkTransport;
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.model.ChunkPlacement;
-import io.dbfs.common.model.ChunkReplica;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

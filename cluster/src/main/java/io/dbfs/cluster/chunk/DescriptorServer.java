@@ -7,7 +7,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.concurrent.DaemonThreads;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.natives.NativeException;
 import io.dbfs.natives.ProcessUser;
 import io.dbfs.natives.ReadableFile;

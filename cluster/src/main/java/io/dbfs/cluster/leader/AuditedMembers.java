@@ -1,7 +1,5 @@
 package io.dbfs.cluster.leader;
 
-import io.dbfs.common.audit.AuditLog;
-import io.dbfs.common.audit.AuditedCalls;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.BackupGrpc;
 import io.dbfs.proto.CollectChunksReply;
@@ -17,6 +15,8 @@ import io.dbfs.proto.OpenStateReply;
 import io.dbfs.proto.ScrubGrpc;
 import io.dbfs.proto.StartScrubReply;
 import io.dbfs.proto.VerifyChunksReply;
+import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.rpc.audit.AuditedCalls;
 import java.time.Duration;
 
 /** What administrators do at a cluster that is noted in the audit log of its leading node. */

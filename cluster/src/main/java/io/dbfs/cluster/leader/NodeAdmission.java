@@ -9,7 +9,7 @@ import io.dbfs.cluster.leader.member.RemovalPolicy;
 import io.dbfs.cluster.leader.member.VoterPolicy;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.ContentsCommand;

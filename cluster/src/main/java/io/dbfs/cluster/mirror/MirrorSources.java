@@ -1,7 +1,7 @@
 package io.dbfs.cluster.mirror;
 
-import io.dbfs.common.changes.LogFollower;
 import io.dbfs.proto.FollowRequest;
+import io.dbfs.rpc.changes.LogFollower;
 
 /** Connects to clusters by name. Thread-safe; sends no request. */
 public interface MirrorSources {

@@ -6,8 +6,6 @@ import io.dbfs.cluster.mirror.MirrorSources;
 import io.dbfs.cluster.mirror.MirroredCluster;
 import io.dbfs.cluster.supernode.Supernodes;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.changes.LogFollower;
-import io.dbfs.common.rpc.Channels;
 import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ConfirmCopiesReply;
@@ -20,6 +18,8 @@ import io.dbfs.proto.ListFilesRequest;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.ReadFileReply;
 import io.dbfs.proto.ReadFileRequest;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.changes.LogFollower;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 

@@ -4,10 +4,10 @@ import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.cluster.leader.group.ApiLocator;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.common.SupernodeAddresses;
-import io.dbfs.common.audit.AuditedCalls;
-import io.dbfs.common.host.HostStatistics;
-import io.dbfs.common.wire.WireServer;
 import io.dbfs.machine.ReplicatedGroup;
+import io.dbfs.rpc.audit.AuditedCalls;
+import io.dbfs.rpc.host.HostStatistics;
+import io.dbfs.rpc.wire.WireServer;
 import java.util.Optional;
 import java.util.function.Consumer;
 

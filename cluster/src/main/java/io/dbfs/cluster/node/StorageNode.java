@@ -4,7 +4,6 @@ import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.cluster.chunk.store.ChunkUsage;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.host.HostStatistics;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.proto.HeartbeatReply;
 import io.dbfs.proto.HeartbeatRequest;
@@ -15,6 +14,7 @@ import io.dbfs.proto.LeaveReply;
 import io.dbfs.proto.LeaveRequest;
 import io.dbfs.proto.StoppingReply;
 import io.dbfs.proto.StoppingRequest;
+import io.dbfs.rpc.host.HostStatistics;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -260,7 +260,7 @@ final class StorageNode {
     }
 
     private HostLoad sample() {
-        io.dbfs.common.host.HostLoad sample = statistics.sample();
+        io.dbfs.rpc.host.HostLoad sample = statistics.sample();
         return HostLoad.newBuilder()
                 .setCpu(sample.cpu())
                 .setMemoryTotalBytes(sample.memoryTotalBytes())

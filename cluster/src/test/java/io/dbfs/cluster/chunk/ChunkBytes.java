@@ -3,7 +3,7 @@ package io.dbfs.cluster.chunk;
 import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.cluster.chunk.store.WritableChunk;
 import io.dbfs.common.ChunkId;
-import io.dbfs.common.bulk.BlockChecksums;
+import io.dbfs.rpc.bulk.BlockChecksums;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 

@@ -12,7 +12,7 @@ import io.dbfs.cluster.chunk.store.WritableChunk;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.buffer.BufferPool;
-import io.dbfs.common.bulk.BlockChecksums;
+import io.dbfs.rpc.bulk.BlockChecksums;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

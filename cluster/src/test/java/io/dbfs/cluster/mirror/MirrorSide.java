@@ -7,7 +7,7 @@ import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.ChunkInfo;

@@ -1,6 +1,5 @@
 package io.dbfs.cluster.node;
 
-import io.dbfs.common.rpc.RpcServer;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.GetRoutesReply;
@@ -10,6 +9,7 @@ import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.NodeReportReply;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.Route;
+import io.dbfs.rpc.RpcServer;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.List;

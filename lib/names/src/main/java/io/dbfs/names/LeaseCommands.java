@@ -4,7 +4,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.ApplyContext;
 import io.dbfs.machine.CachedReader;
 import io.dbfs.machine.FeatureLevel;

@@ -4,7 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.Command;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.LogPositions;

@@ -1,6 +1,6 @@
 package io.dbfs.services.client;
 
-import io.dbfs.common.rpc.Overload;
+import io.dbfs.rpc.Overload;
 import io.dbfs.services.Failures;
 import io.grpc.Metadata;
 import io.grpc.Status;

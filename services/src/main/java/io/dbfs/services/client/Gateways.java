@@ -1,12 +1,12 @@
 package io.dbfs.services.client;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.rpc.ClientNegotiator;
-import io.dbfs.common.rpc.Overload;
-import io.dbfs.common.rpc.channel.ReconnectingChannel;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FilesGrpc;
 import io.dbfs.files.StatRequest;
+import io.dbfs.rpc.ClientNegotiator;
+import io.dbfs.rpc.Overload;
+import io.dbfs.rpc.channel.ReconnectingChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;

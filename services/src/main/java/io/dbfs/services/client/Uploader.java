@@ -1,7 +1,6 @@
 package io.dbfs.services.client;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.rpc.Overload;
 import io.dbfs.files.Destination;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.ResumeTransferRequest;
@@ -10,6 +9,7 @@ import io.dbfs.files.Transfer;
 import io.dbfs.files.TransferDigest;
 import io.dbfs.files.TransferRequest;
 import io.dbfs.files.UploadHeader;
+import io.dbfs.rpc.Overload;
 import io.dbfs.services.file.Digests;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -2,11 +2,11 @@ package io.dbfs.services.search;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.FindReply;
 import io.dbfs.proto.FindRequest;
 import io.dbfs.proto.SearchIndexGrpc;
+import io.dbfs.rpc.Channels;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -2,12 +2,12 @@ package io.dbfs.services.watch;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.FsException;
-import io.dbfs.common.changes.LogFollower;
 import io.dbfs.files.WatchRequest;
 import io.dbfs.files.WatchRequest.StartCase;
 import io.dbfs.proto.ChangeCursor.Group;
 import io.dbfs.proto.FollowReply;
 import io.dbfs.proto.FollowRequest;
+import io.dbfs.rpc.changes.LogFollower;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

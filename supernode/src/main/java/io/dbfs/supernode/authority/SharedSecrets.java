@@ -1,12 +1,12 @@
 package io.dbfs.supernode.authority;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.capability.CapabilityKey;
-import io.dbfs.common.capability.CapabilityKeys;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.proto.AddCapabilityKeyCommand;
 import io.dbfs.proto.CapabilityKeyRecord;
 import io.dbfs.proto.SecurityCommand;
+import io.dbfs.rpc.capability.CapabilityKey;
+import io.dbfs.rpc.capability.CapabilityKeys;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;

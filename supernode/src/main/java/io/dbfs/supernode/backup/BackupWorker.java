@@ -2,12 +2,12 @@ package io.dbfs.supernode.backup;
 
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.concurrent.DaemonThreads;
-import io.dbfs.common.host.DiskSpace;
 import io.dbfs.common.metrics.Metrics;
-import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.ScheduledBackupStatus;
 import io.dbfs.raft.backup.BackupDownload;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.host.DiskSpace;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

@@ -4,7 +4,6 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
-import io.dbfs.common.rpc.HostPort;
 import io.dbfs.common.security.AddressRange;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.PeerIdentity;
@@ -12,6 +11,7 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.ExportRecord;
 import io.dbfs.proto.ExportRules;
 import io.dbfs.proto.ExportView;
+import io.dbfs.rpc.HostPort;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.dbfs.supernode.export;
 
-import io.dbfs.common.rpc.RecheckedStream;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.PeerIdentity;
+import io.dbfs.rpc.RecheckedStream;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

@@ -1,9 +1,9 @@
 package io.dbfs.supernode.gateway;
 
-import io.dbfs.common.audit.AuditLog;
-import io.dbfs.common.audit.AuditLog.Source;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.proto.Refusal;
+import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.rpc.audit.AuditLog.Source;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;

@@ -1,7 +1,7 @@
 package io.dbfs.supernode.gateway;
 
-import io.dbfs.common.rpc.ClientAddress;
 import io.dbfs.common.security.Callers;
+import io.dbfs.rpc.ClientAddress;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;

@@ -1,6 +1,5 @@
 package io.dbfs.supernode.gateway;
 
-import io.dbfs.common.audit.AuditLog;
 import io.dbfs.proto.CreateExportReply;
 import io.dbfs.proto.CreateExportRequest;
 import io.dbfs.proto.ExportsGrpc;
@@ -8,6 +7,7 @@ import io.dbfs.proto.ListExportsReply;
 import io.dbfs.proto.ListExportsRequest;
 import io.dbfs.proto.RemoveExportReply;
 import io.dbfs.proto.RemoveExportRequest;
+import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.export.ExportRequests;
 import io.dbfs.supernode.gateway.AuditedReplies.Action;

@@ -1,12 +1,12 @@
 package io.dbfs.supernode.gateway;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.rpc.Refusals;
-import io.dbfs.common.watch.InvalidationSubscribers;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ChangedEntry;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
+import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

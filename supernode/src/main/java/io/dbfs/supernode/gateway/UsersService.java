@@ -1,6 +1,5 @@
 package io.dbfs.supernode.gateway;
 
-import io.dbfs.common.audit.AuditLog;
 import io.dbfs.proto.AddUserReply;
 import io.dbfs.proto.AddUserRequest;
 import io.dbfs.proto.CreateUserTokenReply;
@@ -12,6 +11,7 @@ import io.dbfs.proto.RemoveUserRequest;
 import io.dbfs.proto.RevokeUserTokenReply;
 import io.dbfs.proto.RevokeUserTokenRequest;
 import io.dbfs.proto.UsersGrpc;
+import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.UserRequests;
 import io.dbfs.supernode.gateway.AuditedReplies.Action;

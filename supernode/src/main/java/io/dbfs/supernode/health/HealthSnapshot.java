@@ -1,12 +1,12 @@
 package io.dbfs.supernode.health;
 
-import io.dbfs.common.rpc.HostPort;
 import io.dbfs.proto.CertificateRecord;
 import io.dbfs.proto.ExpectedMount;
 import io.dbfs.proto.FindingMute;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.RecoveryDirectory;
 import io.dbfs.proto.SlowMount;
+import io.dbfs.rpc.HostPort;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.dbfs.supernode.health;
 
-import io.dbfs.common.process.ProcessProbe;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ReplicaStatus;
 import io.dbfs.proto.SupernodeStatus;
+import io.dbfs.rpc.process.ProcessProbe;
 import io.dbfs.supernode.member.MemberQuery;
 import java.time.InstantSource;
 import java.util.List;

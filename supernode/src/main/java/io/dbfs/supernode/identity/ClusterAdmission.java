@@ -2,7 +2,6 @@ package io.dbfs.supernode.identity;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.rpc.HostPort;
 import io.dbfs.common.security.ForeignPeers;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.SystemMismatchException;
@@ -10,6 +9,7 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.NodeReportReply;
+import io.dbfs.rpc.HostPort;
 import io.dbfs.supernode.replica.Namespace;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.dbfs.supernode.member;
 
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.ReplyFuture;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.GetStatusRequest;
 import io.dbfs.proto.RegistryGrpc;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.ReplyFuture;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 

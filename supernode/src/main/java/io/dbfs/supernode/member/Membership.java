@@ -2,7 +2,6 @@ package io.dbfs.supernode.member;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.rpc.HostPort;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.machine.ReplicatedGroup;
@@ -12,6 +11,7 @@ import io.dbfs.proto.ChangeSupernodesCommand;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.SupernodeRecord;
 import io.dbfs.proto.SupernodeStatus;
+import io.dbfs.rpc.HostPort;
 import io.dbfs.supernode.replica.Namespace;
 import java.time.Duration;
 import java.util.HashSet;

@@ -2,10 +2,10 @@ package io.dbfs.supernode.registry;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.ClusterId;
-import io.dbfs.common.host.FilesystemShares;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.Route;
+import io.dbfs.rpc.host.FilesystemShares;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package io.dbfs.supernode.registry;
 
 import io.dbfs.common.ClusterId;
-import io.dbfs.common.host.FilesystemShares;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.Route;
+import io.dbfs.rpc.host.FilesystemShares;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.dbfs.supernode.release;
 
 import io.dbfs.common.InodeId;
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.NotLeaderRefusal;
-import io.dbfs.common.rpc.Refusals;
-import io.dbfs.common.rpc.ReplyFuture;
+import io.dbfs.common.refusal.NotLeaderRefusal;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.ContentsOutcome;
 import io.dbfs.proto.DropOperation;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.ReplyFuture;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

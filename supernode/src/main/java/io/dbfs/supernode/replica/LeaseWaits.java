@@ -2,8 +2,6 @@ package io.dbfs.supernode.replica;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.request.RequestWait;
-import io.dbfs.common.request.ServedRequest;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.StateView;
@@ -12,6 +10,8 @@ import io.dbfs.names.state.LeaseConflicts;
 import io.dbfs.names.state.LeaseTable;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.JournalState;
+import io.dbfs.rpc.request.RequestWait;
+import io.dbfs.rpc.request.ServedRequest;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -7,7 +7,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.LogPositions;

@@ -1,10 +1,10 @@
 package io.dbfs.supernode.session;
 
-import io.dbfs.common.process.ProcessProbe;
 import io.dbfs.proto.Activity;
 import io.dbfs.proto.KeepAliveRequest;
 import io.dbfs.proto.ProcessFigures;
 import io.dbfs.proto.SlowOperation;
+import io.dbfs.rpc.process.ProcessProbe;
 import java.time.InstantSource;
 import java.util.List;
 

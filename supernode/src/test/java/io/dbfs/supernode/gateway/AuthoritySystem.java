@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Caller;
-import io.dbfs.common.audit.AuditLog;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.PeerIdentity;
-import io.dbfs.common.watch.InvalidationSubscribers;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.names.NamesMachine;
+import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import io.dbfs.supernode.SupernodeConfig;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.authority.AuthorityKeys;

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.NotLeaderRefusal;
-import io.dbfs.common.rpc.Refusals;
-import io.dbfs.common.rpc.RpcServer;
+import io.dbfs.common.refusal.NotLeaderRefusal;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.ContentsOutcome;
 import io.dbfs.proto.Refusal;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.RpcServer;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.ArrayList;

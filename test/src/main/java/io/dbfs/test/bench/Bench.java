@@ -1,6 +1,6 @@
 package io.dbfs.test.bench;
 
-import io.dbfs.common.host.FreePorts;
+import io.dbfs.rpc.host.FreePorts;
 import io.dbfs.test.bench.files.FileCopies;
 import io.dbfs.test.bench.files.LoadProcess;
 import io.dbfs.test.bench.report.Progress;

@@ -1,11 +1,11 @@
 package io.dbfs.test.bench;
 
-import io.dbfs.common.rpc.HostPort;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.common.wire.WireConnection;
-import io.dbfs.common.wire.WireKind;
+import io.dbfs.rpc.HostPort;
+import io.dbfs.rpc.wire.WireConnection;
+import io.dbfs.rpc.wire.WireKind;
 import io.dbfs.test.bench.report.Progress;
 import io.dbfs.test.bench.report.Report;
 import io.dbfs.test.bench.report.Row;

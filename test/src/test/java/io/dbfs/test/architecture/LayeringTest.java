@@ -1,5 +1,7 @@
 package io.dbfs.test.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -16,6 +18,9 @@ import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
         importOptions = {ImportOption.DoNotIncludeTests.class, NoGeneratedClasses.class})
 final class LayeringTest {
     private static final String NATIVE = "io.dbfs.natives..";
+    /** Belongs to the module {@code rpc}. It keeps this name because the Java SDK exposes it. */
+    private static final String SECURITY = "io.dbfs.common.security..";
+
     private static final String FUSE = "io.dbfs.fuse..";
 
     @ArchTest
@@ -24,7 +29,9 @@ final class LayeringTest {
             .optionalLayer("proto")
             .definedBy("io.dbfs.proto..", "io.dbfs.files..")
             .layer("common")
-            .definedBy("io.dbfs.common..")
+            .definedBy(resideInAPackage("io.dbfs.common..").and(not(resideInAPackage(SECURITY))))
+            .layer("rpc")
+            .definedBy("io.dbfs.rpc..", SECURITY)
             .layer("native")
             .definedBy(NATIVE)
             .layer("machine")
@@ -53,30 +60,32 @@ final class LayeringTest {
             .definedBy("io.dbfs.cli..")
             .whereLayer("common")
             .mayOnlyAccessLayers("proto")
+            .whereLayer("rpc")
+            .mayOnlyAccessLayers("proto", "common")
             .whereLayer("native")
             .mayNotAccessAnyLayer()
             .whereLayer("machine")
             .mayOnlyAccessLayers("proto", "common")
             .whereLayer("raft")
-            .mayOnlyAccessLayers("proto", "common", "machine")
+            .mayOnlyAccessLayers("proto", "common", "rpc", "machine")
             .whereLayer("names")
             .mayOnlyAccessLayers("proto", "common", "machine")
             .whereLayer("search")
-            .mayOnlyAccessLayers("proto", "common", "machine", "names")
+            .mayOnlyAccessLayers("proto", "common", "rpc", "machine", "names")
             .whereLayer("supernode")
-            .mayOnlyAccessLayers("proto", "common", "machine", "raft", "names", "search")
+            .mayOnlyAccessLayers("proto", "common", "rpc", "machine", "raft", "names", "search")
             .whereLayer("cluster")
-            .mayOnlyAccessLayers("proto", "common", "machine", "raft", "native")
+            .mayOnlyAccessLayers("proto", "common", "rpc", "machine", "raft", "native")
             .whereLayer("fuse-mount")
             .mayOnlyAccessLayers("common", "native")
             .whereLayer("client")
-            .mayOnlyAccessLayers("proto", "common", "native", "names")
+            .mayOnlyAccessLayers("proto", "common", "rpc", "native", "names")
             .whereLayer("services")
-            .mayOnlyAccessLayers("proto", "common", "native", "client")
+            .mayOnlyAccessLayers("proto", "common", "rpc", "native", "client")
             .whereLayer("console")
-            .mayOnlyAccessLayers("common")
+            .mayOnlyAccessLayers("common", "rpc")
             .whereLayer("daemon")
-            .mayOnlyAccessLayers("proto", "common", "native", "client", "fuse-mount");
+            .mayOnlyAccessLayers("proto", "common", "rpc", "native", "client", "fuse-mount");
 
     @ArchTest
     static final ArchRule packagesAreFreeOfCycles =
@@ -115,7 +124,7 @@ final class LayeringTest {
             .resideInAnyPackage("io.grpc..", "java.nio.file..", "java.net..", "java.util.concurrent.atomic..")
             .because("policy is pure, I/O is an adapter");
 
-    /** The frames of chunks and of short-circuit reads are those that nodes use, of io.dbfs.common.bulk. Under leases the mount runs the supernode's state machine, whose commands are messages. */
+    /** The frames of chunks and of short-circuit reads are those that nodes use, of io.dbfs.rpc.bulk. Under leases the mount runs the supernode's state machine, whose commands are messages. */
     @ArchTest
     static final ArchRule theClientsCodecAloneKnowsProtobuf = noClasses()
             .that()
@@ -130,7 +139,7 @@ final class LayeringTest {
     @ArchTest
     static final ArchRule theModelKnowsNoTransport = noClasses()
             .that()
-            .resideInAPackage("io.dbfs.common.model")
+            .resideInAPackage("io.dbfs.client.model")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.dbfs.proto..", "com.google.protobuf..", "io.grpc..");

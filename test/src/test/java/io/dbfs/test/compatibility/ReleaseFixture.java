@@ -3,11 +3,11 @@ package io.dbfs.test.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.client.DbfsFileSystem;
-import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.fuse.Mount;
 import io.dbfs.fuse.mount.Mounts;
+import io.dbfs.rpc.Channels;
 import io.dbfs.test.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package io.dbfs.test.harness;
 
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.MountConfig;
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.RpcCounter;
 import io.dbfs.common.security.Role;
 import io.dbfs.fuse.Mount;
 import io.dbfs.fuse.MountOptions;
 import io.dbfs.fuse.mount.Mounts;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.RpcCounter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.AccessTimes;
 import io.dbfs.common.fs.FileSystem;
-import io.dbfs.common.rpc.Channels;
+import io.dbfs.rpc.Channels;
 import io.dbfs.test.history.AnswerSource.Cached;
 import io.dbfs.test.history.AnswerSource.Logged;
 import io.dbfs.test.history.AnswerSource.Missing;

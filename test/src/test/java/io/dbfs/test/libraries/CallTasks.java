@@ -1,11 +1,11 @@
 package io.dbfs.test.libraries;
 
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.RpcServer;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeReply;
 import io.dbfs.proto.LookupRequest;
 import io.dbfs.proto.NamesGrpc;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.RpcServer;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.dbfs.test.libraries;
 
-import io.dbfs.common.bulk.BlockChecksums;
-import io.dbfs.common.bulk.ChunkWrite;
 import io.dbfs.proto.ChunkReadRequest;
 import io.dbfs.proto.ChunkWriteReply;
+import io.dbfs.rpc.bulk.BlockChecksums;
+import io.dbfs.rpc.bulk.ChunkWrite;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;

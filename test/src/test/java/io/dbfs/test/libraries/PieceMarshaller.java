@@ -1,6 +1,6 @@
 package io.dbfs.test.libraries;
 
-import io.dbfs.common.bulk.BlockChecksums;
+import io.dbfs.rpc.bulk.BlockChecksums;
 import io.grpc.Drainable;
 import io.grpc.MethodDescriptor.Marshaller;
 import java.io.ByteArrayInputStream;

@@ -1,6 +1,6 @@
 package io.dbfs.test.libraries;
 
-import io.dbfs.common.bulk.BlockChecksums;
+import io.dbfs.rpc.bulk.BlockChecksums;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;

@@ -1,14 +1,14 @@
 package io.dbfs.test.libraries;
 
-import io.dbfs.common.bulk.BlockChecksums;
-import io.dbfs.common.bulk.ChunkWrite;
-import io.dbfs.common.wire.WireConnection;
-import io.dbfs.common.wire.WireKind;
-import io.dbfs.common.wire.WireService;
 import io.dbfs.proto.ChunkReadHeader;
 import io.dbfs.proto.ChunkRequest;
 import io.dbfs.proto.ChunkWriteHeader;
 import io.dbfs.proto.ChunkWriteReply;
+import io.dbfs.rpc.bulk.BlockChecksums;
+import io.dbfs.rpc.bulk.ChunkWrite;
+import io.dbfs.rpc.wire.WireConnection;
+import io.dbfs.rpc.wire.WireKind;
+import io.dbfs.rpc.wire.WireService;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,7 @@
 package io.dbfs.test.search;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.Refusals;
-import io.dbfs.common.rpc.ReplyFuture;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.DescribeIndexReply;
 import io.dbfs.proto.DescribeIndexRequest;
@@ -18,6 +16,8 @@ import io.dbfs.proto.OpenSessionReply;
 import io.dbfs.proto.OpenSessionRequest;
 import io.dbfs.proto.SearchIndexGrpc;
 import io.dbfs.proto.SessionsGrpc;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.ReplyFuture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

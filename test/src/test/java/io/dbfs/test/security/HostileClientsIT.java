@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.HostPort;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.DescribeRequest;
 import io.dbfs.proto.WireGrpc;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.HostPort;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.rpc.Channels;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
@@ -17,6 +16,7 @@ import io.dbfs.proto.FinalizeUpgradeRequest;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.RegistryGrpc;
+import io.dbfs.rpc.Channels;
 import io.dbfs.services.client.ClientAccess;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.test.harness.Await;

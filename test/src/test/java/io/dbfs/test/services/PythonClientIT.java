@@ -24,8 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The Python client's own tests, at two gateways of an in-memory system. One is closed in the middle of an upload. */
 final class PythonClientIT {
-    private static final Path CLIENT =
-            Path.of("../sdk/python").toAbsolutePath().normalize();
+    private static final Path CLIENT = Path.of("../sdk/python").toAbsolutePath().normalize();
 
     /** The distribution's, which has its packages. */
     private static final String PYTHON = "/usr/bin/python3";

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.common.security.Role;
 import io.dbfs.proto.FindQuery;
 import io.dbfs.proto.FindReply;
 import io.dbfs.proto.FindRequest;
 import io.dbfs.proto.FoundName;
 import io.dbfs.proto.SearchIndexGrpc;
+import io.dbfs.rpc.Channels;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;

@@ -1,6 +1,6 @@
 package io.dbfs.cluster.chunk.store;
 
-import io.dbfs.common.bulk.BlockChecksums;
+import io.dbfs.rpc.bulk.BlockChecksums;
 import java.util.Arrays;
 import java.util.OptionalInt;
 

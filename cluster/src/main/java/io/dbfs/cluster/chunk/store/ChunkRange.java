@@ -1,6 +1,6 @@
 package io.dbfs.cluster.chunk.store;
 
-import io.dbfs.common.wire.WirePayload;
+import io.dbfs.rpc.wire.WirePayload;
 import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 

@@ -3,7 +3,7 @@ package io.dbfs.cluster.chunk.store;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.bulk.BlockChecksums;
+import io.dbfs.rpc.bulk.BlockChecksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

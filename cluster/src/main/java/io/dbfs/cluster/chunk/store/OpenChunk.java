@@ -1,7 +1,7 @@
 package io.dbfs.cluster.chunk.store;
 
-import io.dbfs.common.bulk.BlockChecksums;
 import io.dbfs.common.concurrent.ReferenceCount;
+import io.dbfs.rpc.bulk.BlockChecksums;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

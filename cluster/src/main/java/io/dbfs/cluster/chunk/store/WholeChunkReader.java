@@ -1,7 +1,7 @@
 package io.dbfs.cluster.chunk.store;
 
 import io.dbfs.common.FsException;
-import io.dbfs.common.bulk.DirectIo;
+import io.dbfs.common.buffer.DirectIo;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

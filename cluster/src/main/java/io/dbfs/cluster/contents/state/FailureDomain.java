@@ -1,7 +1,7 @@
 package io.dbfs.cluster.contents.state;
 
-import io.dbfs.common.rpc.HostPort;
 import io.dbfs.proto.NodeRecord;
+import io.dbfs.rpc.HostPort;
 import java.util.Collection;
 import java.util.Locale;
 

@@ -3,7 +3,7 @@ package io.dbfs.cluster.leader.group;
 import com.google.protobuf.MessageLite;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.common.TimeSource;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.BatchCommand;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KvStore;

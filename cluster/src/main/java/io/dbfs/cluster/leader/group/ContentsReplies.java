@@ -2,7 +2,7 @@ package io.dbfs.cluster.leader.group;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.machine.OutcomeExpiredException;
 import io.dbfs.machine.UnknownOutcomeException;

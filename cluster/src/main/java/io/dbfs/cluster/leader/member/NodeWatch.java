@@ -2,7 +2,6 @@ package io.dbfs.cluster.leader.member;
 
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.common.ChunkId;
-import io.dbfs.common.host.FilesystemShares;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.HeartbeatRequest;
@@ -11,6 +10,7 @@ import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;
+import io.dbfs.rpc.host.FilesystemShares;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

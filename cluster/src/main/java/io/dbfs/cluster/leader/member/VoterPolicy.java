@@ -1,8 +1,8 @@
 package io.dbfs.cluster.leader.member;
 
 import io.dbfs.cluster.contents.state.FailureDomain;
-import io.dbfs.common.rpc.HostPort;
 import io.dbfs.machine.ReplicatedGroup.Member;
+import io.dbfs.rpc.HostPort;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

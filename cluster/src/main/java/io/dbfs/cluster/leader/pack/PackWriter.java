@@ -6,7 +6,7 @@ import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.group.LeaderCommands;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.ChunkInfo;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.cluster.chunk.ChunkBytes;
-import io.dbfs.common.bulk.DirectIo;
+import io.dbfs.common.buffer.DirectIo;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

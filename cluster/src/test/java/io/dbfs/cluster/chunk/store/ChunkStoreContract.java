@@ -11,7 +11,7 @@ import io.dbfs.cluster.chunk.ChunkBytes;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.bulk.BlockChecksums;
+import io.dbfs.rpc.bulk.BlockChecksums;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

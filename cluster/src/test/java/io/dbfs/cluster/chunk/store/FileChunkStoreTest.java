@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.cluster.chunk.ChunkBytes;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
-import io.dbfs.common.bulk.BlockChecksums;
+import io.dbfs.rpc.bulk.BlockChecksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,7 +1,6 @@
 package io.dbfs.common.buffer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.common.bulk.DirectIo;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;

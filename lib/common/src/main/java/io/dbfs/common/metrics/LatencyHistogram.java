@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  */
 public final class LatencyHistogram {
     /** With an upper bound; one more has the rest. */
-    static final int BUCKETS = 22;
+    public static final int BUCKETS = 22;
 
     private static final long FIRST_BOUND_NANOS = 8_000;
 
@@ -48,12 +48,12 @@ public final class LatencyHistogram {
     }
 
     /** The longest duration that a bucket counts. */
-    static long boundNanos(int bucket) {
+    public static long boundNanos(int bucket) {
         return FIRST_BOUND_NANOS << bucket;
     }
 
     /** Durations in one bucket, not in those below. */
-    long count(int bucket) {
+    public long count(int bucket) {
         return buckets[bucket].sum();
     }
 

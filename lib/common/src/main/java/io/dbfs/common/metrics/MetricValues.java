@@ -1,7 +1,6 @@
 package io.dbfs.common.metrics;
 
 import io.dbfs.common.metrics.Metrics.Source;
-import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,9 +11,11 @@ public final class MetricValues {
     /**
      * One value.
      *
+     * @param labels names and values in turn
      * @param histogram of a histogram, which has no number
      */
-    record Value(Labels labels, double number, @Nullable LatencyHistogram histogram) {}
+    public record Value(
+            List<String> labels, double number, @Nullable LatencyHistogram histogram) {}
 
     private final List<Value> all = new ArrayList<>();
     private List<String> common = List.of();
@@ -45,13 +46,13 @@ public final class MetricValues {
         source.reader().read(this);
     }
 
-    private Labels joined(String... own) {
+    private List<String> joined(String... own) {
         List<String> joined = new ArrayList<>(common);
         joined.addAll(Arrays.asList(own));
-        return Labels.of(joined.toArray(String[]::new));
+        return joined;
     }
 
-    List<Value> all() {
+    public List<Value> all() {
         return all;
     }
 }

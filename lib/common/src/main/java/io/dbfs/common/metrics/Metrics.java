@@ -21,7 +21,7 @@ public final class Metrics {
     private static final Pattern NAME = Pattern.compile("dbfs(_[a-z0-9]+)+");
 
     /** What a metric's values mean, by which Prometheus interprets them. */
-    enum Type {
+    public enum Type {
         /** Only increases while the process runs. */
         COUNTER,
         GAUGE,
@@ -38,9 +38,9 @@ public final class Metrics {
     record Source(List<String> labels, Reader reader) {}
 
     /** All that is registered under a name. */
-    record Family(String name, String help, Type type, List<Source> sources) {
+    public record Family(String name, String help, Type type, List<Source> sources) {
         /** Reads the current values. */
-        MetricValues values() {
+        public MetricValues values() {
             MetricValues all = new MetricValues();
             for (Source source : sources) {
                 all.addAll(source);
@@ -121,7 +121,7 @@ public final class Metrics {
     }
 
     /** By name. */
-    Collection<Family> families() {
+    public Collection<Family> families() {
         return families.values();
     }
 }

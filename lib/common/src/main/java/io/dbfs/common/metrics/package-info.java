@@ -1,4 +1,4 @@
-/** What a process measures of itself, and the text that Prometheus reads. Depends on no other package. */
+/** Counters and histograms, independent of the format in which they are exported. */
 @NullMarked
 package io.dbfs.common.metrics;
 

@@ -34,10 +34,10 @@ final class CallTimesTest {
         found.sort(null);
         assertEquals(
                 List.of(
-                        "dbfs_operation_errors_total{error=\"EIO\",operation=\"read\"} 1.0",
-                        "dbfs_operation_errors_total{error=\"EIO\",operation=\"write\"} 1.0",
-                        "dbfs_operation_seconds{operation=\"read\"} 2 in 10000",
-                        "dbfs_operation_seconds{operation=\"write\"} 1 in 5000"),
+                        "dbfs_operation_errors_total[operation, read, error, EIO] 1.0",
+                        "dbfs_operation_errors_total[operation, write, error, EIO] 1.0",
+                        "dbfs_operation_seconds[operation, read] 2 in 10000",
+                        "dbfs_operation_seconds[operation, write] 1 in 5000"),
                 found);
     }
 }

@@ -2,7 +2,7 @@ package io.dbfs.raft.changes;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.changes.ChangeLogReader;
 import io.dbfs.proto.Change;
 import io.dbfs.proto.ChangeKind;

@@ -3,11 +3,11 @@ package io.dbfs.raft.jraft;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
-import io.dbfs.common.request.RequestWait;
-import io.dbfs.common.request.ServedRequest;
 import io.dbfs.machine.UnknownOutcomeException;
 import io.dbfs.machine.runtime.Applier;
 import io.dbfs.machine.runtime.LogEntry;
+import io.dbfs.rpc.request.RequestWait;
+import io.dbfs.rpc.request.ServedRequest;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

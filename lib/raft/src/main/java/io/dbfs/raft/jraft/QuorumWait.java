@@ -2,8 +2,8 @@ package io.dbfs.raft.jraft;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.dbfs.common.request.RequestWait;
 import io.dbfs.raft.jraft.storage.StorageFactory;
+import io.dbfs.rpc.request.RequestWait;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,6 +1,6 @@
 package io.dbfs.raft.log;
 
-import io.dbfs.common.bulk.DirectIo;
+import io.dbfs.common.buffer.DirectIo;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
-import io.dbfs.common.request.RequestsInFlight;
-import io.dbfs.common.request.ServedRequest;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.machine.Proposal;
@@ -20,6 +18,8 @@ import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.memory.BytesMachine;
 import io.dbfs.raft.jraft.peer.FakePeer;
+import io.dbfs.rpc.request.RequestsInFlight;
+import io.dbfs.rpc.request.ServedRequest;
 import io.dbfs.testing.TestPorts;
 import io.grpc.Attributes;
 import java.io.IOException;

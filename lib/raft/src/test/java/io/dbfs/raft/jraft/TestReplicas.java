@@ -2,8 +2,6 @@ package io.dbfs.raft.jraft;
 
 import com.google.protobuf.BytesValue;
 import io.dbfs.common.file.FileTrees;
-import io.dbfs.common.rpc.HostPort;
-import io.dbfs.common.wire.WireServer;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.Proposal;
 import io.dbfs.machine.ReplicatedGroup;
@@ -15,6 +13,8 @@ import io.dbfs.raft.backup.BackupReader;
 import io.dbfs.raft.jraft.peer.VoteGate;
 import io.dbfs.raft.rocksdb.RocksKvStore;
 import io.dbfs.raft.rocksdb.RocksOptions;
+import io.dbfs.rpc.HostPort;
+import io.dbfs.rpc.wire.WireServer;
 import io.dbfs.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;

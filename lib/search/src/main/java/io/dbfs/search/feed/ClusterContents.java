@@ -1,15 +1,15 @@
 package io.dbfs.search.feed;
 
 import io.dbfs.common.FsException;
-import io.dbfs.common.changes.GroupLogs;
-import io.dbfs.common.rpc.Channels;
-import io.dbfs.common.rpc.NotLeaderRefusal;
-import io.dbfs.common.rpc.Refusals;
+import io.dbfs.common.refusal.NotLeaderRefusal;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.changes.GroupLogs;
 import io.dbfs.search.index.IndexedInode.Contents;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;

@@ -1,9 +1,7 @@
 package io.dbfs.search.feed;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.changes.GroupLogs;
 import io.dbfs.common.concurrent.DaemonThreads;
-import io.dbfs.common.rpc.Channels;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.MessageCommand;
 import io.dbfs.machine.Proposal;
@@ -23,6 +21,8 @@ import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import io.dbfs.proto.NamesCommand;
 import io.dbfs.proto.StampedNameOperation;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.changes.GroupLogs;
 import io.dbfs.search.index.Finder;
 import io.dbfs.search.index.NameStore;
 import java.io.IOException;

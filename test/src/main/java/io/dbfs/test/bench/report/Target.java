@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param atMost whether less is better
  * @param measured empty when that experiment did not run
  */
-record Target(String what, String unit, double wanted, boolean atMost, Optional<Double> measured) {
+public record Target(String what, String unit, double wanted, boolean atMost, Optional<Double> measured) {
     /** What the project wants of two cores that carry everything, with two copies. */
     static List<Target> of(Report report) {
         return List.of(

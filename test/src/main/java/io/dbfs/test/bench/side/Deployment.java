@@ -1,6 +1,6 @@
 package io.dbfs.test.bench.side;
 
-import io.dbfs.common.host.FreePorts;
+import io.dbfs.rpc.host.FreePorts;
 import io.dbfs.test.bench.report.MemoryRow;
 import io.dbfs.test.bench.report.Report;
 import io.dbfs.test.bench.workload.Pace;

@@ -3,7 +3,7 @@ package io.dbfs.raft.jraft.peer;
 import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.google.protobuf.Message;
-import io.dbfs.common.wire.WireConnection;
+import io.dbfs.rpc.wire.WireConnection;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

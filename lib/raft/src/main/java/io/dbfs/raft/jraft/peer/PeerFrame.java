@@ -3,7 +3,7 @@ package io.dbfs.raft.jraft.peer;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Message;
-import io.dbfs.common.wire.WireConnection;
+import io.dbfs.rpc.wire.WireConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

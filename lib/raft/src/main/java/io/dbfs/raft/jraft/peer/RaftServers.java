@@ -4,7 +4,7 @@ import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.common.wire.WireServer;
+import io.dbfs.rpc.wire.WireServer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;

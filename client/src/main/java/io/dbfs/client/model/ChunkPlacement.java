@@ -1,0 +1,30 @@
+package io.dbfs.client.model;
+
+import io.dbfs.common.ChunkId;
+import io.dbfs.rpc.capability.SignedCapability;
+import java.util.List;
+
+/**
+ * A chunk and the nodes that store it or will store it.
+ *
+ * @param replicas distinct nodes, in chain order, at least one
+ * @param capability of a mount that is limited to an export
+ */
+public record ChunkPlacement(ChunkId chunk, List<ChunkReplica> replicas, SignedCapability capability) {
+    public ChunkPlacement {
+        replicas = List.copyOf(replicas);
+        if (replicas.isEmpty()) {
+            throw new IllegalArgumentException("replicas of chunk " + chunk + ": none (expected: at least one)");
+        }
+    }
+
+    /** A placement without a capability. */
+    public ChunkPlacement(ChunkId chunk, List<ChunkReplica> replicas) {
+        this(chunk, replicas, SignedCapability.NONE);
+    }
+
+    /** The same chunk on some of its nodes, at least one. */
+    public ChunkPlacement on(List<ChunkReplica> some) {
+        return new ChunkPlacement(chunk, some, capability);
+    }
+}

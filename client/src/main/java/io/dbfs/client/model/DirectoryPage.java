@@ -1,0 +1,26 @@
+package io.dbfs.client.model;
+
+import io.dbfs.common.InodeId;
+import java.util.List;
+
+/**
+ * A page of directory entries, ordered by cookie.
+ *
+ * @param parent the parent directory; the root is its own parent
+ * @param identities of the entries, one each; empty if they were not requested
+ * @param end this is the last page
+ */
+public record DirectoryPage(InodeId parent, List<DirectoryEntry> entries, List<Identity> identities, boolean end) {
+    public DirectoryPage {
+        entries = List.copyOf(entries);
+        identities = List.copyOf(identities);
+        if (!identities.isEmpty() && identities.size() != entries.size()) {
+            throw new IllegalArgumentException(identities.size() + " identities of " + entries.size() + " entries");
+        }
+    }
+
+    /** The same entries without their identities. */
+    public DirectoryPage withoutIdentities() {
+        return new DirectoryPage(parent, entries, List.of(), end);
+    }
+}

@@ -1,0 +1,11 @@
+package io.dbfs.client.model;
+
+/**
+ * Capacity and usage of the whole filesystem.
+ *
+ * @param totalBytes capacity for file contents at the clusters' replication factor
+ * @param freeBytes free capacity, counted in the same way
+ * @param partial not every node has reported to the supernode's leader yet: the real figures may be higher
+ * @param releasing contents of deleted files are still to be freed, at the latest when the last mount that has one open closes it
+ */
+public record FilesystemUsage(long totalBytes, long freeBytes, long inodes, boolean partial, boolean releasing) {}

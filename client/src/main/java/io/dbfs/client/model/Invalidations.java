@@ -1,0 +1,29 @@
+package io.dbfs.client.model;
+
+import io.dbfs.common.InodeId;
+import java.util.List;
+
+/**
+ * A message of a group's invalidation stream.
+ *
+ * @param ping the newest ping received by the group; 0: this message is not a reply
+ * @param number sequence number of messages that invalidate something, from 1; 0: this one does not
+ * @param everything the whole cache is invalid
+ * @param inodes of the supernode: inodes whose identity changed, and directories whose entries did; of a cluster: files whose
+ *     contents or attributes changed
+ * @param entries names that were created, removed, or now refer to another inode
+ * @param directories of which no name that was read before is valid
+ */
+public record Invalidations(
+        long ping,
+        long number,
+        boolean everything,
+        List<InodeId> inodes,
+        List<EntryName> entries,
+        List<InodeId> directories) {
+    public Invalidations {
+        inodes = List.copyOf(inodes);
+        entries = List.copyOf(entries);
+        directories = List.copyOf(directories);
+    }
+}

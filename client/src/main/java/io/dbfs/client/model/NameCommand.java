@@ -1,0 +1,188 @@
+package io.dbfs.client.model;
+
+import io.dbfs.common.AttributeChange;
+import io.dbfs.common.AttributeChange.TimeChange;
+import io.dbfs.common.InodeFlags;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.InodeType;
+import io.dbfs.common.fs.FileSystem.RenameMode;
+import io.dbfs.common.fs.FileSystem.XattrMode;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** A change of the namespace, which the supernode applies atomically. */
+public sealed interface NameCommand {
+    /** Changes directory entries. */
+    sealed interface OfEntry extends NameCommand {
+        /** The entry that is created, removed or replaced. */
+        EntryName entry();
+
+        /** Whether {@link #entry} refers to the outcome's inode afterwards; otherwise it no longer exists. */
+        boolean isNamed();
+
+        /** Another entry that may have changed; empty except for a rename. */
+        default Optional<EntryName> source() {
+            return Optional.empty();
+        }
+    }
+
+    /** Changes inodes only, no entries. */
+    sealed interface OfInodes extends NameCommand {}
+
+    /**
+     * open(2) with O_CREAT, mkdir, mknod, symlink.
+     *
+     * @param mode permission bits, before the caller's umask or the parent's default ACL is applied
+     * @param device Linux dev_t of a device node, otherwise 0
+     * @param symlinkTarget of a symlink, otherwise empty
+     * @param exclusive an existing entry fails with EEXIST; otherwise an existing regular file is returned as it is
+     */
+    record Create(EntryName entry, InodeType type, int mode, long device, byte[] symlinkTarget, boolean exclusive)
+            implements OfEntry {
+        private static final byte[] NO_TARGET = {};
+        private static final int SYMLINK_MODE = 0777;
+
+        public Create {
+            if (!exclusive && type != InodeType.REGULAR) {
+                throw new IllegalArgumentException("create of a " + type + " that is not exclusive");
+            }
+        }
+
+        public static Create file(EntryName entry, int mode, boolean exclusive) {
+            return new Create(entry, InodeType.REGULAR, mode & PERMISSIONS, 0, NO_TARGET, exclusive);
+        }
+
+        public static Create directory(EntryName entry, int mode) {
+            return new Create(entry, InodeType.DIRECTORY, mode & PERMISSIONS, 0, NO_TARGET, true);
+        }
+
+        /** The mode includes the type bits, as in mknod(2). */
+        public static Create node(EntryName entry, int mode, long device) {
+            return new Create(entry, InodeType.ofMode(mode), mode & PERMISSIONS, device, NO_TARGET, true);
+        }
+
+        public static Create symlink(EntryName entry, byte[] target) {
+            return new Create(entry, InodeType.SYMLINK, SYMLINK_MODE, 0, target, true);
+        }
+
+        @Override
+        public boolean isNamed() {
+            return true;
+        }
+    }
+
+    /**
+     * open(2) with O_TMPFILE: a regular file without a name, an orphan of the session from the start.
+     *
+     * @param parent the group and default ACL are inherited from it
+     * @param mode as in {@link Create}
+     * @param staysUnnamed O_EXCL: it never gets a name
+     */
+    record CreateUnnamed(InodeId parent, int mode, boolean staysUnnamed) implements OfInodes {
+        public CreateUnnamed {
+            mode &= PERMISSIONS;
+        }
+    }
+
+    /** link(2). */
+    record Link(InodeId inode, EntryName entry) implements OfEntry {
+        @Override
+        public boolean isNamed() {
+            return true;
+        }
+    }
+
+    /** unlink(2). */
+    record Unlink(EntryName entry) implements OfEntry {
+        @Override
+        public boolean isNamed() {
+            return false;
+        }
+    }
+
+    /** rmdir(2). */
+    record RemoveDirectory(EntryName entry) implements OfEntry {
+        @Override
+        public boolean isNamed() {
+            return false;
+        }
+    }
+
+    /** renameat2(2), of {@code from} to {@code entry}. */
+    record Rename(EntryName from, EntryName entry, RenameMode mode) implements OfEntry {
+        @Override
+        public boolean isNamed() {
+            return true;
+        }
+
+        /** May still exist: after a rename onto a hard link of the same inode, an exchange, or with a whiteout. */
+        @Override
+        public Optional<EntryName> source() {
+            return Optional.of(from);
+        }
+    }
+
+    /** chmod, chown, chattr, and the times of inodes other than regular files. Absent values stay unchanged. */
+    record SetIdentity(
+            InodeId inode,
+            OptionalInt mode,
+            OptionalInt uid,
+            OptionalInt gid,
+            TimeChange atime,
+            TimeChange mtime,
+            Optional<InodeFlags> flags)
+            implements OfInodes {
+        /** For a regular file without the times, which its cluster stores. */
+        public static SetIdentity of(InodeId inode, AttributeChange change, boolean withTimes) {
+            return new SetIdentity(
+                    inode,
+                    change.mode(),
+                    change.uid(),
+                    change.gid(),
+                    withTimes ? change.atime() : TimeChange.KEEP,
+                    withTimes ? change.mtime() : TimeChange.KEEP,
+                    Optional.empty());
+        }
+
+        public static SetIdentity flags(InodeId inode, InodeFlags flags) {
+            return new SetIdentity(
+                    inode,
+                    OptionalInt.empty(),
+                    OptionalInt.empty(),
+                    OptionalInt.empty(),
+                    TimeChange.KEEP,
+                    TimeChange.KEEP,
+                    Optional.of(flags));
+        }
+    }
+
+    /** setxattr(2). */
+    record SetXattr(InodeId inode, byte[] name, byte[] value, XattrMode mode) implements OfInodes {}
+
+    /** removexattr(2). */
+    record RemoveXattr(InodeId inode, byte[] name) implements OfInodes {}
+
+    /**
+     * Updates the atimes of at most 1000 directories and symlinks. Times never go back, and deleted inodes are skipped.
+     * Idempotent.
+     */
+    record TouchInodes(List<Access> accesses) implements OfInodes {
+        public TouchInodes {
+            accesses = List.copyOf(accesses);
+        }
+
+        /** The time of an inode's last read, in nanoseconds since the epoch. */
+        public record Access(InodeId inode, long atimeNanos) {}
+    }
+
+    /** The session no longer holds these deleted inodes open. Idempotent. */
+    record ReleaseOrphans(long session, List<InodeId> inodes) implements OfInodes {
+        public ReleaseOrphans {
+            inodes = List.copyOf(inodes);
+        }
+    }
+
+    /** Mask of the permission bits of a mode. */
+    int PERMISSIONS = 07777;
+}

@@ -1,0 +1,24 @@
+package io.dbfs.client.model;
+
+import io.dbfs.common.access.ExportedTree;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A mount's session at the supernode.
+ *
+ * @param session never 0, never reused
+ * @param duration session timeout without a renewal
+ * @param supernodes "host:port" of each supernode process now; empty if unknown
+ * @param tree what the mount gets
+ * @param systemId empty if the system has no id yet
+ */
+public record SessionLease(
+        long session, Duration duration, List<String> supernodes, ExportedTree tree, String systemId) {
+    public SessionLease {
+        supernodes = List.copyOf(supernodes);
+        if (session == 0) {
+            throw new IllegalArgumentException("session: 0 (expected: not 0)");
+        }
+    }
+}

@@ -1,0 +1,9 @@
+package io.dbfs.common;
+
+/**
+ * Who has a file lock.
+ *
+ * @param session of its mount
+ * @param pid of the process on the mount's host
+ */
+public record LockHolder(long session, int pid) {}

@@ -1,9 +1,0 @@
-package io.dbfs.common.model.lock;
-
-/**
- * Who has a file lock.
- *
- * @param session of its mount
- * @param pid of the process on the mount's host
- */
-public record LockHolder(long session, int pid) {}

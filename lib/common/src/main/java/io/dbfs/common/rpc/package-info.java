@@ -1,5 +1,0 @@
-/** gRPC setup shared by all processes: channels, servers, and refusals in replies. */
-@NullMarked
-package io.dbfs.common.rpc;
-
-import org.jspecify.annotations.NullMarked;

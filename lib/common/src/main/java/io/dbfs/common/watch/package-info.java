@@ -1,5 +1,0 @@
-/** Cache invalidation: the leader's side of the streams to subscribed mounts, and the lease times of both sides. */
-@NullMarked
-package io.dbfs.common.watch;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.dbfs.common.capability;
-
-import org.jspecify.annotations.NullMarked;

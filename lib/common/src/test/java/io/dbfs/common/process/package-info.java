@@ -1,4 +1,0 @@
-@NullMarked
-package io.dbfs.common.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,138 @@
+package io.dbfs.rpc;
+
+import io.dbfs.common.metrics.CallTimes;
+import io.dbfs.common.metrics.Metrics;
+import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.rpc.channel.ReconnectingChannel;
+import io.dbfs.rpc.wire.WirePool;
+import io.dbfs.rpc.wire.call.WireChannel;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * This process's connections to other processes, opened on first use and shared. Thread-safe.
+ *
+ * <p>Frequent blocking calls and chunk data use the wire protocol; gRPC connections carry streams, and rare or asynchronous
+ * calls.
+ */
+public final class Channels implements AutoCloseable {
+    private static final long KEEPALIVE_SECONDS = 10;
+    private static final long KEEPALIVE_TIMEOUT_SECONDS = 3;
+    private static final int MAX_MESSAGE_BYTES = 8 << 20;
+    private static final long CLOSE_SECONDS = 5;
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+
+    private static final ClientInterceptor OPERATION = new OperationHeader();
+
+    private final ConcurrentMap<String, ReconnectingChannel> control = new ConcurrentHashMap<>();
+    private final WirePool wire;
+    private final TransportSecurity security;
+    private final ClientInterceptor system;
+    private final CallTimes calls = new CallTimes(System::nanoTime);
+    private final List<ClientInterceptor> interceptors = new ArrayList<>();
+
+    /** {@link #Channels(TransportSecurity, ClientInterceptor...)} without encryption. */
+    public Channels(ClientInterceptor... interceptors) {
+        this(TransportSecurity.off(), interceptors);
+    }
+
+    /** Channels whose calls pass these interceptors, the first one outermost. */
+    public Channels(TransportSecurity security, ClientInterceptor... interceptors) {
+        this.security = security.identified();
+        system = new SystemHeader(this.security.system());
+        wire = new WirePool(new DescribedPorts(this::connected), System::nanoTime, this.security);
+        this.interceptors.add(new DetachedCalls());
+        this.interceptors.add(new CallTimer(calls));
+        this.interceptors.addAll(List.of(interceptors));
+    }
+
+    /** For asynchronous calls: callbacks run on network threads and must not block. {@code address} is host:port. */
+    public Channel control(String address) {
+        return intercepted(ClientInterceptors.intercept(connected(address), OPERATION, system));
+    }
+
+    /** For blocking calls. {@code address} is host:port. */
+    public Channel calls(String address) {
+        return intercepted(new WireChannel(wire, address, ClientInterceptors.intercept(connected(address), system)));
+    }
+
+    /** Registers what this process calls others for. */
+    public void describe(Metrics metrics) {
+        calls.describe(metrics, "dbfs_rpc_client", "calls to other processes", "method");
+        metrics.counter(
+                "dbfs_wire_connections_opened_total", "Connections opened to other processes.", wire::connections);
+        metrics.counter(
+                "dbfs_chunk_exchanges_total", "Chunk reads and writes sent to other processes.", wire::chunkExchanges);
+    }
+
+    /** For chunk data. */
+    public WirePool wire() {
+        return wire;
+    }
+
+    /** With the certificate that peers see. */
+    public TransportSecurity security() {
+        return security;
+    }
+
+    /** As {@link TransportSecurity#isLimited}. */
+    public boolean isLimited() {
+        return security.isLimited();
+    }
+
+    private Channel connected(String address) {
+        return control.computeIfAbsent(address, target -> new ReconnectingChannel(connect(target), System::nanoTime));
+    }
+
+    private Channel intercepted(Channel channel) {
+        return ClientInterceptors.interceptForward(channel, interceptors);
+    }
+
+    private ManagedChannel connect(String address) {
+        HostPort.require(address);
+        HostPort target = HostPort.parse(address);
+        return ClientNegotiator.protect(NettyChannelBuilder.forAddress(target.host(), target.port()), security)
+                .channelType(EventLoops.clientChannelType())
+                .eventLoopGroup(EventLoops.CLIENT)
+                .directExecutor()
+                // The kernel backs off too: a longer attempt would miss a host that has returned.
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                // The router must see failures, since it chooses the server of the retry.
+                .disableRetry()
+                // The environment's proxy variables are for HTTP.
+                .proxyDetector(ignored -> null)
+                .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .keepAliveWithoutCalls(true)
+                .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                // Fixed: gRPC's automatic window sends a ping with every message.
+                .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
+                .idleTimeout(1, TimeUnit.DAYS)
+                .build();
+    }
+
+    /** Closes all connections; calls in progress fail. */
+    @Override
+    public void close() {
+        wire.close();
+        List<ManagedChannel> all =
+                control.values().stream().map(ReconnectingChannel::managed).toList();
+        all.forEach(ManagedChannel::shutdownNow);
+        try {
+            for (ManagedChannel channel : all) {
+                channel.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** What a process knows of itself. */
+@NullMarked
+package io.dbfs.rpc.process;
+
+import org.jspecify.annotations.NullMarked;

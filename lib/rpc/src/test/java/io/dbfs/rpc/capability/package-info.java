@@ -1,0 +1,4 @@
+@NullMarked
+package io.dbfs.rpc.capability;
+
+import org.jspecify.annotations.NullMarked;

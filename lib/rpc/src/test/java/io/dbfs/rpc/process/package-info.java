@@ -1,0 +1,4 @@
+@NullMarked
+package io.dbfs.rpc.process;
+
+import org.jspecify.annotations.NullMarked;
