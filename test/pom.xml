@@ -25,7 +25,7 @@
   </dependencies>
   <profiles>
     <profile>
-      <!-- scripts/fuzz takes its class path from this module. -->
+      <!-- scripts/system-tests/fuzz takes its class path from this module. -->
       <id>fuzz</id>
       <dependencies>
         <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><scope>test</scope></dependency>

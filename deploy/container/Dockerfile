@@ -1,4 +1,4 @@
-# DBFS on Debian, from the package that scripts/package-deb makes:
+# DBFS on Debian, from the package that scripts/packaging/package-deb makes:
 #
 #   docker build -t dbfs:0.3.0 -f deploy/container/Dockerfile --build-arg PACKAGE=dbfs_0.3.0_all.deb target
 #

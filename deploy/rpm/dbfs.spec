@@ -1,4 +1,4 @@
-# Packs files that scripts/package-rpm has laid out in %{tree}; it defines %{version} as well.
+# Packs files that scripts/packaging/package-rpm has laid out in %{tree}; it defines %{version} as well.
 Name: dbfs
 Version: %{version}
 Release: 1

@@ -1,4 +1,4 @@
-# Starts and stops the systems that scripts/programs tests. Sourced, not run; needs $root and build.sh.
+# Starts and stops the systems that scripts/system-tests/programs tests. Sourced, not run; needs $root and build.sh.
 # shellcheck shell=bash
 
 # The daemons started here, by mount point.

@@ -9,7 +9,7 @@ die() {
   exit "${2:-1}"
 }
 
-# is_packaged: whether the package dbfs installed these files (scripts/package-deb). Its dependencies are the package manager's.
+# is_packaged: whether the package dbfs installed these files (scripts/packaging/package-deb). Its dependencies are the package manager's.
 is_packaged() { [[ $root == /usr/share/dbfs ]]; }
 
 # The oldest supported Java version.
@@ -137,7 +137,7 @@ missing_packages() {
   done
 }
 
-# missing_programs: prints the packages of missing programs that scripts/programs runs.
+# missing_programs: prints the packages of missing programs that scripts/system-tests/programs runs.
 missing_programs() {
   local program
   # Each program, with its package if the name differs.

@@ -1,4 +1,4 @@
-# Common functions of the scenarios in scripts/programs.d. Sourced by scripts/programs, not run.
+# Common functions of the scenarios in scripts/system-tests/programs.d. Sourced by scripts/system-tests/programs, not run.
 # shellcheck shell=bash
 #
 # A scenario starts in an empty directory of the filesystem under test with these variables:

@@ -1,4 +1,4 @@
-"""Writes files whose bytes are all metadata, for scripts/catch-up.
+"""Writes files whose bytes are all metadata, for scripts/system-tests/catch-up.
 
 Each file adds 32 KiB to the state of the supernode, as an extended attribute, and 32 KiB to the state of its cluster,
 as inline contents.

@@ -1,4 +1,4 @@
-# A stand-in for csi-provisioner, for scripts/kubernetes-test.
+# A stand-in for csi-provisioner, for scripts/system-tests/kubernetes-test.
 ARG BASE
 FROM ${BASE}
 RUN apt-get update \

@@ -1,4 +1,4 @@
-"""Measures what operations cost as a system grows, and draws it; see `scripts/bench-scale --help`."""
+"""Measures what operations cost as a system grows, and draws it; see `scripts/benchmarks/scale --help`."""
 
 import argparse
 import contextlib
@@ -17,8 +17,8 @@ import figures
 import operations
 from system import System
 
-USAGE = """scripts/bench-scale [--quick] [--only DIMENSION]... [--files N]
-       scripts/bench-scale --draw"""
+USAGE = """scripts/benchmarks/scale [--quick] [--only DIMENSION]... [--files N]
+       scripts/benchmarks/scale --draw"""
 ABOUT = """Measures create, stat, list, write and fsync in systems of separate processes with the default settings: time and CPU of an operation, and memory of the processes,
 against each of these dimensions:
 
@@ -35,7 +35,7 @@ DIMENSIONS = ("files", "directory", "nodes", "clusters", "mounts")
 
 def options(arguments):
     """Parses the command line."""
-    parser = argparse.ArgumentParser("scripts/bench-scale", USAGE, description=ABOUT, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser("scripts/benchmarks/scale", USAGE, description=ABOUT, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("figures", type=pathlib.Path, help=argparse.SUPPRESS)
     parser.add_argument("--quick", action="store_true", help="fewer points and rounds, and N = 10000: some minutes")
     parser.add_argument("--only", action="append", choices=DIMENSIONS, metavar="DIMENSION", help="measure this one; may be repeated")

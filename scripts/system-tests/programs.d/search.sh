@@ -2,7 +2,7 @@
 # deadline: 360
 mkdir tree
 cp -r "$ROOT"/{lib/common,lib/raft,supernode,cluster,daemon}/src tree/ 2>/dev/null || cp -r "$ROOT"/*/src tree/
-for module in common raft supernode cluster daemon; do cp -r "$ROOT/$module/src" "tree/$module"; done
+for module in lib/common lib/raft supernode cluster daemon; do cp -r "$ROOT/$module/src" "tree/${module#lib/}"; done
 expected=$(cd tree && find . -type f | LC_ALL=C sort | sha256sum)
 matches=$(grep -r -c 'final class' tree | LC_ALL=C sort | sha256sum)
 (while [[ ! -e stop ]]; do mkdir -p other/d && echo x >other/d/f && rm -r other; done) & maker=$!

@@ -15,7 +15,7 @@ import java.util.Objects;
  * Measures the cost of FUSE alone: calls into filesystems that keep attributes in memory and discard data, served by each adapter
  * and by a C program on libfuse, in separate processes. They run alternately for several rounds, and medians are printed, each
  * with the CPU time of program, kernel and server together, which is more reliable on a busy host. Arguments: the C program,
- * rounds, seconds for each figure, JVM flags of the adapters. Run by {@code scripts/bench-kernel}.
+ * rounds, seconds for each figure, JVM flags of the adapters. Run by {@code scripts/benchmarks/kernel}.
  */
 final class MountBenchmark {
     private static final long NANOS_PER_SECOND = 1_000_000_000;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The stored inputs of a fuzz target, in {@code src/test/resources/fuzz/CLASS} of its module. {@code scripts/fuzz} starts from them,
+ * The stored inputs of a fuzz target, in {@code src/test/resources/fuzz/CLASS} of its module. {@code scripts/system-tests/fuzz} starts from them,
  * and the target's test replays them, so an input that once failed stays a regression test.
  */
 public final class FuzzInputs {

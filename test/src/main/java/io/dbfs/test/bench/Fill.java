@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** Creates files through the client library for {@code scripts/bench-scale}, in directories of a thousand. */
+/** Creates files through the client library for {@code scripts/benchmarks/scale}, in directories of a thousand. */
 public final class Fill {
     private static final int DIRECTORY_FILES = 1_000;
 

@@ -27,7 +27,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  * Signs the certificates written by {@code dbfs init --no-start} again with a validity period of 200 years, so that a test fixture does not
  * expire. Keys, names, serial numbers and extensions are unchanged.
  *
- * <p>scripts/release-data runs this source file with the libraries of the release, so it must not use other classes of this project.
+ * <p>scripts/packaging/release-data runs this source file with the libraries of the release, so it must not use other classes of this project.
  */
 final class LongLivedCertificates {
     private static final Instant NOT_BEFORE = Instant.parse("2000-01-01T00:00:00Z");

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Opens the data directories and backups of every supported release, which scripts/release-data wrote and stopped with SIGKILL. */
+/** Opens the data directories and backups of every supported release, which scripts/packaging/release-data wrote and stopped with SIGKILL. */
 @Timeout(240)
 final class ReleaseDataTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -209,7 +209,7 @@ final class ReleaseDataTest {
                 })
                 .close();
         long operations = pending.stream().filter(JournalEntry::hasDecided).count();
-        // scripts/release-data creates 30 files after the last Raft snapshot.
+        // scripts/packaging/release-data creates 30 files after the last Raft snapshot.
         assertTrue(operations >= 30, "operations in lease batches after index " + applied + ": " + operations);
     }
 

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An unpacked copy of the data that scripts/release-data stored for a release. */
+/** An unpacked copy of the data that scripts/packaging/release-data stored for a release. */
 final class ReleaseFixture {
     private static final Path RELEASES = Path.of("src/test/resources/release").toAbsolutePath();
-    /** The directory in which scripts/release-data runs the system. Configuration files refer to it. */
+    /** The directory in which scripts/packaging/release-data runs the system. Configuration files refer to it. */
     private static final String ORIGINAL_DIRECTORY = "/run/dbfs-release";
 
     private final Path source;

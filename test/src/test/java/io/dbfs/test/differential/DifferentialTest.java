@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Several threads, each with a sequence of its own, by four users. {@code -Ddbfs.test.seed} repeats a run, {@code
- * -Ddbfs.soak.minutes} goes on with further seeds for so long (scripts/soak).
+ * -Ddbfs.soak.minutes} goes on with further seeds for so long (scripts/system-tests/soak).
  */
 @ExtendWith(Mounted.Resolver.class)
 final class DifferentialTest {

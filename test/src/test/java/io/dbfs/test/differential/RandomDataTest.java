@@ -29,7 +29,7 @@ final class RandomDataTest {
     private static final int BLOCK_BYTES = 4096;
     private static final int HISTORY = 40;
 
-    /** Another one in each run; scripts/soak plays many. */
+    /** Another one in each run; scripts/system-tests/soak plays many. */
     static Stream<Arguments> seeds() {
         return Stream.of(Arguments.of(Seeds.ofRun()));
     }

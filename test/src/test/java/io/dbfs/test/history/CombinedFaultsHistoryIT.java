@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Programs make random calls under every kind of {@link Fault}, and each recorded history must be right. scripts/history sets {@code
+ * Programs make random calls under every kind of {@link Fault}, and each recorded history must be right. scripts/system-tests/history sets {@code
  * -Ddbfs.history.runs}, {@code -Ddbfs.history.seconds} and {@code -Ddbfs.test.seed}.
  */
 @Tag("long")

@@ -122,8 +122,8 @@ final class HistoryRecorder {
         HistoryFile.write(kept, history);
         Optional<HistoryViolation> violation = HistoryChecker.check(history);
         if (violation.isPresent()) {
-            throw new AssertionError("seed " + seed + ", to check it again: scripts/history " + kept.toAbsolutePath()
-                    + "\n" + ViolationStory.of(history, violation.get()));
+            throw new AssertionError("seed " + seed + ", to check it again: scripts/system-tests/history "
+                    + kept.toAbsolutePath() + "\n" + ViolationStory.of(history, violation.get()));
         }
         Files.delete(kept);
     }

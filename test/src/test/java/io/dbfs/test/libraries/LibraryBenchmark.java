@@ -9,7 +9,7 @@ import java.util.Locale;
 /**
  * Measures our replacements of libraries beside these. Both do the same work in turn for several rounds, and medians are printed.
  * Arguments: a directory for data, rounds, seconds for each figure, names of {@link Subject}s. Run by {@code
- * scripts/bench-libraries}.
+ * scripts/benchmarks/libraries}.
  */
 final class LibraryBenchmark {
     private static final double NANOS_PER_SECOND = 1e9;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What a program that syncs each record notices when parts of the system are lost, or taken out by an administrator. Makes the table in
- * docs/performance.md: {@code scripts/outages}.
+ * docs/performance.md: {@code scripts/benchmarks/outages}.
  */
 @Tag("long")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * One directory, listed on one mount while the other changes it. {@code -Ddbfs.soak.entries} is how many entries the
- * largest has (scripts/soak).
+ * largest has (scripts/system-tests/soak).
  */
 @ExtendWith(Pair.Resolver.class)
 @Timeout(value = 1, unit = TimeUnit.DAYS)

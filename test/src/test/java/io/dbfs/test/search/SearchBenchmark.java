@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 
 /**
  * Measures the search index of a supernode, beside find and plocate on the same names on the local disk. Arguments: the launcher, a
- * directory for data, the number of names, searches of each kind. Run by {@code scripts/bench-search}.
+ * directory for data, the number of names, searches of each kind. Run by {@code scripts/benchmarks/search}.
  */
 final class SearchBenchmark {
     private static final double NANOS_PER_MILLI = 1e6;

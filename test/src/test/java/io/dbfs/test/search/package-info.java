@@ -1,4 +1,4 @@
-/** Measures the search index; see {@code scripts/bench-search}. */
+/** Measures the search index; see {@code scripts/benchmarks/search}. */
 @NullMarked
 package io.dbfs.test.search;
 
