@@ -30,6 +30,7 @@
     <module>fuse-mount</module>
     <module>client</module>
     <module>daemon</module>
+    <module>sdk/java</module>
     <module>services</module>
     <module>console</module>
     <module>cli</module>
@@ -84,6 +85,7 @@
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-fuse-mount</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-daemon</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-sdk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-services</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cli</artifactId><version>${project.version}</version></dependency>

@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-daemon</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-services</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-console</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId></dependency>

@@ -6,13 +6,15 @@
   <parent><groupId>io.dbfs</groupId><artifactId>dbfs</artifactId><version>0.3.0</version></parent>
   <artifactId>dbfs-services</artifactId>
   <name>DBFS services</name>
-  <description>Files for programs without a mount, over gRPC: gateway and client.</description>
+  <description>Files for programs without a mount, over gRPC: the gateway.</description>
   <properties>
     <!-- These tests mostly wait for timeouts. -->
     <test.forks>3</test.forks>
   </properties>
   <dependencies>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-client</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-sdk</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-services</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId><scope>test</scope></dependency>

@@ -10,6 +10,7 @@ import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.natives.NativeException;
 import io.dbfs.natives.UserDatabase;
 import io.dbfs.rpc.RecheckedStream;
+import io.dbfs.services.client.GatewayProtocol;
 import io.dbfs.services.path.ServiceUser;
 import io.dbfs.services.user.UserDirectory;
 import io.grpc.Context;
@@ -37,11 +38,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallerIdentity implements ServerInterceptor {
     /** The header of a request with the caller's ids: "uid:gid[,gid...]". */
-    public static final Metadata.Key<String> HEADER = Metadata.Key.of("dbfs-user", Metadata.ASCII_STRING_MARSHALLER);
+    public static final Metadata.Key<String> HEADER = GatewayProtocol.USER;
 
     /** The header with a user's token: "Bearer TOKEN". */
-    public static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+    public static final Metadata.Key<String> AUTHORIZATION = GatewayProtocol.AUTHORIZATION;
 
     private static final String BEARER = "bearer ";
     private static final int NOBODY = 65534;

@@ -1,6 +1,7 @@
 package io.dbfs.services;
 
 import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.services.client.GatewayProtocol;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,8 +38,7 @@ public record GatewayConfig(
         TransportSecurity security) {
     public static final int MESSAGE_BYTES_MIN = 64 << 10;
     public static final int MESSAGE_BYTES_MAX = 4 << 20;
-    /** With larger messages, gRPC's clients allocate and clear new buffers all the time. */
-    public static final int DEFAULT_MESSAGE_BYTES = 512 << 10;
+    public static final int DEFAULT_MESSAGE_BYTES = GatewayProtocol.DEFAULT_MESSAGE_BYTES;
 
     /**
      * A gateway holds one message of each upload and download that it serves. With messages of the default size that makes 16 MiB of the 24

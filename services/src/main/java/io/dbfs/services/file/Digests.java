@@ -1,8 +1,8 @@
 package io.dbfs.services.file;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.security.Sha256;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** SHA-256, which every Java has. */
@@ -10,11 +10,7 @@ public final class Digests {
     private Digests() {}
 
     public static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return Sha256.newDigest();
     }
 
     /** For messages. */

@@ -21,6 +21,8 @@ final class LayeringTest {
     /** Belongs to the module {@code rpc}. It keeps this name because the Java SDK exposes it. */
     private static final String SECURITY = "io.dbfs.common.security..";
 
+    private static final String SDK = "io.dbfs.services.client..";
+
     private static final String FUSE = "io.dbfs.fuse..";
 
     @ArchTest
@@ -52,8 +54,10 @@ final class LayeringTest {
             .definedBy("io.dbfs.client..")
             .layer("daemon")
             .definedBy("io.dbfs.daemon..")
+            .layer("sdk")
+            .definedBy(SDK)
             .layer("services")
-            .definedBy("io.dbfs.services..")
+            .definedBy(resideInAPackage("io.dbfs.services..").and(not(resideInAPackage(SDK))))
             .layer("console")
             .definedBy("io.dbfs.console..")
             .layer("cli")
@@ -80,8 +84,10 @@ final class LayeringTest {
             .mayOnlyAccessLayers("common", "native")
             .whereLayer("client")
             .mayOnlyAccessLayers("proto", "common", "rpc", "native", "names")
+            .whereLayer("sdk")
+            .mayOnlyAccessLayers("proto", "common", "rpc")
             .whereLayer("services")
-            .mayOnlyAccessLayers("proto", "common", "rpc", "native", "client")
+            .mayOnlyAccessLayers("proto", "common", "rpc", "native", "client", "sdk")
             .whereLayer("console")
             .mayOnlyAccessLayers("common", "rpc")
             .whereLayer("daemon")

@@ -9,8 +9,13 @@ public final class Sha256 {
 
     /** The hash, of 32 bytes. */
     public static byte[] of(byte[] data) {
+        return newDigest().digest(data);
+    }
+
+    /** A new digest, for data that arrives in parts. */
+    public static MessageDigest newDigest() {
         try {
-            return MessageDigest.getInstance("SHA-256").digest(data);
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JRE has SHA-256", e);
         }

@@ -1,6 +1,7 @@
 package io.dbfs.services.client;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.security.Sha256;
 import io.dbfs.files.Destination;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.ResumeTransferRequest;
@@ -10,7 +11,6 @@ import io.dbfs.files.TransferDigest;
 import io.dbfs.files.TransferRequest;
 import io.dbfs.files.UploadHeader;
 import io.dbfs.rpc.Overload;
-import io.dbfs.services.file.Digests;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -134,7 +134,7 @@ final class Uploader {
     }
 
     private ByteString digestOfSource(long bytes) throws IOException {
-        MessageDigest digest = Digests.sha256();
+        MessageDigest digest = Sha256.newDigest();
         byte[] buffer = new byte[gateways.messageBytes()];
         try (InputStream input = source.open(0)) {
             for (long left = bytes; left > 0; left -= buffer.length) {

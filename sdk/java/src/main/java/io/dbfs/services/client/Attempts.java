@@ -1,7 +1,6 @@
 package io.dbfs.services.client;
 
 import io.dbfs.rpc.Overload;
-import io.dbfs.services.Failures;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -67,7 +66,7 @@ final class Attempts {
     /** The POSIX reason, such as EBUSY; empty if no server has given one. */
     static String reason(StatusRuntimeException failure) {
         Metadata trailers = failure.getTrailers();
-        String reason = trailers == null ? null : trailers.get(Failures.REASON);
+        String reason = trailers == null ? null : trailers.get(Overload.REASON);
         return reason == null ? "" : reason;
     }
 }

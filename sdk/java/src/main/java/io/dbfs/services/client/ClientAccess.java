@@ -2,7 +2,6 @@ package io.dbfs.services.client;
 
 import io.dbfs.common.security.BearerToken;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.services.CallerIdentity;
 import io.grpc.Metadata;
 import javax.net.ssl.SSLException;
 
@@ -23,7 +22,7 @@ public final class ClientAccess {
      * @param security with the host's certificate, or none
      */
     public static ClientAccess of(String user, TransportSecurity security) {
-        return new ClientAccess(CallerIdentity.HEADER, user, security);
+        return new ClientAccess(GatewayProtocol.USER, user, security);
     }
 
     /**
@@ -36,7 +35,7 @@ public final class ClientAccess {
         BearerToken token = BearerToken.parse(text);
         try {
             return new ClientAccess(
-                    CallerIdentity.AUTHORIZATION, "Bearer " + token.text(), TransportSecurity.withToken(token));
+                    GatewayProtocol.AUTHORIZATION, "Bearer " + token.text(), TransportSecurity.withToken(token));
         } catch (SSLException e) {
             throw new IllegalStateException("TLS does not work here: " + e.getMessage(), e);
         }

@@ -19,7 +19,6 @@ import io.dbfs.files.TransferRequest;
 import io.dbfs.files.UpdateRequest;
 import io.dbfs.files.WatchReply;
 import io.dbfs.files.WatchRequest;
-import io.dbfs.services.GatewayConfig;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.ByteArrayInputStream;
@@ -51,7 +50,7 @@ public final class FilesClient implements AutoCloseable {
      * @param timeout how long to look for a gateway that answers
      */
     public FilesClient(List<String> addresses, String user, Duration timeout) {
-        this(addresses, user, timeout, GatewayConfig.DEFAULT_MESSAGE_BYTES);
+        this(addresses, user, timeout, GatewayProtocol.DEFAULT_MESSAGE_BYTES);
     }
 
     /**
@@ -65,7 +64,7 @@ public final class FilesClient implements AutoCloseable {
 
     /** As the other constructors, for any system. */
     public FilesClient(List<String> addresses, ClientAccess access, Duration timeout) {
-        gateways = new Gateways(addresses, access, timeout, GatewayConfig.DEFAULT_MESSAGE_BYTES);
+        gateways = new Gateways(addresses, access, timeout, GatewayProtocol.DEFAULT_MESSAGE_BYTES);
     }
 
     /** Describes a file or directory; a symbolic link is followed if {@code follows}. */
