@@ -1,14 +1,14 @@
 package io.dbfs.daemon;
 
 import io.dbfs.client.codec.SessionCalls;
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.daemon.process.User;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;

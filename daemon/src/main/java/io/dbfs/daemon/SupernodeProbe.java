@@ -5,7 +5,7 @@ import io.dbfs.proto.GetRoutesReply;
 import io.dbfs.proto.GetRoutesRequest;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.SupernodeContact;
+import io.dbfs.rpc.leader.SupernodeContact;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,14 +1,11 @@
 package io.dbfs.cli.backup;
 
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.proto.ClusterStatus;
-import io.dbfs.proto.Refusal;
 import io.dbfs.raft.GroupNames;
 import io.dbfs.raft.backup.BackupSource;
 import io.grpc.MethodDescriptor;
 import java.util.List;
-import java.util.function.Function;
 
 /** The system as {@code dbfs backup create} reaches it. Calls are retried until the command's timeout. */
 record CommandBackupSource(SystemAccess access) implements BackupSource {
@@ -16,8 +13,8 @@ record CommandBackupSource(SystemAccess access) implements BackupSource {
     public Group supernode() {
         return new Group(GroupNames.SUPERNODE, new Leader() {
             @Override
-            public <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Function<A, Refusal> refusalOf) {
-                return access.supernode(calls -> calls.call(RemoteCall.of(method, request, refusalOf)));
+            public <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+                return access.supernode(calls -> calls.call(method, request));
             }
         });
     }
@@ -30,8 +27,8 @@ record CommandBackupSource(SystemAccess access) implements BackupSource {
     private Group group(ClusterStatus cluster) {
         return new Group(GroupNames.ofCluster(cluster.getName()), new Leader() {
             @Override
-            public <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Function<A, Refusal> refusalOf) {
-                return access.cluster(cluster, method, request, refusalOf);
+            public <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+                return access.cluster(cluster, method, request);
             }
         });
     }

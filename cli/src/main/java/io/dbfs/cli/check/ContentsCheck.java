@@ -3,7 +3,6 @@ package io.dbfs.cli.check;
 import io.dbfs.cli.paths.PathFinder;
 import io.dbfs.cli.progress.ItemProgress;
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.CheckFilesReply;
 import io.dbfs.proto.CheckFilesRequest;
@@ -14,7 +13,6 @@ import io.dbfs.proto.ContentsFaultKind;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.NamespaceChecksGrpc;
-import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
 import io.dbfs.proto.StrayReply;
 import io.dbfs.proto.StrayRequest;
@@ -78,11 +76,8 @@ final class ContentsCheck {
         CheckFilesRequest request = CheckFilesRequest.getDefaultInstance();
         boolean isMore = true;
         while (isMore) {
-            CheckFilesReply reply = system.contents(
-                    home.getClusterId(),
-                    ContentsChecksGrpc.getCheckFilesMethod(),
-                    request,
-                    CheckFilesReply::getRefusal);
+            CheckFilesReply reply =
+                    system.contents(home.getClusterId(), ContentsChecksGrpc.getCheckFilesMethod(), request);
             List<Long> inodes =
                     reply.getFilesList().stream().map(FileAttributes::getInode).toList();
             for (int at = 0; at < inodes.size(); at += STRAYS_MAX) {
@@ -115,8 +110,7 @@ final class ContentsCheck {
         List<FileAttributes> left = new ArrayList<>(system.contents(
                         home.getClusterId(),
                         ContentsGrpc.getStatMethod(),
-                        StatRequest.newBuilder().addAllInodes(strays).build(),
-                        StatReply::getRefusal)
+                        StatRequest.newBuilder().addAllInodes(strays).build())
                 .getFilesList());
         left.removeIf(file -> !file.getExists());
         List<Long> dropped = repairs && !left.isEmpty()
@@ -138,8 +132,7 @@ final class ContentsCheck {
                 .setCluster(home.getClusterId())
                 .addAllInodes(inodes)
                 .build();
-        return system.supernode(calls -> calls.call(RemoteCall.of(method, request, StrayReply::getRefusal)))
-                .getInodesList();
+        return system.supernode(calls -> calls.call(method, request)).getInodesList();
     }
 
     private static String name(long inode) {

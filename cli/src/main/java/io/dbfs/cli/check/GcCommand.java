@@ -2,7 +2,6 @@ package io.dbfs.cli.check;
 
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemQuery;
-import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.CollectChunksReply;
@@ -43,10 +42,8 @@ public final class GcCommand implements Runnable {
 
     private GarbageReport collect(SystemAccess access) {
         GetStatusReply status = access.ledStatus();
-        ListHeldReply held = access.supernode(calls -> calls.call(RemoteCall.of(
-                NamespaceChecksGrpc.getListHeldMethod(),
-                ListHeldRequest.getDefaultInstance(),
-                ListHeldReply::getRefusal)));
+        ListHeldReply held = access.supernode(
+                calls -> calls.call(NamespaceChecksGrpc.getListHeldMethod(), ListHeldRequest.getDefaultInstance()));
         return new GarbageReport(
                 status.getOrphans(),
                 held.getMountsList().stream()
@@ -63,8 +60,7 @@ public final class GcCommand implements Runnable {
         CollectChunksReply reply = access.cluster(
                 cluster,
                 ContentsChecksGrpc.getCollectChunksMethod(),
-                CollectChunksRequest.newBuilder().setStart(!dryRun).build(),
-                CollectChunksReply::getRefusal);
+                CollectChunksRequest.newBuilder().setStart(!dryRun).build());
         long stored = cluster.getNodesList().stream()
                 .mapToLong(NodeStatus::getChunkBytes)
                 .sum();

@@ -3,8 +3,6 @@ package io.dbfs.cli.check;
 import io.dbfs.cli.check.NameCheck.LinkedFile;
 import io.dbfs.cli.paths.PathFinder;
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.proto.GetInodesReply;
 import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.NamesGrpc;
@@ -55,8 +53,7 @@ final class LinkCheck {
     private Map<Long, Inode> inodes(List<Long> ids) {
         Map<Long, Inode> inodes = new HashMap<>();
         GetInodesRequest request = GetInodesRequest.newBuilder().addAllIds(ids).build();
-        system.supernode(calls ->
-                        calls.call(RemoteCall.of(NamesGrpc.getGetInodesMethod(), request, GetInodesReply::getRefusal)))
+        system.supernode(calls -> calls.call(NamesGrpc.getGetInodesMethod(), request))
                 .getInodesList()
                 .forEach(inode -> inodes.put(inode.getId(), inode));
         return inodes;

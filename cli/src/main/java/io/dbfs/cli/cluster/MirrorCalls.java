@@ -1,8 +1,6 @@
 package io.dbfs.cli.cluster;
 
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.proto.ChangeMirrorReply;
 import io.dbfs.proto.ChangeMirrorRequest;
 import io.dbfs.proto.MirrorChange;
 import io.dbfs.proto.RegistryGrpc;
@@ -38,8 +36,7 @@ record MirrorCalls(SystemAccess system) {
     }
 
     private boolean change(ChangeMirrorRequest.Builder request) {
-        return system.supernode(calls -> calls.call(RemoteCall.of(
-                        RegistryGrpc.getChangeMirrorMethod(), request.build(), ChangeMirrorReply::getRefusal)))
+        return system.supernode(calls -> calls.call(RegistryGrpc.getChangeMirrorMethod(), request.build()))
                 .getDone();
     }
 }

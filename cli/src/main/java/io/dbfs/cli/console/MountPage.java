@@ -9,7 +9,6 @@ import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.proto.ActivityGrouping;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
-import io.dbfs.proto.ListLocksReply;
 import io.dbfs.proto.ListLocksRequest;
 import io.dbfs.proto.ListedLock;
 import io.dbfs.proto.LockMode;
@@ -42,11 +41,7 @@ record MountPage(SystemAccess access) {
     private JsonArray locks(GetStatusReply status) {
         JsonArray locks = new JsonArray();
         for (ClusterStatus cluster : status.getClustersList()) {
-            access.cluster(
-                            cluster,
-                            LocksGrpc.getListLocksMethod(),
-                            ListLocksRequest.getDefaultInstance(),
-                            ListLocksReply::getRefusal)
+            access.cluster(cluster, LocksGrpc.getListLocksMethod(), ListLocksRequest.getDefaultInstance())
                     .getLocksList()
                     .forEach(lock -> locks.add(describe(cluster.getName(), lock)));
         }

@@ -17,7 +17,6 @@ import io.dbfs.cli.options.JsonText;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.task.TaskOverview;
 import io.dbfs.cli.user.UserViews;
-import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.console.ConsoleRefusal;
 import io.dbfs.console.PageArguments;
 import io.dbfs.console.PageQuery;
@@ -115,8 +114,8 @@ final class SystemPages {
         long after = arguments.find("after").isPresent() ? arguments.number("after", 0, SECONDS_MAX) : 0;
         GetActivityHistoryRequest request =
                 GetActivityHistoryRequest.newBuilder().setAfterSeconds(after).build();
-        GetActivityHistoryReply reply = access.supernode(calls -> calls.call(RemoteCall.of(
-                HealthChecksGrpc.getGetActivityHistoryMethod(), request, GetActivityHistoryReply::getRefusal)));
+        GetActivityHistoryReply reply =
+                access.supernode(calls -> calls.call(HealthChecksGrpc.getGetActivityHistoryMethod(), request));
         JsonObject page = new JsonObject();
         page.add("recent", periods(reply.getRecentList()));
         page.add("day", periods(reply.getDayList()));

@@ -9,7 +9,6 @@ import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.FileAttributes;
-import io.dbfs.proto.GetExtentsReply;
 import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ListedNode;
@@ -69,8 +68,7 @@ public record FileLocator(SystemAccess system) {
                             GetExtentsRequest.newBuilder()
                                     .setInode(inode)
                                     .setFromMirror(true)
-                                    .build(),
-                            GetExtentsReply::getRefusal)
+                                    .build())
                     .getAttributes();
             return new MirroredCopy(mirror.getName(), copy.getExists() ? copy.getMirroredVersion() : null);
         } catch (CommandFailure unavailable) {

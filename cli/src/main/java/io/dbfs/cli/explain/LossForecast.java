@@ -106,8 +106,7 @@ public record LossForecast(SystemAccess system, PrintWriter err) {
                 lost.stream().mapToLong(node -> node.listed().getChunkBytes()).sum();
         try (ItemProgress progress = ItemProgress.ofBytes(stored, err)) {
             do {
-                page = system.cluster(
-                        cluster, ContentsGrpc.getAssessLossMethod(), request.build(), AssessLossReply::getRefusal);
+                page = system.cluster(cluster, ContentsGrpc.getAssessLossMethod(), request.build());
                 page.getLostList().stream().map(LostChunk::getInodesList).forEach(inodes::addAll);
                 lastCopies += page.getLastCopies();
                 bytesToCopy += page.getBytesToCopy();

@@ -3,11 +3,9 @@ package io.dbfs.cli.health;
 import io.dbfs.cli.progress.Verdict;
 import io.dbfs.cli.system.AlignedTable;
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ActivityGrouping;
 import io.dbfs.proto.ActivityRow;
-import io.dbfs.proto.GetActivityReply;
 import io.dbfs.proto.GetActivityRequest;
 import io.dbfs.proto.HealthChecksGrpc;
 import io.dbfs.rpc.process.SlowWait;
@@ -33,8 +31,7 @@ public record ActivityView(String subject, double operationsPerSecond, double by
     public static List<ActivityView> ask(SystemAccess access, ActivityGrouping grouping) {
         GetActivityRequest request =
                 GetActivityRequest.newBuilder().setGrouping(grouping).build();
-        return of(access.supernode(calls -> calls.call(
-                        RemoteCall.of(HealthChecksGrpc.getGetActivityMethod(), request, GetActivityReply::getRefusal)))
+        return of(access.supernode(calls -> calls.call(HealthChecksGrpc.getGetActivityMethod(), request))
                 .getRowsList());
     }
 

@@ -4,7 +4,6 @@ import io.dbfs.cli.progress.Verdict;
 import io.dbfs.cli.system.FindingView;
 import io.dbfs.cli.system.Replicas;
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.daemon.process.CommandFailure;
@@ -68,10 +67,8 @@ record HealthReport(List<FindingView> findings) {
     }
 
     private static GetFindingsReply request(SystemAccess access) {
-        return access.supernode(calls -> calls.call(RemoteCall.of(
-                HealthChecksGrpc.getGetFindingsMethod(),
-                GetFindingsRequest.getDefaultInstance(),
-                GetFindingsReply::getRefusal)));
+        return access.supernode(
+                calls -> calls.call(HealthChecksGrpc.getGetFindingsMethod(), GetFindingsRequest.getDefaultInstance()));
     }
 
     private static HealthReport withoutLeader(GetStatusReply status, CommandFailure failure) {

@@ -1,7 +1,6 @@
 package io.dbfs.cli.health;
 
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.proto.HealthChecksGrpc;
 import io.dbfs.proto.MuteFindingsReply;
 import io.dbfs.proto.MuteFindingsRequest;
@@ -24,7 +23,7 @@ public final class MuteCalls {
                 .setSubject(subject)
                 .setDurationMillis(time.toMillis())
                 .build();
-        MuteFindingsReply unused = access.supernode(calls -> calls.call(
-                RemoteCall.of(HealthChecksGrpc.getMuteFindingsMethod(), request, MuteFindingsReply::getRefusal)));
+        MuteFindingsReply unused =
+                access.supernode(calls -> calls.call(HealthChecksGrpc.getMuteFindingsMethod(), request));
     }
 }

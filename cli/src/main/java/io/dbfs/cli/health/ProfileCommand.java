@@ -2,12 +2,10 @@ package io.dbfs.cli.health;
 
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemQuery;
-import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.BeginProfileReply;
 import io.dbfs.proto.BeginProfileRequest;
-import io.dbfs.proto.GetProfileReply;
 import io.dbfs.proto.GetProfileRequest;
 import io.dbfs.proto.HealthChecksGrpc;
 import io.dbfs.proto.MountStatus;
@@ -86,13 +84,12 @@ public final class ProfileCommand implements Runnable {
 
     private static ProfileReport profile(SystemAccess access, long session, Duration duration) {
         long id = UUID.randomUUID().getMostSignificantBits();
-        BeginProfileReply unused = access.supernode(calls -> calls.call(RemoteCall.of(
+        BeginProfileReply unused = access.supernode(calls -> calls.call(
                 HealthChecksGrpc.getBeginProfileMethod(),
                 BeginProfileRequest.newBuilder()
                         .setSession(session)
                         .setProfile(ProfileRequest.newBuilder().setId(id).setDurationMillis((int) duration.toMillis()))
-                        .build(),
-                BeginProfileReply::getRefusal)));
+                        .build()));
         ProfileReport[] last = {ProfileReport.getDefaultInstance()};
         boolean complete = SystemAccess.pause(duration)
                 && SystemAccess.await(
@@ -109,13 +106,12 @@ public final class ProfileCommand implements Runnable {
     }
 
     private static ProfileReport report(SystemAccess access, long session, long id) {
-        return access.supernode(calls -> calls.call(RemoteCall.of(
+        return access.supernode(calls -> calls.call(
                         HealthChecksGrpc.getGetProfileMethod(),
                         GetProfileRequest.newBuilder()
                                 .setSession(session)
                                 .setId(id)
-                                .build(),
-                        GetProfileReply::getRefusal)))
+                                .build()))
                 .getReport();
     }
 }

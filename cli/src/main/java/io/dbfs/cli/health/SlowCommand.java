@@ -3,9 +3,7 @@ package io.dbfs.cli.health;
 import io.dbfs.cli.paths.PathOptions;
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.system.SystemQuery;
-import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.common.refusal.Refusals;
-import io.dbfs.proto.GetSlowOperationsReply;
 import io.dbfs.proto.GetSlowOperationsRequest;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.HealthChecksGrpc;
@@ -69,10 +67,8 @@ public final class SlowCommand implements Runnable {
     }
 
     private static List<SlowView> ofMounts(SystemAccess access, Function<Set<Long>, Map<Long, List<String>>> paths) {
-        List<SlowMount> mounts = access.supernode(calls -> calls.call(RemoteCall.of(
-                        HealthChecksGrpc.getGetSlowOperationsMethod(),
-                        GetSlowOperationsRequest.getDefaultInstance(),
-                        GetSlowOperationsReply::getRefusal)))
+        List<SlowMount> mounts = access.supernode(calls -> calls.call(
+                        HealthChecksGrpc.getGetSlowOperationsMethod(), GetSlowOperationsRequest.getDefaultInstance()))
                 .getMountsList();
         Set<Long> files = mounts.stream()
                 .flatMap(mount -> mount.getOperationsList().stream())

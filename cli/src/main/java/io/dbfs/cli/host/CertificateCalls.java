@@ -1,18 +1,15 @@
 package io.dbfs.cli.host;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.GroupCalls;
 import io.dbfs.common.security.Role;
 import io.dbfs.proto.CertificateInfo;
 import io.dbfs.proto.ListCertificatesReply;
 import io.dbfs.proto.ListCertificatesRequest;
-import io.dbfs.proto.RevokeCertificateReply;
 import io.dbfs.proto.RevokeCertificateRequest;
-import io.dbfs.proto.RotateAuthorityReply;
 import io.dbfs.proto.RotateAuthorityRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.proto.Trust;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,13 +21,12 @@ record CertificateCalls(GroupCalls supernode) {
         List<CertificateInfo> found = new ArrayList<>();
         ByteString after = ByteString.EMPTY;
         do {
-            ListCertificatesReply page = supernode.call(RemoteCall.of(
+            ListCertificatesReply page = supernode.call(
                     SecurityGrpc.getListCertificatesMethod(),
                     ListCertificatesRequest.newBuilder()
                             .setAfter(after)
                             .setIncludeExpired(includeExpired)
-                            .build(),
-                    ListCertificatesReply::getRefusal));
+                            .build());
             found.addAll(page.getCertificatesList());
             after = page.getNext();
         } while (!after.isEmpty());
@@ -40,23 +36,19 @@ record CertificateCalls(GroupCalls supernode) {
     /** Revokes all certificates of somebody; returns how many. */
     int revoke(Role role, String name) {
         return supernode
-                .call(RemoteCall.of(
+                .call(
                         SecurityGrpc.getRevokeCertificateMethod(),
                         RevokeCertificateRequest.newBuilder()
                                 .setRole(role.text())
                                 .setName(name)
-                                .build(),
-                        RevokeCertificateReply::getRefusal))
+                                .build())
                 .getSerialsCount();
     }
 
     /** Makes a new authority; returns whom to trust now. */
     Trust rotate() {
         return supernode
-                .call(RemoteCall.of(
-                        SecurityGrpc.getRotateAuthorityMethod(),
-                        RotateAuthorityRequest.getDefaultInstance(),
-                        RotateAuthorityReply::getRefusal))
+                .call(SecurityGrpc.getRotateAuthorityMethod(), RotateAuthorityRequest.getDefaultInstance())
                 .getTrust();
     }
 }

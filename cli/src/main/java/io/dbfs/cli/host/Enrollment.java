@@ -1,9 +1,6 @@
 package io.dbfs.cli.host;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.client.membership.CertificateRefusedException;
 import io.dbfs.client.membership.CertificateRenewal;
 import io.dbfs.common.Errno;
@@ -19,6 +16,8 @@ import io.dbfs.proto.JoinSystemReply;
 import io.dbfs.proto.JoinSystemRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.authority.CertificateAuthority;
 import java.io.IOException;
@@ -143,7 +142,7 @@ public final class Enrollment implements AutoCloseable {
         try {
             return new SystemGroups(token::servers, channels::control, RetryPolicy.of(timeout))
                     .supernode()
-                    .call(RemoteCall.of(SecurityGrpc.getJoinMethod(), request, JoinSystemReply::getRefusal));
+                    .call(SecurityGrpc.getJoinMethod(), request);
         } catch (FsException e) {
             throw e.errno() == Errno.ETIMEDOUT
                     ? CommandFailure.unavailable("no supernode of the token's system is responding at "

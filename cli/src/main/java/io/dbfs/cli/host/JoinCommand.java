@@ -3,15 +3,14 @@ package io.dbfs.cli.host;
 import io.dbfs.cli.options.CommonOptions;
 import io.dbfs.cli.options.Logs;
 import io.dbfs.cli.system.Launcher;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.proto.AddSupernodeReply;
 import io.dbfs.proto.AddSupernodeRequest;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -100,12 +99,11 @@ public final class JoinCommand implements Runnable {
         try (Channels channels = new Channels(plan.security().open(Role.SUPERNODE))) {
             AddSupernodeReply unused = new SystemGroups(token::servers, channels::control, RetryPolicy.of(ADD_TIMEOUT))
                     .supernode()
-                    .call(RemoteCall.of(
+                    .call(
                             RegistryGrpc.getAddSupernodeMethod(),
                             AddSupernodeRequest.newBuilder()
                                     .setAddress(plan.supernode())
-                                    .build(),
-                            AddSupernodeReply::getRefusal));
+                                    .build());
         }
         out.println(
                 "added    " + plan.supernode() + " to the supernode; see: " + Launcher.command() + " supernode list");

@@ -1,21 +1,19 @@
 package io.dbfs.cli.host;
 
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.GroupCalls;
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.security.Role;
 import io.dbfs.proto.CreateTokenReply;
 import io.dbfs.proto.CreateTokenRequest;
-import io.dbfs.proto.ListTokensReply;
 import io.dbfs.proto.ListTokensRequest;
 import io.dbfs.proto.RevokeTokenReply;
 import io.dbfs.proto.RevokeTokenRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.proto.TokenInfo;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.GroupCalls;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -63,24 +61,19 @@ public final class TokenCalls {
 
     /** Makes a token. */
     public CreateTokenReply create(CreateTokenRequest request) {
-        return supernode.call(
-                RemoteCall.of(SecurityGrpc.getCreateTokenMethod(), request, CreateTokenReply::getRefusal));
+        return supernode.call(SecurityGrpc.getCreateTokenMethod(), request);
     }
 
     List<TokenInfo> list() {
         return supernode
-                .call(RemoteCall.of(
-                        SecurityGrpc.getListTokensMethod(),
-                        ListTokensRequest.getDefaultInstance(),
-                        ListTokensReply::getRefusal))
+                .call(SecurityGrpc.getListTokensMethod(), ListTokensRequest.getDefaultInstance())
                 .getTokensList();
     }
 
     /** Ends a token: nobody joins with it any more. */
     public void revoke(String id) {
-        RevokeTokenReply unused = supernode.call(RemoteCall.of(
+        RevokeTokenReply unused = supernode.call(
                 SecurityGrpc.getRevokeTokenMethod(),
-                RevokeTokenRequest.newBuilder().setId(id).build(),
-                RevokeTokenReply::getRefusal));
+                RevokeTokenRequest.newBuilder().setId(id).build());
     }
 }

@@ -1,8 +1,6 @@
 package io.dbfs.cli.local;
 
 import com.google.common.base.Suppliers;
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.security.LocalPeers;
@@ -10,6 +8,8 @@ import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

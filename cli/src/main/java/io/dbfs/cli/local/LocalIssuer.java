@@ -1,8 +1,6 @@
 package io.dbfs.cli.local;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.GroupCalls;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.security.Certificates;
@@ -11,17 +9,15 @@ import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.machine.FeatureLevel;
-import io.dbfs.proto.CreateTokenReply;
 import io.dbfs.proto.CreateTokenRequest;
-import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.GetStatusRequest;
-import io.dbfs.proto.GetTrustReply;
 import io.dbfs.proto.GetTrustRequest;
 import io.dbfs.proto.JoinSystemReply;
 import io.dbfs.proto.JoinSystemRequest;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.proto.Trust;
+import io.dbfs.rpc.leader.GroupCalls;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.authority.CertificateAuthority;
 import io.dbfs.supernode.authority.NewSystem;
@@ -148,10 +144,9 @@ final class LocalIssuer {
 
     private Credentials join(Role role) throws IOException {
         String token = supernode
-                .call(RemoteCall.of(
+                .call(
                         SecurityGrpc.getCreateTokenMethod(),
-                        CreateTokenRequest.newBuilder().addRoles(role.text()).build(),
-                        CreateTokenReply::getRefusal))
+                        CreateTokenRequest.newBuilder().addRoles(role.text()).build())
                 .getToken();
         KeyPair keys = CertificateAuthority.newKeys();
         JoinSystemRequest request = JoinSystemRequest.newBuilder()
@@ -160,8 +155,7 @@ final class LocalIssuer {
                 .setName(newName())
                 .setPublicKey(ByteString.copyFrom(keys.getPublic().getEncoded()))
                 .build();
-        JoinSystemReply reply =
-                supernode.call(RemoteCall.of(SecurityGrpc.getJoinMethod(), request, JoinSystemReply::getRefusal));
+        JoinSystemReply reply = supernode.call(SecurityGrpc.getJoinMethod(), request);
         LOG.info("issued a new {} certificate", role.text());
         return Credentials.of(keys.getPrivate(), reply.getChainList(), reply.getTrust());
     }
@@ -170,10 +164,7 @@ final class LocalIssuer {
     private Optional<Trust> trust() {
         try {
             return Optional.of(supernode
-                    .call(RemoteCall.of(
-                            SecurityGrpc.getGetTrustMethod(),
-                            GetTrustRequest.getDefaultInstance(),
-                            GetTrustReply::getRefusal))
+                    .call(SecurityGrpc.getGetTrustMethod(), GetTrustRequest.getDefaultInstance())
                     .getTrust());
         } catch (FsException e) {
             if (e.errno() == Errno.EOPNOTSUPP) {
@@ -185,10 +176,7 @@ final class LocalIssuer {
 
     private int featureLevel() {
         return supernode
-                .call(RemoteCall.of(
-                        RegistryGrpc.getGetStatusMethod(),
-                        GetStatusRequest.getDefaultInstance(),
-                        GetStatusReply::getRefusal))
+                .call(RegistryGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance())
                 .getFeatureLevel();
     }
 }

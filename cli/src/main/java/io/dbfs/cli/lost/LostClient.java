@@ -70,7 +70,7 @@ public final class LostClient {
 
     private ListLostReply page(ClusterStatus cluster, long after) {
         ListLostRequest request = ListLostRequest.newBuilder().setAfter(after).build();
-        return system.cluster(cluster, ContentsGrpc.getListLostMethod(), request, ListLostReply::getRefusal);
+        return system.cluster(cluster, ContentsGrpc.getListLostMethod(), request);
     }
 
     private void add(String cluster, LostChunk lost) {

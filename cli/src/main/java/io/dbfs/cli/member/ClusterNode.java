@@ -86,8 +86,7 @@ public record ClusterNode(ClusterStatus cluster, ListedNode listed) {
                 DrainRequest.newBuilder()
                         .setNodeId(listed.getRecord().getNodeId())
                         .setUndo(undo)
-                        .build(),
-                DrainReply::getRefusal);
+                        .build());
     }
 
     /**
@@ -102,8 +101,7 @@ public record ClusterNode(ClusterStatus cluster, ListedNode listed) {
                 MaintainRequest.newBuilder()
                         .setNodeId(listed.getRecord().getNodeId())
                         .setDurationMillis(duration.toMillis())
-                        .build(),
-                MaintainReply::getRefusal);
+                        .build());
     }
 
     /**
@@ -119,7 +117,6 @@ public record ClusterNode(ClusterStatus cluster, ListedNode listed) {
                 LeaveRequest.newBuilder()
                         .setNodeId(listed.getRecord().getNodeId())
                         .setForce(force)
-                        .build(),
-                LeaveReply::getRefusal);
+                        .build());
     }
 }

@@ -2,8 +2,6 @@ package io.dbfs.cli.paths;
 
 import io.dbfs.cli.progress.ItemProgress;
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.GroupCalls;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.proto.DirectoryEntry;
@@ -15,6 +13,7 @@ import io.dbfs.proto.Inode;
 import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.ReadDirectoryReply;
 import io.dbfs.proto.ReadDirectoryRequest;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -64,8 +63,7 @@ public final class PathFinder {
         Map<Long, List<String>> paths = new HashMap<>();
         FindNamesRequest.Builder request = FindNamesRequest.newBuilder().addAllInodes(inodes);
         for (boolean end = false; !end; ) {
-            FindNamesReply page = supernode.call(
-                    RemoteCall.of(NamesGrpc.getFindNamesMethod(), request.build(), FindNamesReply::getRefusal));
+            FindNamesReply page = supernode.call(NamesGrpc.getFindNamesMethod(), request.build());
             for (FindNamesReply.Found found : page.getFoundList()) {
                 directory(found.getDirectory())
                         .ifPresent(parent -> paths.computeIfAbsent(found.getInode(), key -> new ArrayList<>())
@@ -111,10 +109,9 @@ public final class PathFinder {
     }
 
     private Optional<Long> parent(long directory) {
-        GetInodesReply reply = supernode.call(RemoteCall.of(
+        GetInodesReply reply = supernode.call(
                 NamesGrpc.getGetInodesMethod(),
-                GetInodesRequest.newBuilder().addIds(directory).build(),
-                GetInodesReply::getRefusal));
+                GetInodesRequest.newBuilder().addIds(directory).build());
         return reply.getInodesList().stream().map(Inode::getParent).findFirst();
     }
 
@@ -141,8 +138,7 @@ public final class PathFinder {
     /** Empty if the directory was deleted. */
     private Optional<ReadDirectoryReply> page(ReadDirectoryRequest request) {
         try {
-            return Optional.of(supernode.call(
-                    RemoteCall.of(NamesGrpc.getReadDirectoryMethod(), request, ReadDirectoryReply::getRefusal)));
+            return Optional.of(supernode.call(NamesGrpc.getReadDirectoryMethod(), request));
         } catch (FsException refused) {
             if (refused.errno() == Errno.ENOENT) {
                 return Optional.empty();

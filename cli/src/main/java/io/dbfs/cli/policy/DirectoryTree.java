@@ -2,8 +2,6 @@ package io.dbfs.cli.policy;
 
 import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.cli.walk.SystemTree;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.GroupCalls;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.daemon.process.CommandFailure;
@@ -15,6 +13,7 @@ import io.dbfs.proto.ReadDirectoryRequest;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.SetPolicyReply;
 import io.dbfs.proto.SetPolicyRequest;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.util.List;
 
 /** Reads and sets the policy of directories at the supernode. */
@@ -51,13 +50,12 @@ record DirectoryTree(SystemAccess system) {
     }
 
     private static SetPolicyReply set(GroupCalls calls, List<Long> directories, boolean mirrored) {
-        return calls.call(RemoteCall.of(
+        return calls.call(
                 RegistryGrpc.getSetPolicyMethod(),
                 SetPolicyRequest.newBuilder()
                         .addAllDirectories(directories)
                         .setMirrored(mirrored)
-                        .build(),
-                SetPolicyReply::getRefusal));
+                        .build());
     }
 
     private static ReadDirectoryReply read(GroupCalls calls, long directory, long afterCookie) {
@@ -67,8 +65,7 @@ record DirectoryTree(SystemAccess system) {
                 .setLimit(BATCH)
                 .build();
         try {
-            return calls.call(
-                    RemoteCall.of(NamesGrpc.getReadDirectoryMethod(), request, ReadDirectoryReply::getRefusal));
+            return calls.call(NamesGrpc.getReadDirectoryMethod(), request);
         } catch (FsException refused) {
             if (refused.errno() == Errno.ENOENT) {
                 // It was removed meanwhile.

@@ -85,8 +85,7 @@ record CopyCheck(String node, long intact, List<String> damaged, List<String> mi
                 requests.put(node, request(node, of.asked));
             }
         });
-        Map<ListedNode, VerifyChunksReply> replies =
-                system.each(requests, ScrubGrpc.getVerifyChunksMethod(), VerifyChunksReply::getRefusal);
+        Map<ListedNode, VerifyChunksReply> replies = system.each(requests, ScrubGrpc.getVerifyChunksMethod());
         copies.forEach((node, of) -> {
             VerifyChunksReply reply = replies.get(node);
             if (reply != null) {

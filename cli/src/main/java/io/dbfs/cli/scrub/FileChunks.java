@@ -77,8 +77,7 @@ public record FileChunks(
                             .setLocatePacks(true)
                             .setOffset(offset)
                             .setLength(Long.MAX_VALUE - offset)
-                            .build(),
-                    GetExtentsReply::getRefusal);
+                            .build());
             inlineBytes += page.getExtentsList().stream()
                     .filter(Extent::hasInline)
                     .mapToLong(Extent::getLength)

@@ -28,8 +28,7 @@ public record NodeScrub(ListedNode node, Optional<GetScrubReply> reply) {
                 GetScrubRequest.newBuilder()
                         .setNodeId(node.getRecord().getNodeId())
                         .build()));
-        Map<ListedNode, GetScrubReply> replies =
-                system.each(requests, ScrubGrpc.getGetScrubMethod(), GetScrubReply::getRefusal);
+        Map<ListedNode, GetScrubReply> replies = system.each(requests, ScrubGrpc.getGetScrubMethod());
         return nodes.stream()
                 .map(node -> new NodeScrub(node, Optional.ofNullable(replies.get(node))))
                 .toList();

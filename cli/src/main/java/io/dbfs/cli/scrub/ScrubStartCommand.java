@@ -50,8 +50,7 @@ public final class ScrubStartCommand implements Runnable {
                             StartScrubRequest.newBuilder()
                                     .setNodeId(node.getRecord().getNodeId())
                                     .build()));
-            Map<ListedNode, StartScrubReply> replies =
-                    access.each(requests, ScrubGrpc.getStartScrubMethod(), StartScrubReply::getRefusal);
+            Map<ListedNode, StartScrubReply> replies = access.each(requests, ScrubGrpc.getStartScrubMethod());
             PrintWriter out = spec.commandLine().getOut();
             replies.forEach((node, reply) -> out.println(
                     node.getRecord().getName() + ": scrubbing since " + ScrubReport.time(reply.getBeganMillis())));

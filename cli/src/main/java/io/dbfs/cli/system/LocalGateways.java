@@ -1,16 +1,14 @@
 package io.dbfs.cli.system;
 
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.FsException;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
-import io.dbfs.proto.GetGatewaysReply;
 import io.dbfs.proto.GetGatewaysRequest;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -43,10 +41,7 @@ public final class LocalGateways {
         try (Channels channels = new Channels(certificate.security())) {
             return new SystemGroups(() -> supernodes, channels::control, RetryPolicy.of(timeout))
                     .supernode()
-                    .call(RemoteCall.of(
-                            RegistryGrpc.getGetGatewaysMethod(),
-                            GetGatewaysRequest.getDefaultInstance(),
-                            GetGatewaysReply::getRefusal))
+                    .call(RegistryGrpc.getGetGatewaysMethod(), GetGatewaysRequest.getDefaultInstance())
                     .getAddressesList();
         } catch (FsException e) {
             Optional<String> cause = certificate.explainUnreachable();

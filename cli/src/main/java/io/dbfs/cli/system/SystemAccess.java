@@ -1,37 +1,30 @@
 package io.dbfs.cli.system;
 
 import com.google.common.util.concurrent.ListenableFuture;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.GroupCalls;
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.proto.AddSupernodeReply;
 import io.dbfs.proto.AddSupernodeRequest;
 import io.dbfs.proto.AllowPlainReply;
 import io.dbfs.proto.AllowPlainRequest;
 import io.dbfs.proto.ClusterStatus;
-import io.dbfs.proto.FinalizeUpgradeReply;
 import io.dbfs.proto.FinalizeUpgradeRequest;
-import io.dbfs.proto.GetGatewaysReply;
 import io.dbfs.proto.GetGatewaysRequest;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;
-import io.dbfs.proto.ListNodesReply;
 import io.dbfs.proto.ListNodesRequest;
 import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.MembersGrpc;
-import io.dbfs.proto.Refusal;
 import io.dbfs.proto.RegistryGrpc;
-import io.dbfs.proto.RemoveSupernodeReply;
 import io.dbfs.proto.RemoveSupernodeRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.GroupCalls;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -194,40 +187,32 @@ public final class SystemAccess implements AutoCloseable {
 
     /** A cluster's nodes, by id. */
     public List<ListedNode> nodes(ClusterStatus cluster) {
-        return cluster(
-                        cluster,
-                        MembersGrpc.getListNodesMethod(),
-                        ListNodesRequest.getDefaultInstance(),
-                        ListNodesReply::getRefusal)
+        return cluster(cluster, MembersGrpc.getListNodesMethod(), ListNodesRequest.getDefaultInstance())
                 .getNodesList();
     }
 
     /** The reply of a cluster's leader. */
-    public <Q, A> A cluster(
-            ClusterStatus cluster, MethodDescriptor<Q, A> method, Q request, Function<A, Refusal> refusalOf) {
+    public <Q, A> A cluster(ClusterStatus cluster, MethodDescriptor<Q, A> method, Q request) {
         return timely(
                 "the leader of cluster " + cluster.getName()
                         + " did not respond; check that a majority of its voting nodes is running (see: dbfs status)",
                 () -> groups.clusterItself(new ClusterId(cluster.getClusterId()))
-                        .call(RemoteCall.of(method, request, refusalOf)));
+                        .call(method, request));
     }
 
     /** The reply of the leader that serves the files of this home cluster: its mirror's after a fail-over. */
-    public <Q, A> A contents(
-            int homeCluster, MethodDescriptor<Q, A> method, Q request, Function<A, Refusal> refusalOf) {
+    public <Q, A> A contents(int homeCluster, MethodDescriptor<Q, A> method, Q request) {
         return timely(
                 "the leader of cluster " + homeCluster
                         + " did not respond; check that a majority of its voting nodes is running",
                 () -> contents.computeIfAbsent(homeCluster, id -> groups.cluster(new ClusterId(id)))
-                        .call(RemoteCall.of(method, request, refusalOf)));
+                        .call(method, request));
     }
 
     /** The system's gateways, storage nodes included: "host:port" of each. */
     public List<String> gateways() {
-        return supernode(calls -> calls.call(RemoteCall.of(
-                        RegistryGrpc.getGetGatewaysMethod(),
-                        GetGatewaysRequest.getDefaultInstance(),
-                        GetGatewaysReply::getRefusal)))
+        return supernode(calls ->
+                        calls.call(RegistryGrpc.getGetGatewaysMethod(), GetGatewaysRequest.getDefaultInstance()))
                 .getAddressesList();
     }
 
@@ -249,8 +234,7 @@ public final class SystemAccess implements AutoCloseable {
      * Asks several nodes at once, each with a request of its own, for at most the timeout. Dead nodes are not asked; they and those
      * that do not answer, or refuse, are missing in the result.
      */
-    public <Q, A> Map<ListedNode, A> each(
-            Map<ListedNode, Q> requests, MethodDescriptor<Q, A> method, Function<A, Refusal> refusalOf) {
+    public <Q, A> Map<ListedNode, A> each(Map<ListedNode, Q> requests, MethodDescriptor<Q, A> method) {
         CallOptions options = within(timeout);
         Map<ListedNode, ListenableFuture<A>> calls = new LinkedHashMap<>();
         requests.forEach((node, request) -> {
@@ -259,7 +243,7 @@ public final class SystemAccess implements AutoCloseable {
             }
         });
         Map<ListedNode, A> replies = replies(calls);
-        replies.values().removeIf(reply -> Refusals.refused(refusalOf.apply(reply)));
+        replies.values().removeIf(reply -> Refusals.refused(Refusals.in(reply)));
         return replies;
     }
 
@@ -305,36 +289,31 @@ public final class SystemAccess implements AutoCloseable {
 
     /** Says whether the system serves processes without certificates. */
     public void allowPlain(boolean allowed) {
-        AllowPlainReply unused = supernode(calls -> calls.call(RemoteCall.of(
+        AllowPlainReply unused = supernode(calls -> calls.call(
                 SecurityGrpc.getAllowPlainMethod(),
-                AllowPlainRequest.newBuilder().setAllowed(allowed).build(),
-                AllowPlainReply::getRefusal)));
+                AllowPlainRequest.newBuilder().setAllowed(allowed).build()));
     }
 
     /** Raises the system's feature level; returns the new one. */
     public int finalizeUpgrade() {
-        return supernode(calls -> calls.call(RemoteCall.of(
-                        RegistryGrpc.getFinalizeUpgradeMethod(),
-                        FinalizeUpgradeRequest.getDefaultInstance(),
-                        FinalizeUpgradeReply::getRefusal)))
+        return supernode(calls -> calls.call(
+                        RegistryGrpc.getFinalizeUpgradeMethod(), FinalizeUpgradeRequest.getDefaultInstance()))
                 .getFeatureLevel();
     }
 
     /** Adds a process to the supernode; returns whether it was one before. */
     public boolean addSupernode(String address) {
-        return supernode(calls -> calls.call(RemoteCall.of(
+        return supernode(calls -> calls.call(
                         RegistryGrpc.getAddSupernodeMethod(),
-                        AddSupernodeRequest.newBuilder().setAddress(address).build(),
-                        AddSupernodeReply::getRefusal)))
+                        AddSupernodeRequest.newBuilder().setAddress(address).build()))
                 .getKnown();
     }
 
     /** Begins to remove a process from the supernode; returns whether it does not belong to it. */
     public boolean removeSupernode(String address) {
-        return supernode(calls -> calls.call(RemoteCall.of(
+        return supernode(calls -> calls.call(
                         RegistryGrpc.getRemoveSupernodeMethod(),
-                        RemoveSupernodeRequest.newBuilder().setAddress(address).build(),
-                        RemoveSupernodeReply::getRefusal)))
+                        RemoveSupernodeRequest.newBuilder().setAddress(address).build()))
                 .getGone();
     }
 

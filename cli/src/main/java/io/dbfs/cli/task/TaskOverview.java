@@ -39,11 +39,7 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
         for (ClusterStatus cluster : status.getClustersList()) {
             replies.put(
                     cluster.getName(),
-                    access.cluster(
-                            cluster,
-                            MembersGrpc.getListTasksMethod(),
-                            ListTasksRequest.getDefaultInstance(),
-                            ListTasksReply::getRefusal));
+                    access.cluster(cluster, MembersGrpc.getListTasksMethod(), ListTasksRequest.getDefaultInstance()));
         }
         Map<Long, List<String>> names = paths.apply(
                 replies.values().stream().flatMap(TaskOverview::files).collect(Collectors.toSet()));

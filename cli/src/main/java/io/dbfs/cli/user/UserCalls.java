@@ -1,8 +1,6 @@
 package io.dbfs.cli.user;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.GroupCalls;
 import io.dbfs.proto.AddUserReply;
 import io.dbfs.proto.AddUserRequest;
 import io.dbfs.proto.CreateUserTokenReply;
@@ -15,6 +13,7 @@ import io.dbfs.proto.RevokeUserTokenReply;
 import io.dbfs.proto.RevokeUserTokenRequest;
 import io.dbfs.proto.UserInfo;
 import io.dbfs.proto.UsersGrpc;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,17 +21,15 @@ import java.util.List;
 public record UserCalls(GroupCalls supernode) {
     /** Returns the user as it was asked for. */
     public UserInfo add(AddUserRequest request) {
-        AddUserReply unused =
-                supernode.call(RemoteCall.of(UsersGrpc.getAddUserMethod(), request, AddUserReply::getRefusal));
+        AddUserReply unused = supernode.call(UsersGrpc.getAddUserMethod(), request);
         return request.getUser();
     }
 
     /** Returns the name. */
     public String remove(String name) {
-        RemoveUserReply unused = supernode.call(RemoteCall.of(
+        RemoveUserReply unused = supernode.call(
                 UsersGrpc.getRemoveUserMethod(),
-                RemoveUserRequest.newBuilder().setName(name).build(),
-                RemoveUserReply::getRefusal));
+                RemoveUserRequest.newBuilder().setName(name).build());
         return name;
     }
 
@@ -41,10 +38,9 @@ public record UserCalls(GroupCalls supernode) {
         List<UserInfo> users = new ArrayList<>();
         ByteString after = ByteString.EMPTY;
         do {
-            ListUsersReply page = supernode.call(RemoteCall.of(
+            ListUsersReply page = supernode.call(
                     UsersGrpc.getListUsersMethod(),
-                    ListUsersRequest.newBuilder().setAfter(after).build(),
-                    ListUsersReply::getRefusal));
+                    ListUsersRequest.newBuilder().setAfter(after).build());
             users.addAll(page.getUsersList());
             after = page.getNext();
         } while (!after.isEmpty());
@@ -53,16 +49,14 @@ public record UserCalls(GroupCalls supernode) {
 
     /** Makes a token. */
     public CreateUserTokenReply createToken(CreateUserTokenRequest request) {
-        return supernode.call(
-                RemoteCall.of(UsersGrpc.getCreateUserTokenMethod(), request, CreateUserTokenReply::getRefusal));
+        return supernode.call(UsersGrpc.getCreateUserTokenMethod(), request);
     }
 
     /** Returns the token's id. */
     public String revokeToken(String name, String id) {
-        RevokeUserTokenReply unused = supernode.call(RemoteCall.of(
+        RevokeUserTokenReply unused = supernode.call(
                 UsersGrpc.getRevokeUserTokenMethod(),
-                RevokeUserTokenRequest.newBuilder().setName(name).setId(id).build(),
-                RevokeUserTokenReply::getRefusal));
+                RevokeUserTokenRequest.newBuilder().setName(name).setId(id).build());
         return id;
     }
 }

@@ -2,8 +2,6 @@ package io.dbfs.cli.walk;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.GroupCalls;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.Name;
@@ -12,7 +10,6 @@ import io.dbfs.common.text.Quoting;
 import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.Inode;
-import io.dbfs.proto.InodeReply;
 import io.dbfs.proto.LookupRequest;
 import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.NamespaceChecksGrpc;
@@ -20,6 +17,7 @@ import io.dbfs.proto.ReadTreeReply;
 import io.dbfs.proto.ReadTreeRequest;
 import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
+import io.dbfs.rpc.leader.GroupCalls;
 import io.dbfs.services.path.FilePath;
 
 /** The tree of a running system. */
@@ -59,18 +57,16 @@ public final class SystemTree implements TreeServers {
     private static Inode lookup(GroupCalls calls, long directory, ByteString name) {
         LookupRequest request =
                 LookupRequest.newBuilder().setParent(directory).setName(name).build();
-        return calls.call(RemoteCall.of(NamesGrpc.getLookupMethod(), request, InodeReply::getRefusal))
-                .getInode();
+        return calls.call(NamesGrpc.getLookupMethod(), request).getInode();
     }
 
     @Override
     public ReadTreeReply readTree(ReadTreeRequest request) {
-        return system.supernode(calls ->
-                calls.call(RemoteCall.of(NamespaceChecksGrpc.getReadTreeMethod(), request, ReadTreeReply::getRefusal)));
+        return system.supernode(calls -> calls.call(NamespaceChecksGrpc.getReadTreeMethod(), request));
     }
 
     @Override
     public StatReply stat(int homeCluster, StatRequest request) {
-        return system.contents(homeCluster, ContentsGrpc.getStatMethod(), request, StatReply::getRefusal);
+        return system.contents(homeCluster, ContentsGrpc.getStatMethod(), request);
     }
 }

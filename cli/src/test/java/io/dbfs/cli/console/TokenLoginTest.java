@@ -9,7 +9,6 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.FsException;
@@ -24,9 +23,7 @@ import io.dbfs.console.PageArguments;
 import io.dbfs.console.PageOrder;
 import io.dbfs.console.PageQuery;
 import io.dbfs.proto.CertificateInfo;
-import io.dbfs.proto.CreateTokenReply;
 import io.dbfs.proto.CreateTokenRequest;
-import io.dbfs.proto.ListCertificatesReply;
 import io.dbfs.proto.ListCertificatesRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.rpc.audit.AuditLog;
@@ -89,18 +86,15 @@ final class TokenLoginTest {
     }
 
     private List<CertificateInfo> certificates() {
-        return root.supernode(calls -> calls.call(RemoteCall.of(
-                        SecurityGrpc.getListCertificatesMethod(),
-                        ListCertificatesRequest.getDefaultInstance(),
-                        ListCertificatesReply::getRefusal)))
+        return root.supernode(calls -> calls.call(
+                        SecurityGrpc.getListCertificatesMethod(), ListCertificatesRequest.getDefaultInstance()))
                 .getCertificatesList();
     }
 
     private JoinToken token(Role role) {
         CreateTokenRequest request =
                 CreateTokenRequest.newBuilder().addRoles(role.text()).build();
-        return JoinToken.parse(root.supernode(calls -> calls.call(
-                        RemoteCall.of(SecurityGrpc.getCreateTokenMethod(), request, CreateTokenReply::getRefusal)))
+        return JoinToken.parse(root.supernode(calls -> calls.call(SecurityGrpc.getCreateTokenMethod(), request))
                 .getToken());
     }
 

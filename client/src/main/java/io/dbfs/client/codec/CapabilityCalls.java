@@ -6,6 +6,7 @@ import io.dbfs.proto.CapabilitiesGrpc;
 import io.dbfs.proto.GetCapabilitiesReply;
 import io.dbfs.proto.GetCapabilitiesRequest;
 import io.dbfs.rpc.capability.SignedCapability;
+import io.dbfs.rpc.leader.RemoteCall;
 import java.time.Duration;
 import java.util.List;
 
@@ -26,7 +27,7 @@ public final class CapabilityCalls {
         GetCapabilitiesRequest request = GetCapabilitiesRequest.newBuilder()
                 .addAllInodes(inodes.stream().map(InodeId::value).toList())
                 .build();
-        return RemoteCall.of(CapabilitiesGrpc.getGetCapabilitiesMethod(), request, GetCapabilitiesReply::getRefusal)
+        return RemoteCall.of(CapabilitiesGrpc.getGetCapabilitiesMethod(), request)
                 .map(reply -> granted(reply, inodes.size()));
     }
 

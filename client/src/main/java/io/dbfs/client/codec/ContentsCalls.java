@@ -11,23 +11,17 @@ import io.dbfs.client.model.RewrittenChunks;
 import io.dbfs.client.model.lock.LockFence;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
-import io.dbfs.proto.AbandonChunksReply;
 import io.dbfs.proto.AbandonChunksRequest;
-import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.ContentsGrpc;
-import io.dbfs.proto.GetExtentsReply;
 import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.MembersGrpc;
-import io.dbfs.proto.OpenReply;
 import io.dbfs.proto.OpenRequest;
-import io.dbfs.proto.ReportBadReplicaReply;
 import io.dbfs.proto.ReportBadReplicaRequest;
 import io.dbfs.proto.RewriteExtents;
-import io.dbfs.proto.RewriteReply;
-import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
 import io.dbfs.rpc.capability.SignedCapability;
+import io.dbfs.rpc.leader.RemoteCall;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +41,7 @@ public final class ContentsCalls {
                         ContentsCodec.toProto(command, fence)
                                 .setOp(OperationCodec.toProto(id))
                                 .addAllCapabilities(CapabilityCalls.all(capabilities))
-                                .build(),
-                        io.dbfs.proto.ContentsOutcome::getRefusal)
+                                .build())
                 .map(ContentsCodec::outcome);
     }
 
@@ -60,8 +53,7 @@ public final class ContentsCalls {
                 .setWatchedBy(watchedBy)
                 .setCapability(CapabilityCalls.one(capabilities))
                 .build();
-        return RemoteCall.of(ContentsGrpc.getOpenMethod(), request, OpenReply::getRefusal)
-                .map(ExtentCodec::extents);
+        return RemoteCall.of(ContentsGrpc.getOpenMethod(), request).map(ExtentCodec::extents);
     }
 
     /** The extents that overlap [offset, offset + length). */
@@ -80,8 +72,7 @@ public final class ContentsCalls {
                 .setWatchedBy(watchedBy)
                 .setCapability(CapabilityCalls.one(capabilities))
                 .build();
-        return RemoteCall.of(ContentsGrpc.getGetExtentsMethod(), request, GetExtentsReply::getRefusal)
-                .map(ExtentCodec::extents);
+        return RemoteCall.of(ContentsGrpc.getGetExtentsMethod(), request).map(ExtentCodec::extents);
     }
 
     public static RemoteCall<List<ContentsAttributes>> stat(
@@ -89,7 +80,7 @@ public final class ContentsCalls {
         StatRequest.Builder request =
                 StatRequest.newBuilder().setWatchedBy(watchedBy).addAllCapabilities(CapabilityCalls.all(capabilities));
         inodes.forEach(inode -> request.addInodes(inode.value()));
-        return RemoteCall.of(ContentsGrpc.getStatMethod(), request.build(), StatReply::getRefusal)
+        return RemoteCall.of(ContentsGrpc.getStatMethod(), request.build())
                 .map(reply ->
                         reply.getFilesList().stream().map(InodeCodec::contents).toList());
     }
@@ -99,7 +90,7 @@ public final class ContentsCalls {
         StatRequest.Builder request =
                 StatRequest.newBuilder().setWatchedBy(watchedBy).setInlineLimit(inlineBytesMax);
         inodes.forEach(inode -> request.addInodes(inode.value()));
-        return RemoteCall.of(ContentsGrpc.getStatMethod(), request.build(), StatReply::getRefusal)
+        return RemoteCall.of(ContentsGrpc.getStatMethod(), request.build())
                 .map(reply -> new FilesSnapshot(
                         reply.getFilesList().stream().map(InodeCodec::contents).toList(),
                         reply.getMapsList().stream().map(ExtentCodec::extents).toList()));
@@ -126,22 +117,21 @@ public final class ContentsCalls {
                 .setNearHost(host)
                 .setCapability(CapabilityCalls.one(capabilities));
         avoid.forEach(node -> request.addAvoidNodes(node.value()));
-        return RemoteCall.of(ContentsGrpc.getAllocateMethod(), request.build(), AllocateReply::getRefusal)
-                .map(PlacementCodec::offer);
+        return RemoteCall.of(ContentsGrpc.getAllocateMethod(), request.build()).map(PlacementCodec::offer);
     }
 
     public static RemoteCall<?> rewrite(RewrittenChunks chunks, List<SignedCapability> capabilities) {
         RewriteExtents request = ExtentCodec.toProto(chunks)
                 .setCapability(CapabilityCalls.one(capabilities))
                 .build();
-        return RemoteCall.of(MembersGrpc.getRewriteMethod(), request, RewriteReply::getRefusal);
+        return RemoteCall.of(MembersGrpc.getRewriteMethod(), request);
     }
 
     public static RemoteCall<?> abandon(List<ChunkPlacement> chunks) {
         AbandonChunksRequest request = AbandonChunksRequest.newBuilder()
                 .addAllChunks(chunks.stream().map(PlacementCodec::toProto).toList())
                 .build();
-        return RemoteCall.of(ContentsGrpc.getAbandonChunksMethod(), request, AbandonChunksReply::getRefusal);
+        return RemoteCall.of(ContentsGrpc.getAbandonChunksMethod(), request);
     }
 
     public static RemoteCall<?> reportBadReplica(ChunkPlacement chunk, NodeId node, boolean missing) {
@@ -151,6 +141,6 @@ public final class ContentsCalls {
                 .setMissing(missing)
                 .setCapability(PlacementCodec.bytes(chunk.capability()))
                 .build();
-        return RemoteCall.of(ContentsGrpc.getReportBadReplicaMethod(), request, ReportBadReplicaReply::getRefusal);
+        return RemoteCall.of(ContentsGrpc.getReportBadReplicaMethod(), request);
     }
 }

@@ -9,10 +9,10 @@ import io.dbfs.common.Name;
 import io.dbfs.common.fs.OwnerIndex.Position;
 import io.dbfs.proto.GetPlacesReply;
 import io.dbfs.proto.GetPlacesRequest;
-import io.dbfs.proto.ListOwnedReply;
 import io.dbfs.proto.ListOwnedRequest;
 import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.OwnedPosition;
+import io.dbfs.rpc.leader.RemoteCall;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +28,7 @@ public final class IndexCalls {
                 .setInode(position.inode())
                 .setDirectory(position.directory())
                 .setCookie(position.cookie())));
-        return RemoteCall.of(NamesGrpc.getListOwnedMethod(), request.build(), ListOwnedReply::getRefusal)
+        return RemoteCall.of(NamesGrpc.getListOwnedMethod(), request.build())
                 .map(reply -> new OwnedPage(
                         reply.getNamesList().stream()
                                 .map(owned -> new EntryName(new InodeId(owned.getDirectory()), name(owned.getName())))
@@ -47,7 +47,7 @@ public final class IndexCalls {
     public static RemoteCall<List<DirectoryPlace>> places(Set<InodeId> directories) {
         GetPlacesRequest.Builder request = GetPlacesRequest.newBuilder();
         directories.forEach(directory -> request.addDirectories(directory.value()));
-        return RemoteCall.of(NamesGrpc.getGetPlacesMethod(), request.build(), GetPlacesReply::getRefusal)
+        return RemoteCall.of(NamesGrpc.getGetPlacesMethod(), request.build())
                 .map(reply ->
                         reply.getPlacesList().stream().map(IndexCalls::place).toList());
     }

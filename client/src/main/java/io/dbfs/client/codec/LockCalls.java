@@ -8,15 +8,13 @@ import io.dbfs.client.model.lock.LockRequest;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
-import io.dbfs.proto.KeepLocksReply;
 import io.dbfs.proto.KeepLocksRequest;
-import io.dbfs.proto.LockReply;
 import io.dbfs.proto.LocksGrpc;
-import io.dbfs.proto.SettledReply;
 import io.dbfs.proto.SettledRequest;
 import io.dbfs.proto.TestLockReply;
 import io.dbfs.proto.TestLockRequest;
 import io.dbfs.rpc.capability.SignedCapability;
+import io.dbfs.rpc.leader.RemoteCall;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,8 +29,7 @@ public final class LockCalls {
                         LockCodec.toProto(request)
                                 .setOp(OperationCodec.toProto(id))
                                 .setCapability(CapabilityCalls.one(capabilities))
-                                .build(),
-                        LockReply::getRefusal)
+                                .build())
                 .map(LockCodec::outcome);
     }
 
@@ -60,7 +57,7 @@ public final class LockCalls {
                 .setRange(LockCodec.toProto(lock))
                 .setCapability(CapabilityCalls.one(capabilities))
                 .build();
-        return RemoteCall.of(LocksGrpc.getTestLockMethod(), request, TestLockReply::getRefusal);
+        return RemoteCall.of(LocksGrpc.getTestLockMethod(), request);
     }
 
     public static RemoteCall<?> settled(long holder, long inquiry) {
@@ -68,14 +65,13 @@ public final class LockCalls {
                 .setHolder(holder)
                 .setInquiry(inquiry)
                 .build();
-        return RemoteCall.of(LocksGrpc.getSettledMethod(), request, SettledReply::getRefusal);
+        return RemoteCall.of(LocksGrpc.getSettledMethod(), request);
     }
 
     public static RemoteCall<LockNews> keep(LockRenewal renewal, List<SignedCapability> capabilities) {
         KeepLocksRequest request = LockCodec.toProto(renewal)
                 .addAllCapabilities(CapabilityCalls.all(capabilities))
                 .build();
-        return RemoteCall.of(LocksGrpc.getKeepLocksMethod(), request, KeepLocksReply::getRefusal)
-                .map(LockCodec::news);
+        return RemoteCall.of(LocksGrpc.getKeepLocksMethod(), request).map(LockCodec::news);
     }
 }

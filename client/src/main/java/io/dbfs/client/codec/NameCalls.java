@@ -11,24 +11,19 @@ import io.dbfs.client.model.OperationId;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.proto.GetInodesReply;
 import io.dbfs.proto.GetInodesRequest;
-import io.dbfs.proto.GetXattrReply;
 import io.dbfs.proto.GetXattrRequest;
 import io.dbfs.proto.Inode;
-import io.dbfs.proto.InodeReply;
-import io.dbfs.proto.ListXattrsReply;
 import io.dbfs.proto.ListXattrsRequest;
 import io.dbfs.proto.LookupRequest;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.ReadDirectoryReply;
 import io.dbfs.proto.ReadDirectoryRequest;
-import io.dbfs.proto.ReadLinkReply;
 import io.dbfs.proto.ReadLinkRequest;
-import io.dbfs.proto.StatFilesystemReply;
 import io.dbfs.proto.StatFilesystemRequest;
 import io.dbfs.rpc.capability.SignedCapability;
+import io.dbfs.rpc.leader.RemoteCall;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -55,11 +50,10 @@ public final class NameCalls {
     }
 
     private static RemoteCall<NameOutcome> execute(NameOperation.Builder operation, Granted granted) {
-        return RemoteCall.of(NamesGrpc.getExecuteMethod(), operation.build(), io.dbfs.proto.NameOutcome::getRefusal)
-                .map(outcome -> {
-                    pass(outcome.getInode(), outcome.getCapability(), granted);
-                    return outcome(outcome);
-                });
+        return RemoteCall.of(NamesGrpc.getExecuteMethod(), operation.build()).map(outcome -> {
+            pass(outcome.getInode(), outcome.getCapability(), granted);
+            return outcome(outcome);
+        });
     }
 
     /** Converts an outcome without a refusal. */
@@ -103,18 +97,17 @@ public final class NameCalls {
                 .setName(name)
                 .setNamesCachedBy(cachedBy)
                 .build();
-        return RemoteCall.of(NamesGrpc.getLookupMethod(), request, InodeReply::getRefusal)
-                .map(reply -> {
-                    pass(reply.getInode(), reply.getCapability(), granted);
-                    return InodeCodec.identity(reply.getInode());
-                });
+        return RemoteCall.of(NamesGrpc.getLookupMethod(), request).map(reply -> {
+            pass(reply.getInode(), reply.getCapability(), granted);
+            return InodeCodec.identity(reply.getInode());
+        });
     }
 
     /** Those of up to 1000 inodes that exist, in the same order. */
     public static RemoteCall<List<Identity>> inodes(List<InodeId> inodes) {
         GetInodesRequest.Builder request = GetInodesRequest.newBuilder();
         inodes.forEach(inode -> request.addIds(inode.value()));
-        return RemoteCall.of(NamesGrpc.getGetInodesMethod(), request.build(), GetInodesReply::getRefusal)
+        return RemoteCall.of(NamesGrpc.getGetInodesMethod(), request.build())
                 .map(reply -> identities(reply.getInodesList()));
     }
 
@@ -124,7 +117,7 @@ public final class NameCalls {
                 .setCaller(NameCommandCodec.toProto(caller))
                 .setInode(inode.value())
                 .build();
-        return RemoteCall.of(NamesGrpc.getReadLinkMethod(), request, ReadLinkReply::getRefusal)
+        return RemoteCall.of(NamesGrpc.getReadLinkMethod(), request)
                 .map(reply -> reply.getTarget().toByteArray());
     }
 
@@ -165,7 +158,7 @@ public final class NameCalls {
 
     private static RemoteCall<DirectoryPage> readDirectory(ReadDirectoryRequest.Builder request) {
         boolean withInodes = request.getWithInodes();
-        return RemoteCall.of(NamesGrpc.getReadDirectoryMethod(), request.build(), ReadDirectoryReply::getRefusal)
+        return RemoteCall.of(NamesGrpc.getReadDirectoryMethod(), request.build())
                 .map(reply -> page(reply, withInodes));
     }
 
@@ -197,7 +190,7 @@ public final class NameCalls {
                 .setInode(inode.value())
                 .setName(ByteString.copyFrom(name))
                 .build();
-        return RemoteCall.of(NamesGrpc.getGetXattrMethod(), request, GetXattrReply::getRefusal)
+        return RemoteCall.of(NamesGrpc.getGetXattrMethod(), request)
                 .map(reply -> reply.getValue().toByteArray());
     }
 
@@ -207,7 +200,7 @@ public final class NameCalls {
                 .setCaller(NameCommandCodec.toProto(caller))
                 .setInode(inode.value())
                 .build();
-        return RemoteCall.of(NamesGrpc.getListXattrsMethod(), request, ListXattrsReply::getRefusal)
+        return RemoteCall.of(NamesGrpc.getListXattrsMethod(), request)
                 .map(reply -> reply.getNamesList().stream()
                         .map(ByteString::toByteArray)
                         .toList());
@@ -215,10 +208,7 @@ public final class NameCalls {
 
     /** Space and inodes in use. */
     public static RemoteCall<FilesystemUsage> statFilesystem() {
-        return RemoteCall.of(
-                        NamesGrpc.getStatFilesystemMethod(),
-                        StatFilesystemRequest.getDefaultInstance(),
-                        StatFilesystemReply::getRefusal)
+        return RemoteCall.of(NamesGrpc.getStatFilesystemMethod(), StatFilesystemRequest.getDefaultInstance())
                 .map(reply -> new FilesystemUsage(
                         reply.getTotalBytes(),
                         reply.getFreeBytes(),

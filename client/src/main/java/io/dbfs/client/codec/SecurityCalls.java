@@ -3,14 +3,12 @@ package io.dbfs.client.codec;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.KeyProof;
-import io.dbfs.proto.GetTrustReply;
 import io.dbfs.proto.GetTrustRequest;
 import io.dbfs.proto.LeaveSystemReply;
 import io.dbfs.proto.LeaveSystemRequest;
-import io.dbfs.proto.RecertifyReply;
-import io.dbfs.proto.RenewReply;
 import io.dbfs.proto.RenewRequest;
 import io.dbfs.proto.SecurityGrpc;
+import io.dbfs.rpc.leader.RemoteCall;
 import io.grpc.Channel;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,10 +28,7 @@ public final class SecurityCalls {
 
     /** Fetches the authorities to trust now, and the certificates that are revoked. */
     public static RemoteCall<Trusting> trust(Credentials current) {
-        return RemoteCall.of(
-                        SecurityGrpc.getGetTrustMethod(),
-                        GetTrustRequest.getDefaultInstance(),
-                        GetTrustReply::getRefusal)
+        return RemoteCall.of(SecurityGrpc.getGetTrustMethod(), GetTrustRequest.getDefaultInstance())
                 .map(reply ->
                         new Trusting(valid(() -> current.withTrust(reply.getTrust())), reply.getSupernodesList()));
     }
@@ -47,7 +42,7 @@ public final class SecurityCalls {
 
     /** Returns usable credentials for the same key. Needs no client certificate. */
     public static RemoteCall<Credentials> recertify(Credentials current) {
-        return RemoteCall.of(SecurityGrpc.getRecertifyMethod(), KeyProof.of(current), RecertifyReply::getRefusal)
+        return RemoteCall.of(SecurityGrpc.getRecertifyMethod(), KeyProof.of(current))
                 .map(reply -> valid(() -> reply.getChainCount() == 0
                         ? current.withTrust(reply.getTrust())
                         : Credentials.of(current.key(), reply.getChainList(), reply.getTrust())));
@@ -59,14 +54,13 @@ public final class SecurityCalls {
                 .setPublicKey(ByteString.copyFrom(
                         current.chain().get(0).getPublicKey().getEncoded()))
                 .build();
-        return RemoteCall.of(SecurityGrpc.getRenewMethod(), request, RenewReply::getRefusal)
+        return RemoteCall.of(SecurityGrpc.getRenewMethod(), request)
                 .map(reply -> valid(() -> Credentials.of(current.key(), reply.getChainList(), reply.getTrust())));
     }
 
     /** Gives the caller's identity up. Any certificate of it is revoked then. */
     public static RemoteCall<LeaveSystemReply> leave() {
-        return RemoteCall.of(
-                SecurityGrpc.getLeaveMethod(), LeaveSystemRequest.getDefaultInstance(), LeaveSystemReply::getRefusal);
+        return RemoteCall.of(SecurityGrpc.getLeaveMethod(), LeaveSystemRequest.getDefaultInstance());
     }
 
     private static Credentials valid(Reading reading) {

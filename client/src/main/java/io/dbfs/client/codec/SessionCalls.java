@@ -7,20 +7,17 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.access.ExportedTree;
 import io.dbfs.proto.Activity;
 import io.dbfs.proto.ActivitySample;
-import io.dbfs.proto.CloseSessionReply;
 import io.dbfs.proto.CloseSessionRequest;
-import io.dbfs.proto.ExpectMountReply;
 import io.dbfs.proto.ExpectMountRequest;
 import io.dbfs.proto.ExportRules;
 import io.dbfs.proto.ExportView;
-import io.dbfs.proto.KeepAliveReply;
 import io.dbfs.proto.KeepAliveRequest;
-import io.dbfs.proto.OpenSessionReply;
 import io.dbfs.proto.OpenSessionRequest;
 import io.dbfs.proto.ProfileReport;
 import io.dbfs.proto.ProfileRequest;
 import io.dbfs.proto.SessionsGrpc;
 import io.dbfs.proto.SlowOperation;
+import io.dbfs.rpc.leader.RemoteCall;
 import io.dbfs.rpc.process.OperationSample;
 import io.dbfs.rpc.process.OperationsReport;
 import io.dbfs.rpc.process.ProcessProbe;
@@ -41,7 +38,7 @@ public final class SessionCalls {
                 .setMountPoint(mountPoint)
                 .setVersion(version)
                 .build();
-        return RemoteCall.of(SessionsGrpc.getOpenSessionMethod(), request, OpenSessionReply::getRefusal)
+        return RemoteCall.of(SessionsGrpc.getOpenSessionMethod(), request)
                 .map(reply -> new SessionLease(
                         reply.getSession(),
                         Duration.ofMillis(reply.getLeaseMillis()),
@@ -88,7 +85,7 @@ public final class SessionCalls {
                         operations.slow().stream().map(SessionCalls::toProto).toList())
                 .setActivity(toProto(operations.recent()));
         operations.profile().ifPresent(profile -> request.setProfile(toProto(profile)));
-        return RemoteCall.of(SessionsGrpc.getKeepAliveMethod(), request.build(), KeepAliveReply::getRefusal)
+        return RemoteCall.of(SessionsGrpc.getKeepAliveMethod(), request.build())
                 .map(reply -> new SessionRenewal(
                         reply.getOrphansList().stream().map(InodeId::new).toList(),
                         reply.getSupernodesList(),
@@ -158,14 +155,12 @@ public final class SessionCalls {
                         .setHost(host)
                         .setMountPoint(mountPoint)
                         .setExpected(expected)
-                        .build(),
-                ExpectMountReply::getRefusal);
+                        .build());
     }
 
     public static RemoteCall<?> close(long session) {
         return RemoteCall.of(
                 SessionsGrpc.getCloseSessionMethod(),
-                CloseSessionRequest.newBuilder().setSession(session).build(),
-                CloseSessionReply::getRefusal);
+                CloseSessionRequest.newBuilder().setSession(session).build());
     }
 }

@@ -1,9 +1,13 @@
 package io.dbfs.client.connection;
 
+import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.GroupCalls;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import io.dbfs.rpc.process.ProcessProbe;
 import java.time.InstantSource;
 import java.util.List;
@@ -30,7 +34,7 @@ public final class Connection implements AutoCloseable {
         this.policy = policy;
         this.host = identity.host();
         this.addresses = new SupernodeAddresses(supernodes);
-        this.groups = new SystemGroups(addresses, channels::calls, policy);
+        this.groups = new SystemGroups(addresses, channels::calls, policy, ThreadOperation::current);
         GroupCalls supernode = groups.supernode();
         this.capabilities =
                 channels.isLimited() ? FileCapabilities.from(supernode, System::nanoTime) : FileCapabilities.unneeded();

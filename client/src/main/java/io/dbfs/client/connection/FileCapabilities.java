@@ -8,6 +8,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.rpc.capability.CapabilityKeys;
 import io.dbfs.rpc.capability.SignedCapability;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -14,6 +14,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
 import io.dbfs.rpc.capability.CapabilitySubject;
 import io.dbfs.rpc.capability.SignedCapability;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

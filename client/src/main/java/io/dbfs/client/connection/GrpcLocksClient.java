@@ -8,6 +8,7 @@ import io.dbfs.client.model.lock.LockRequest;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

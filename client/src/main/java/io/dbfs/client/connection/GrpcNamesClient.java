@@ -13,6 +13,7 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.OwnerIndex.Position;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

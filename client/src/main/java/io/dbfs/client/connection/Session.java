@@ -13,6 +13,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.access.ExportedTree;
 import io.dbfs.common.security.SystemIdentity;
+import io.dbfs.rpc.leader.GroupCalls;
 import io.dbfs.rpc.process.OperationsReport;
 import io.dbfs.rpc.process.ProcessProbe;
 import java.time.Duration;

@@ -7,6 +7,7 @@ import io.dbfs.client.coherence.InvalidationTable;
 import io.dbfs.client.model.Invalidations;
 import io.dbfs.common.FsException;
 import io.dbfs.rpc.invalidation.WatchTimes;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;

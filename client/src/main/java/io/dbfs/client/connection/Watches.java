@@ -3,6 +3,7 @@ package io.dbfs.client.connection;
 import io.dbfs.client.coherence.ChangeListener;
 import io.dbfs.client.coherence.InvalidationTable;
 import io.dbfs.common.ClusterId;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;

@@ -1,5 +1,6 @@
 package io.dbfs.client.inflight;
 
+import io.dbfs.rpc.leader.WaitObserver;
 import io.dbfs.rpc.process.RecentOperations;
 import io.dbfs.rpc.process.SlowWait;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * costs neither memory, nor a lock, nor a look at the clock unless it waits or is one of the few that are measured: one that is read just while it changes may be described
  * wrongly, which happens to none that waits for long.
  */
-public final class ThreadOperation {
+public final class ThreadOperation implements WaitObserver {
     private static final ThreadLocal<ThreadOperation> CURRENT = ThreadLocal.withInitial(ThreadOperation::new);
 
     private final Thread thread = Thread.currentThread();
@@ -102,12 +103,7 @@ public final class ThreadOperation {
         return sampler.take();
     }
 
-    /**
-     * The operation is about to wait.
-     *
-     * @param whom its {@code toString} names what is waited for, at any later time and on any thread
-     * @param where "host:port" of the process that is to answer; null if {@code whom} names it
-     */
+    @Override
     public void waitFor(Object whom, @Nullable String where) {
         OperationsInFlight by = owner;
         if (active.getPlain() && by != null) {
@@ -124,7 +120,7 @@ public final class ThreadOperation {
         }
     }
 
-    /** The operation goes on. */
+    @Override
     public void proceed() {
         OperationsInFlight by = owner;
         if (profile != null && by != null) {

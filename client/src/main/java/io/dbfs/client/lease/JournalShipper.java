@@ -1,7 +1,6 @@
 package io.dbfs.client.lease;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.client.connection.Connection;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
@@ -13,6 +12,7 @@ import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.JournalState;
 import io.dbfs.proto.LeasesGrpc;
+import io.dbfs.rpc.leader.RemoteCall;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -196,8 +196,7 @@ final class JournalShipper {
     private RemoteCall<JournalReply> request(JournalBatch.Builder batch) {
         return RemoteCall.of(
                 LeasesGrpc.getShipJournalMethod(),
-                batch.setSession(connection.session().id()).build(),
-                JournalReply::getRefusal);
+                batch.setSession(connection.session().id()).build());
     }
 
     /** Ends the journal, and so returns all leases. It must be empty, and no program may use the mount any more. */

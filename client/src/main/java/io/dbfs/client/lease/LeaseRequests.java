@@ -1,7 +1,6 @@
 package io.dbfs.client.lease;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.client.codec.RemoteCall;
 import io.dbfs.client.connection.Connection;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -17,6 +16,7 @@ import io.dbfs.proto.KeepLeasesRequest;
 import io.dbfs.proto.LeasedNames;
 import io.dbfs.proto.LeasesGrpc;
 import io.dbfs.proto.OpenJournalRequest;
+import io.dbfs.rpc.leader.RemoteCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -66,15 +66,14 @@ final class LeaseRequests {
             long sent = nanoTime.getAsLong();
             JournalReply reply = connection
                     .supernode()
-                    .call(RemoteCall.of(
+                    .call(
                             LeasesGrpc.getAcquireLeaseMethod(),
                             AcquireLeaseRequest.newBuilder()
                                     .setJournal(holder.journal().id())
                                     .setInode(lease)
                                     .addAllFurther(further)
                                     .setPartial(partial)
-                                    .build(),
-                            JournalReply::getRefusal));
+                                    .build());
             held.update(() -> {
                 holder.granted(lease, reply, sent);
                 further.forEach(other -> holder.answered(other, reply, sent));
@@ -103,10 +102,7 @@ final class LeaseRequests {
             return;
         }
         try {
-            FetchEntriesReply reply = connection
-                    .supernode()
-                    .call(RemoteCall.of(
-                            LeasesGrpc.getFetchEntriesMethod(), fetch.request(), FetchEntriesReply::getRefusal));
+            FetchEntriesReply reply = connection.supernode().call(LeasesGrpc.getFetchEntriesMethod(), fetch.request());
             held.update(() -> holder.fetched(fetch, reply));
         } catch (FsException e) {
             if (e.errno() != Errno.EBUSY) {
@@ -123,9 +119,7 @@ final class LeaseRequests {
                         .build();
                 JournalReply opened = connection
                         .supernode()
-                        .call(
-                                RemoteCall.of(LeasesGrpc.getOpenJournalMethod(), request, JournalReply::getRefusal),
-                                OPEN_TIMEOUT);
+                        .call(RemoteCall.of(LeasesGrpc.getOpenJournalMethod(), request), OPEN_TIMEOUT);
                 held.begin(new LeaseHolder(opened, nanoTime, time::epochNanos));
             } catch (FsException e) {
                 LOG.info("continuing without directory leases for now: {}", e.getMessage());
@@ -145,9 +139,7 @@ final class LeaseRequests {
                 .build();
         long sent = nanoTime.getAsLong();
         try {
-            JournalReply reply = connection
-                    .supernode()
-                    .call(RemoteCall.of(LeasesGrpc.getKeepLeasesMethod(), request, JournalReply::getRefusal));
+            JournalReply reply = connection.supernode().call(LeasesGrpc.getKeepLeasesMethod(), request);
             held.update(() -> holder.renewed(reply, sent));
         } catch (FsException e) {
             held.failed(holder, e);

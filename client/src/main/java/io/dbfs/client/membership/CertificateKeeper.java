@@ -1,6 +1,5 @@
 package io.dbfs.client.membership;
 
-import io.dbfs.client.connection.GroupCalls;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.security.Certificates;
@@ -9,6 +8,7 @@ import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

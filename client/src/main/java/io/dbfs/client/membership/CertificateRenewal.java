@@ -1,9 +1,6 @@
 package io.dbfs.client.membership;
 
 import io.dbfs.client.codec.SecurityCalls;
-import io.dbfs.client.connection.GroupCalls;
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.security.Certificates;
@@ -13,6 +10,9 @@ import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.GroupCalls;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;

@@ -3,9 +3,6 @@ package io.dbfs.client.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.FsException;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
@@ -20,6 +17,9 @@ import io.dbfs.proto.RotateAuthorityReply;
 import io.dbfs.proto.RotateAuthorityRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.RemoteCall;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import io.dbfs.supernode.SupernodeConfig;
 import io.dbfs.supernode.SupernodeMember;
 import io.dbfs.supernode.SupernodeServer;
@@ -85,12 +85,7 @@ final class CertificateKeeperTest {
     }
 
     private GetTrustReply trust(Role role) throws IOException {
-        return as(
-                role,
-                RemoteCall.of(
-                        SecurityGrpc.getGetTrustMethod(),
-                        GetTrustRequest.getDefaultInstance(),
-                        GetTrustReply::getRefusal));
+        return as(role, RemoteCall.of(SecurityGrpc.getGetTrustMethod(), GetTrustRequest.getDefaultInstance()));
     }
 
     @Test
@@ -102,9 +97,7 @@ final class CertificateKeeperTest {
             RotateAuthorityReply rotated = as(
                     Role.ADMIN,
                     RemoteCall.of(
-                            SecurityGrpc.getRotateAuthorityMethod(),
-                            RotateAuthorityRequest.getDefaultInstance(),
-                            RotateAuthorityReply::getRefusal));
+                            SecurityGrpc.getRotateAuthorityMethod(), RotateAuthorityRequest.getDefaultInstance()));
             assertEquals(2, rotated.getTrust().getAuthoritiesCount());
 
             mount.check();
@@ -129,8 +122,7 @@ final class CertificateKeeperTest {
                         RevokeCertificateRequest.newBuilder()
                                 .setRole("mount")
                                 .setName("one")
-                                .build(),
-                        RevokeCertificateReply::getRefusal));
+                                .build()));
         assertEquals(List.of(2L), revoked.getSerialsList());
         try (CertificateKeeper supernode = keeper(Role.SUPERNODE)) {
             supernode.check();
@@ -144,10 +136,7 @@ final class CertificateKeeperTest {
         try (Channels channels = new Channels(security)) {
             new SystemGroups(() -> List.of(address), channels::control, RetryPolicy.of(Duration.ofSeconds(2)))
                     .supernode()
-                    .call(RemoteCall.of(
-                            SecurityGrpc.getGetTrustMethod(),
-                            GetTrustRequest.getDefaultInstance(),
-                            GetTrustReply::getRefusal));
+                    .call(SecurityGrpc.getGetTrustMethod(), GetTrustRequest.getDefaultInstance());
             return false;
         } catch (FsException e) {
             return true;

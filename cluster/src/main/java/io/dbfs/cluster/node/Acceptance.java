@@ -1,6 +1,6 @@
 package io.dbfs.cluster.node;
 
-import io.dbfs.rpc.SupernodeContact;
+import io.dbfs.rpc.leader.SupernodeContact;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

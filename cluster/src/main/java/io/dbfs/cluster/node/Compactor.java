@@ -8,19 +8,20 @@ import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.proto.AbandonChunksReply;
 import io.dbfs.proto.AbandonChunksRequest;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.CompactTask;
+import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.GetExtentsReply;
 import io.dbfs.proto.GetExtentsRequest;
+import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.Placement;
 import io.dbfs.proto.RewriteExtents;
-import io.dbfs.proto.RewriteReply;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -43,13 +44,13 @@ import org.slf4j.LoggerFactory;
 final class Compactor {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
 
-    private final LeaderCalls leader;
+    private final GroupCalls leader;
     private final ChunkIo chunks;
     private final BackgroundBandwidth bandwidth;
     private final Executor threads;
 
     /** {@code threads}: rewrite parts of files. */
-    Compactor(LeaderCalls leader, ChunkIo chunks, BackgroundBandwidth bandwidth, Executor threads) {
+    Compactor(GroupCalls leader, ChunkIo chunks, BackgroundBandwidth bandwidth, Executor threads) {
         this.bandwidth = bandwidth;
         this.threads = threads;
         this.leader = leader;
@@ -132,7 +133,7 @@ final class Compactor {
                 .setLength(Long.MAX_VALUE - position)
                 .setFromMirror(true)
                 .build();
-        return leader.contents(stub -> stub.getExtents(request), GetExtentsReply::getRefusal);
+        return leader.callOnce(ContentsGrpc.getGetExtentsMethod(), request);
     }
 
     private ByteString bytes(Extent extent, Map<Long, ChunkInfo> known, GetExtentsReply page) {
@@ -157,7 +158,7 @@ final class Compactor {
         AbandonChunksRequest request =
                 AbandonChunksRequest.newBuilder().addChunks(chunk).build();
         try {
-            leader.contents(stub -> stub.abandonChunks(request), AbandonChunksReply::getRefusal);
+            leader.callOnce(ContentsGrpc.getAbandonChunksMethod(), request);
         } catch (FsException failure) {
             LOG.info(
                     "chunk {} is left for the chunk audit to delete: {}",
@@ -167,10 +168,9 @@ final class Compactor {
     }
 
     private AllocateReply allocate(int bytes) {
-        AllocateReply reply = leader.contents(
-                stub -> stub.allocate(
-                        AllocateRequest.newBuilder().setCount(1).setBytes(bytes).build()),
-                AllocateReply::getRefusal);
+        AllocateReply reply = leader.callOnce(
+                ContentsGrpc.getAllocateMethod(),
+                AllocateRequest.newBuilder().setCount(1).setBytes(bytes).build());
         if (reply.getPlacementsCount() == 0) {
             throw new FsException(Errno.ENOSPC, "not enough space to rewrite files");
         }
@@ -184,7 +184,7 @@ final class Compactor {
         try {
             stored = chunks.write(packing.placement(), packing.bytes());
             rewrite = packing.rewrite(inode, stored);
-            leader.members(stub -> stub.rewrite(rewrite), RewriteReply::getRefusal);
+            leader.callOnce(MembersGrpc.getRewriteMethod(), rewrite);
         } catch (FsException failure) {
             abandon(packing.placement());
             throw failure;

@@ -2,35 +2,38 @@ package io.dbfs.cluster.node;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.cluster.chunk.ChunkIo;
+import io.dbfs.cluster.leader.group.ApiLocator;
 import io.dbfs.cluster.mirror.MirrorSources;
 import io.dbfs.cluster.mirror.MirroredCluster;
-import io.dbfs.cluster.supernode.Supernodes;
+import io.dbfs.cluster.supernode.SupernodeRequests;
 import io.dbfs.common.InodeId;
+import io.dbfs.proto.ChangeLogGrpc;
 import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ConfirmCopiesReply;
 import io.dbfs.proto.ConfirmCopiesRequest;
-import io.dbfs.proto.DescribeLogReply;
 import io.dbfs.proto.DescribeLogRequest;
 import io.dbfs.proto.FollowRequest;
 import io.dbfs.proto.ListFilesReply;
 import io.dbfs.proto.ListFilesRequest;
+import io.dbfs.proto.MirrorSourceGrpc;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.ReadFileReply;
 import io.dbfs.proto.ReadFileRequest;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.changes.LogFollower;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 
 /** Finds the clusters that are copied through the supernode. Thread-safe. */
 final class MirrorClusters implements MirrorSources {
     private final Channels channels;
-    private final Supernodes supernodes;
+    private final SupernodeRequests supernodes;
     private final ScheduledExecutorService timer;
 
     /** {@code timer}: runs calls to the supernode. */
-    MirrorClusters(Channels channels, Supernodes supernodes, ScheduledExecutorService timer) {
+    MirrorClusters(Channels channels, SupernodeRequests supernodes, ScheduledExecutorService timer) {
         this.channels = channels;
         this.supernodes = supernodes;
         this.timer = timer;
@@ -39,7 +42,7 @@ final class MirrorClusters implements MirrorSources {
     @Override
     public MirroredCluster cluster(String name) {
         return new Remote(
-                new LeaderCalls(channels, List.of(supernodes.locatorOf(name))),
+                ApiLocator.calls(channels, List.of(supernodes.locatorOf(name))),
                 new ChunkIo(channels.wire(), written -> {}));
     }
 
@@ -48,12 +51,12 @@ final class MirrorClusters implements MirrorSources {
         return new LogFollower(channels, () -> supernodes.nodesOf(name), timer, start, consumer);
     }
 
-    private record Remote(LeaderCalls leader, ChunkIo chunks) implements MirroredCluster {
+    private record Remote(GroupCalls leader, ChunkIo chunks) implements MirroredCluster {
         @Override
         public ListFilesReply files(long after) {
             ListFilesRequest request =
                     ListFilesRequest.newBuilder().setAfter(after).build();
-            return leader.mirrorSource(stub -> stub.listFiles(request), ListFilesReply::getRefusal);
+            return leader.callOnce(MirrorSourceGrpc.getListFilesMethod(), request);
         }
 
         @Override
@@ -62,14 +65,14 @@ final class MirrorClusters implements MirrorSources {
                     .setInode(inode.value())
                     .setOffset(offset)
                     .build();
-            return leader.mirrorSource(stub -> stub.readFile(request), ReadFileReply::getRefusal);
+            return leader.callOnce(MirrorSourceGrpc.getReadFileMethod(), request);
         }
 
         @Override
         public long lastChange(ChangePosition since) {
             DescribeLogRequest request =
                     DescribeLogRequest.newBuilder().setSince(since).build();
-            return leader.changeLog(stub -> stub.describeLog(request), DescribeLogReply::getRefusal)
+            return leader.callOnce(ChangeLogGrpc.getDescribeLogMethod(), request)
                     .getLastChange();
         }
 
@@ -79,8 +82,7 @@ final class MirrorClusters implements MirrorSources {
                     .setEpoch(epoch)
                     .setPosition(position)
                     .build();
-            ConfirmCopiesReply unused =
-                    leader.mirrorSource(stub -> stub.confirmCopies(request), ConfirmCopiesReply::getRefusal);
+            ConfirmCopiesReply unused = leader.callOnce(MirrorSourceGrpc.getConfirmCopiesMethod(), request);
         }
 
         @Override

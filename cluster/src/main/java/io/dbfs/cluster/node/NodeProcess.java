@@ -19,7 +19,7 @@ import io.dbfs.cluster.mirror.MirrorWorker;
 import io.dbfs.cluster.scrub.CopyVerifier;
 import io.dbfs.cluster.scrub.ScrubService;
 import io.dbfs.cluster.scrub.Scrubber;
-import io.dbfs.cluster.supernode.Supernodes;
+import io.dbfs.cluster.supernode.SupernodeRequests;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
@@ -32,12 +32,14 @@ import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.ClusterDuty;
+import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.JoinRequest;
 import io.dbfs.raft.StateScrub;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.RpcServer;
 import io.dbfs.rpc.capability.CapabilityKeys;
+import io.dbfs.rpc.leader.GroupCalls;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
@@ -99,7 +101,7 @@ final class NodeProcess implements AutoCloseable {
         report = new BeatReport();
         server = serve(new CapabilityGuard(limited, (file, chunk) -> refers(group, file, chunk)));
         address = actualAddress();
-        Supernodes supernodes = new Supernodes(channels, parts.supernodes());
+        SupernodeRequests supernodes = new SupernodeRequests(channels, parts.supernodes());
         List<ApiLocator> locators = new ArrayList<>();
         leaders.ifPresent(locators::add);
         parts.leader().ifPresent(locators::add);
@@ -119,7 +121,7 @@ final class NodeProcess implements AutoCloseable {
                 parts.identity(),
                 System::nanoTime,
                 parts.failed());
-        LeaderCalls calls = new LeaderCalls(channels, locators);
+        GroupCalls calls = ApiLocator.calls(channels, locators);
         node = storageNode(self, calls);
         mirror = group.map(present -> mirror(present, calls));
         reporter = new Reporter(
@@ -253,9 +255,9 @@ final class NodeProcess implements AutoCloseable {
         return new ServerAddress(api, api);
     }
 
-    private MirrorWorker mirror(ContentsGroup group, LeaderCalls calls) {
+    private MirrorWorker mirror(ContentsGroup group, GroupCalls calls) {
         // Of its own: the other one also says what is wrong with this node's cluster.
-        Supernodes supernodes = new Supernodes(channels, parts.supernodes());
+        SupernodeRequests supernodes = new SupernodeRequests(channels, parts.supernodes());
         return new MirrorWorker(
                 () -> group.leads() ? group.serving().duty() : ClusterDuty.getDefaultInstance(),
                 () -> group.readNow(ContentsView::mirror),
@@ -271,17 +273,17 @@ final class NodeProcess implements AutoCloseable {
                 this::mirrorSoon);
     }
 
-    private static AllocateReply place(LeaderCalls calls, int bytes) {
+    private static AllocateReply place(GroupCalls calls, int bytes) {
         AllocateRequest request =
                 AllocateRequest.newBuilder().setCount(1).setBytes(bytes).build();
-        return calls.contents(stub -> stub.allocate(request), AllocateReply::getRefusal);
+        return calls.callOnce(ContentsGrpc.getAllocateMethod(), request);
     }
 
     private void mirrorSoon() {
         NodeThreads.soon(threads.mirror, MIRROR, () -> mirror.ifPresent(MirrorWorker::tick));
     }
 
-    private StorageNode storageNode(JoinRequest self, LeaderCalls calls) {
+    private StorageNode storageNode(JoinRequest self, GroupCalls calls) {
         NodeTasks tasks = new NodeTasks(
                 parts,
                 new CopyTasks(
@@ -304,7 +306,7 @@ final class NodeProcess implements AutoCloseable {
         return new StorageNode(parts, self, calls, report, tasks, visible, acceptance);
     }
 
-    private void begin(Optional<ContentsGroup> group, Supernodes supernodes) {
+    private void begin(Optional<ContentsGroup> group, SupernodeRequests supernodes) {
         leader.ifPresent(
                 present -> NodeThreads.everySecond(threads.leader, "periodic work of the leader", present::tick));
         leader.ifPresent(present -> NodeThreads.everySecond(threads.packing, "packing", present::pack));

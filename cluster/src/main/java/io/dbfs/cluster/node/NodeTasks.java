@@ -11,8 +11,10 @@ import io.dbfs.proto.CheckChunksRequest;
 import io.dbfs.proto.CompactTask;
 import io.dbfs.proto.CopyState;
 import io.dbfs.proto.HeartbeatReply;
+import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.RunningTask;
 import io.dbfs.proto.TaskKind;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -33,7 +35,7 @@ final class NodeTasks {
     private final CopyVerifier verifier;
     private final CopyTasks copies;
     private final Compactor compactor;
-    private final LeaderCalls leader;
+    private final GroupCalls leader;
     private final NodeIdentity identity;
     private final BeatReport report;
     private final Executor threads;
@@ -51,7 +53,7 @@ final class NodeTasks {
             NodeParts parts,
             CopyTasks copies,
             Compactor compactor,
-            LeaderCalls leader,
+            GroupCalls leader,
             BeatReport report,
             Executor threads,
             Runnable whenDone) {
@@ -167,7 +169,7 @@ final class NodeTasks {
                 .setUpTo(upTo)
                 .addAllChunkIds(ids)
                 .build();
-        CheckChunksReply reply = leader.members(stub -> stub.checkChunks(request), CheckChunksReply::getRefusal);
+        CheckChunksReply reply = leader.callOnce(MembersGrpc.getCheckChunksMethod(), request);
         if (reply.getVerifyCount() > 0) {
             LOG.warn(
                     "{} chunks recorded on this node are missing; each is verified, and lost ones are copied from"

@@ -10,7 +10,7 @@ import io.dbfs.cluster.leader.ClusterLeader;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.work.CopyHistogram;
 import io.dbfs.cluster.mirror.MirrorWorker;
-import io.dbfs.cluster.supernode.Supernodes;
+import io.dbfs.cluster.supernode.SupernodeRequests;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.Version;
@@ -64,7 +64,7 @@ final class Reporter {
     private final StorageNode node;
     private final LedCluster led;
     private final LongSupplier nanoTime;
-    private final Supernodes supernodes;
+    private final SupernodeRequests supernodes;
     private final Acceptance acceptance;
     private final IntSupplier transfers;
     private final CapabilityKeys capabilityKeys;
@@ -85,7 +85,7 @@ final class Reporter {
             JoinRequest self,
             StorageNode node,
             LedCluster led,
-            Supernodes supernodes,
+            SupernodeRequests supernodes,
             Acceptance acceptance,
             CapabilityKeys capabilityKeys,
             ChunkTraffic traffic) {

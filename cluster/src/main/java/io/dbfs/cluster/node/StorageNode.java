@@ -10,11 +10,11 @@ import io.dbfs.proto.HeartbeatRequest;
 import io.dbfs.proto.HostLoad;
 import io.dbfs.proto.JoinReply;
 import io.dbfs.proto.JoinRequest;
-import io.dbfs.proto.LeaveReply;
 import io.dbfs.proto.LeaveRequest;
-import io.dbfs.proto.StoppingReply;
+import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.StoppingRequest;
 import io.dbfs.rpc.host.HostStatistics;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +48,7 @@ final class StorageNode {
     private final String zone;
     private final ChunkStore store;
     private final HostStatistics statistics;
-    private final LeaderCalls leader;
+    private final GroupCalls leader;
     private final BeatReport report;
     private final NodeTasks tasks;
     private final TaskReport visible;
@@ -70,7 +70,7 @@ final class StorageNode {
     StorageNode(
             NodeParts parts,
             JoinRequest self,
-            LeaderCalls leader,
+            GroupCalls leader,
             BeatReport report,
             NodeTasks tasks,
             TaskReport visible,
@@ -108,7 +108,7 @@ final class StorageNode {
     CompletableFuture<Void> leave() {
         LeaveRequest request =
                 LeaveRequest.newBuilder().setNodeId(identity.nodeId()).build();
-        leader.members(stub -> stub.leave(request), LeaveReply::getRefusal);
+        leader.callOnce(MembersGrpc.getLeaveMethod(), request);
         leaving = true;
         return left;
     }
@@ -157,7 +157,7 @@ final class StorageNode {
         StoppingRequest request =
                 StoppingRequest.newBuilder().setNodeId(identity.nodeId()).build();
         try {
-            leader.members(stub -> stub.stopping(request), StoppingReply::getRefusal);
+            leader.callOnce(MembersGrpc.getStoppingMethod(), request);
             acknowledged.complete(true);
         } catch (FsException failure) {
             if (failure.errno() == Errno.ESTALE) {
@@ -200,7 +200,7 @@ final class StorageNode {
                 .build();
         JoinReply reply;
         try {
-            reply = leader.members(stub -> stub.join(request), JoinReply::getRefusal);
+            reply = leader.callOnce(MembersGrpc.getJoinMethod(), request);
         } catch (FsException refusal) {
             isDuplicate |= refusal.errno() == Errno.EBUSY;
             refusalOfJoin(refusal).ifPresent(acceptance::refused);
@@ -253,7 +253,7 @@ final class StorageNode {
         report.writeTo(builder);
         visible.writeTo(builder);
         HeartbeatRequest request = builder.build();
-        HeartbeatReply reply = leader.members(stub -> stub.heartbeat(request), HeartbeatReply::getRefusal);
+        HeartbeatReply reply = leader.callOnce(MembersGrpc.getHeartbeatMethod(), request);
         report.acknowledged(request);
         leaving = reply.getLeaving();
         tasks.take(reply);

@@ -3,7 +3,7 @@ package io.dbfs.cluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.rpc.SupernodeContact;
+import io.dbfs.rpc.leader.SupernodeContact;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Files;

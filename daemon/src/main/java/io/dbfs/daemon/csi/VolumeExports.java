@@ -1,8 +1,6 @@
 package io.dbfs.daemon.csi;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -11,6 +9,8 @@ import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.daemon.export.ExportCalls;
 import io.dbfs.proto.CreateExportRequest;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.rpc.leader.SupernodeContact;
 import io.grpc.Status;
 import java.net.ConnectException;
 import java.net.UnknownHostException;

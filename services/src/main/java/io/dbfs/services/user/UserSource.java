@@ -1,15 +1,14 @@
 package io.dbfs.services.user;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.GroupCalls;
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.proto.ListUsersReply;
 import io.dbfs.proto.ListUsersRequest;
 import io.dbfs.proto.UserInfo;
 import io.dbfs.proto.UsersGrpc;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.GroupCalls;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,10 +36,7 @@ public final class UserSource implements AutoCloseable {
      */
     public static UserSource of(Supplier<List<String>> supernodes, Channels channels) {
         GroupCalls leader = new SystemGroups(supernodes, channels::control, RetryPolicy.of(TIMEOUT)).supernode();
-        return new UserSource(
-                request ->
-                        leader.call(RemoteCall.of(UsersGrpc.getListUsersMethod(), request, ListUsersReply::getRefusal)),
-                channels::close);
+        return new UserSource(request -> leader.call(UsersGrpc.getListUsersMethod(), request), channels::close);
     }
 
     /**

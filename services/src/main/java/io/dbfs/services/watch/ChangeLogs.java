@@ -1,7 +1,5 @@
 package io.dbfs.services.watch;
 
-import io.dbfs.client.connection.RetryPolicy;
-import io.dbfs.client.connection.SystemGroups;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
@@ -10,6 +8,8 @@ import io.dbfs.proto.FollowRequest;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.changes.GroupLogs;
 import io.dbfs.rpc.changes.LogFollower;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,11 @@
 package io.dbfs.services.watch;
 
 import com.google.common.collect.AbstractIterator;
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.connection.GroupCalls;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.ChangeLogGrpc;
 import io.dbfs.proto.ChangePosition;
-import io.dbfs.proto.DescribeLogReply;
 import io.dbfs.proto.DescribeLogRequest;
 import io.dbfs.proto.FollowReply;
 import io.dbfs.proto.FollowRequest;
@@ -18,6 +15,7 @@ import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.OwnedPosition;
 import io.dbfs.rpc.changes.GroupLogs;
 import io.dbfs.rpc.changes.LogFollower;
+import io.dbfs.rpc.leader.GroupCalls;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -43,8 +41,7 @@ final class NamespaceLog {
     long lastChange(ChangePosition since) {
         DescribeLogRequest request =
                 DescribeLogRequest.newBuilder().setSince(since).build();
-        return leader.call(RemoteCall.of(ChangeLogGrpc.getDescribeLogMethod(), request, DescribeLogReply::getRefusal))
-                .getLastChange();
+        return leader.call(ChangeLogGrpc.getDescribeLogMethod(), request).getLastChange();
     }
 
     /** Reads the log after a position until {@code reader} returns false. */
@@ -109,8 +106,7 @@ final class NamespaceLog {
     private GetPlacesReply.Links linksAfter(OwnedPosition after) {
         GetPlacesRequest request =
                 GetPlacesRequest.newBuilder().setLinksAfter(after).build();
-        GetPlacesReply reply =
-                leader.call(RemoteCall.of(NamesGrpc.getGetPlacesMethod(), request, GetPlacesReply::getRefusal));
+        GetPlacesReply reply = leader.call(NamesGrpc.getGetPlacesMethod(), request);
         if (!reply.hasLinks()) {
             throw WatchGap.because(
                     "a file with hard links has changed, and the supernode must be upgraded to list them");

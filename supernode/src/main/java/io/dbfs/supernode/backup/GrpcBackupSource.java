@@ -19,7 +19,6 @@ import io.grpc.stub.ClientCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /** The system as a supernode process reaches it for one backup. No call is retried, because the schedule repeats a failed backup. */
 final class GrpcBackupSource implements BackupSource {
@@ -54,8 +53,7 @@ final class GrpcBackupSource implements BackupSource {
     }
 
     private static GetStatusReply status(Leader supernode) {
-        return supernode.call(
-                RegistryGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance(), GetStatusReply::getRefusal);
+        return supernode.call(RegistryGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance());
     }
 
     @Override
@@ -97,7 +95,7 @@ final class GrpcBackupSource implements BackupSource {
     /** One process that is expected to lead its group. */
     private record Server(Channels channels, String name, String address) implements Leader {
         @Override
-        public <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Function<A, Refusal> refusalOf) {
+        public <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
             A reply;
             try {
                 CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS);
@@ -105,7 +103,7 @@ final class GrpcBackupSource implements BackupSource {
             } catch (StatusRuntimeException failure) {
                 throw new FsException(Errno.EIO, name + ": " + TransportFailures.reason(failure.getStatus()), failure);
             }
-            Refusal refusal = refusalOf.apply(reply);
+            Refusal refusal = Refusals.in(reply);
             if (Refusals.refused(refusal)) {
                 throw new FsException(
                         Errno.EAGAIN, name + ": " + (refusal.getNotLeader() ? "not the leader" : refusal.getMessage()));

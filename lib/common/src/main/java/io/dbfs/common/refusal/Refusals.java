@@ -3,10 +3,38 @@ package io.dbfs.common.refusal;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.proto.Refusal;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 
 /** Maps failures to the refusals of replies, and back. */
 public final class Refusals {
+    /** The getter of each reply class. Unlike protobuf's reflection, it loads no descriptors, which would slow down short commands. */
+    private static final ClassValue<MethodHandle> GETTERS = new ClassValue<>() {
+        @Override
+        protected MethodHandle computeValue(Class<?> reply) {
+            try {
+                return MethodHandles.publicLookup()
+                        .findVirtual(reply, "getRefusal", MethodType.methodType(Refusal.class))
+                        .asType(MethodType.methodType(Refusal.class, Object.class));
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalArgumentException(reply.getName() + " has no refusal", e);
+            }
+        }
+    };
+
     private Refusals() {}
+
+    /** Returns the refusal of a reply; it is empty if the request succeeded. */
+    public static Refusal in(Object reply) {
+        try {
+            return (Refusal) GETTERS.get(reply.getClass()).invokeExact(reply);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("a getter threw a checked exception", e);
+        }
+    }
 
     /** A failure that the program receives. */
     public static Refusal of(Errno errno, String message) {

@@ -1,9 +1,7 @@
 package io.dbfs.raft.backup;
 
-import io.dbfs.proto.Refusal;
 import io.grpc.MethodDescriptor;
 import java.util.List;
-import java.util.function.Function;
 
 /** A running system that is being backed up. Methods block, and throw an unchecked exception if a leader is unavailable. */
 public interface BackupSource {
@@ -22,6 +20,6 @@ public interface BackupSource {
     /** Calls the leader of one group. */
     interface Leader {
         /** Returns a reply that has no refusal, or throws. */
-        <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Function<A, Refusal> refusalOf);
+        <Q, A> A call(MethodDescriptor<Q, A> method, Q request);
     }
 }

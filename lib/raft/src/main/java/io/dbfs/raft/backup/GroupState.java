@@ -22,11 +22,7 @@ final class GroupState implements Closeable {
     /** Opens a view. */
     GroupState(BackupSource.Group group) {
         this.group = group;
-        this.opened = group.leader()
-                .call(
-                        BackupGrpc.getOpenStateMethod(),
-                        OpenStateRequest.getDefaultInstance(),
-                        OpenStateReply::getRefusal);
+        this.opened = group.leader().call(BackupGrpc.getOpenStateMethod(), OpenStateRequest.getDefaultInstance());
     }
 
     /** The name of the Raft group. */
@@ -71,7 +67,6 @@ final class GroupState implements Closeable {
         return group.leader()
                 .call(
                         BackupGrpc.getReadStateMethod(),
-                        request.setView(opened.getView()).build(),
-                        ReadStateReply::getRefusal);
+                        request.setView(opened.getView()).build());
     }
 }

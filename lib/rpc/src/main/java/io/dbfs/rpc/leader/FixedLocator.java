@@ -1,15 +1,15 @@
-package io.dbfs.client.connection;
+package io.dbfs.rpc.leader;
 
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Locates the leader of a group whose members are known, such as the supernode, by trying them in turn. */
-final class FixedLocator extends FollowedLeader {
+public final class FixedLocator extends FollowedLeader {
     private final Supplier<List<String>> known;
 
     /** @param known returns the members as far as they are known; never none */
-    FixedLocator(Supplier<List<String>> known, LongSupplier nanoTime) {
+    public FixedLocator(Supplier<List<String>> known, LongSupplier nanoTime) {
         super(firstOf(known.get()), nanoTime);
         this.known = known;
     }

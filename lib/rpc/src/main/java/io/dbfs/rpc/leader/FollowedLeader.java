@@ -1,4 +1,4 @@
-package io.dbfs.client.connection;
+package io.dbfs.rpc.leader;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -34,6 +34,11 @@ abstract class FollowedLeader implements LeaderLocator {
         if (current.equals(server)) {
             current = leader;
         }
+    }
+
+    @Override
+    public final synchronized void found(String server) {
+        current = server;
     }
 
     @Override

@@ -1,33 +1,37 @@
-package io.dbfs.client.connection;
+package io.dbfs.rpc.leader;
 
-import io.dbfs.client.codec.RemoteCall;
-import io.dbfs.client.codec.RouteCalls;
-import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.refusal.NotLeaderRefusal;
 import io.dbfs.rpc.Overload;
 import io.dbfs.rpc.TransportFailures;
 import io.grpc.Channel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Calls the leader of a group. When a server does not lead, does not reply or returns EAGAIN, locates the leader again and
- * resends the request, until the deadline. Thread-safe; blocks the caller.
+ * resends the request, until the deadline. {@link #callOnce} is for callers that repeat their requests themselves. Thread-safe; blocks the caller.
  */
 public final class GroupCalls {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCalls.class);
     /** Leader hints followed without backoff. Limited, so that two servers that name each other do not cause a busy loop. */
     private static final int EAGER_HINTS_MAX = 2;
+
+    /** Processes that a call without retries visits from one candidate by following hints. */
+    private static final int HOPS_MAX = 4;
 
     /** Random extra delay before a probe, as a share of the delay. */
     private static final double JITTER = 0.2;
@@ -45,14 +49,30 @@ public final class GroupCalls {
     /** The process that must reply to a probe before the next call to it; empty for none. */
     private volatile String suspect = "";
 
-    /** Clock, sleep and randomness, replaceable in tests, and a count of the requests that were sent again. */
-    record Waits(LongSupplier nanoTime, Pause pause, RandomGenerator random, LongAdder retries) {
-        Waits(LongSupplier nanoTime, Pause pause, RandomGenerator random) {
-            this(nanoTime, pause, random, new LongAdder());
+    /** Clock, sleep and randomness, replaceable in tests; the calling thread's observer; and a count of the requests that were sent again. */
+    public record Waits(
+            LongSupplier nanoTime,
+            Pause pause,
+            RandomGenerator random,
+            Supplier<WaitObserver> observer,
+            LongAdder retries) {
+        public Waits(LongSupplier nanoTime, Pause pause, RandomGenerator random) {
+            this(nanoTime, pause, random, () -> WaitObserver.NONE, new LongAdder());
+        }
+
+        /** Waits in real time. */
+        static Waits real(Supplier<WaitObserver> observer) {
+            // ThreadLocalRandom must be looked up on the thread that uses it.
+            return new Waits(
+                    System::nanoTime,
+                    TimeUnit.NANOSECONDS::sleep,
+                    () -> ThreadLocalRandom.current().nextLong(),
+                    observer,
+                    new LongAdder());
         }
     }
 
-    GroupCalls(
+    public GroupCalls(
             String group, LeaderLocator leaders, Function<String, Channel> channels, RetryPolicy policy, Waits waits) {
         this.group = group;
         this.kind = group.split(" ", 2)[0];
@@ -62,39 +82,63 @@ public final class GroupCalls {
         this.waits = waits;
     }
 
+    /**
+     * Calls to a group whose leader is among the processes that a function names.
+     *
+     * @param candidates is given the cached leader, which may be empty, and returns the processes to try in order
+     * @param timeout the operation timeout
+     */
+    public static GroupCalls among(
+            String group,
+            Function<String, Collection<String>> candidates,
+            Function<String, Channel> channels,
+            Duration timeout) {
+        return new GroupCalls(
+                group,
+                new CandidateLocator(candidates),
+                channels,
+                RetryPolicy.of(timeout),
+                Waits.real(() -> WaitObserver.NONE));
+    }
+
     /** Deadline of an operation that starts now, by this group's clock. */
-    long deadlineNanos() {
+    public long deadlineNanos() {
         return deadlineNanos(policy.operationTimeout());
     }
 
     /** Deadline with another timeout. */
-    long deadlineNanos(Duration patience) {
+    public long deadlineNanos(Duration patience) {
         return waits.nanoTime().getAsLong() + patience.toNanos();
     }
 
     /** Address of the leader, for streams; empty when unknown. */
-    String leader(long deadlineNanos) {
+    public String leader(long deadlineNanos) {
         return leaders.locate(deadlineNanos);
     }
 
     /** The channel to a process of the group. */
-    Channel channel(String leader) {
+    public Channel channel(String leader) {
         return channels.apply(leader);
     }
 
     /** The process at {@code server} does not lead or did not reply. {@code hint} is the leader it named; may be empty. */
-    void follow(String server, String hint) {
+    public void follow(String server, String hint) {
         leaders.follow(server, hint);
     }
 
     /** Another request to {@code server} got no reply: probe it before the next call to it. */
-    void suspect(String server) {
+    public void suspect(String server) {
         suspect = server;
     }
 
     /** Like {@link #call(RemoteCall, long)}, with the operation timeout as the deadline. */
     public <R> R call(RemoteCall<R> call) {
         return call(call, deadlineNanos());
+    }
+
+    /** The same for a reply that needs no conversion. */
+    public <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+        return call(RemoteCall.of(method, request));
     }
 
     /** The same with a timeout that may be shorter. */
@@ -108,8 +152,8 @@ public final class GroupCalls {
      * @throws FsException the errno of a refusal; ETIMEDOUT after the deadline; EIO when the servers reject the request as
      *     invalid
      */
-    <R> R call(RemoteCall<R> call, long deadlineNanos) {
-        ThreadOperation operation = ThreadOperation.current();
+    public <R> R call(RemoteCall<R> call, long deadlineNanos) {
+        WaitObserver operation = waits.observer().get();
         try {
             return call(call, deadlineNanos, operation);
         } finally {
@@ -117,7 +161,7 @@ public final class GroupCalls {
         }
     }
 
-    private <R> R call(RemoteCall<R> call, long deadlineNanos, ThreadOperation operation) {
+    private <R> R call(RemoteCall<R> call, long deadlineNanos, WaitObserver operation) {
         int hints = 0;
         boolean patient = false;
         for (int attempt = 0; ; attempt++) {
@@ -161,6 +205,47 @@ public final class GroupCalls {
         }
     }
 
+    /** Like {@link #callOnce(RemoteCall, Misses)}; fails with EIO if no leader was found or it did not reply. */
+    public <Q, A> A callOnce(MethodDescriptor<Q, A> method, Q request) {
+        return callOnce(RemoteCall.of(method, request), new LastMiss(group));
+    }
+
+    /**
+     * Tries each candidate for the leader once and follows its hints, without backoff. Each request has the operation timeout.
+     *
+     * @throws FsException the leader's refusal, EAGAIN included; the failure of {@code misses} if no leader replied
+     */
+    public <R> R callOnce(RemoteCall<R> call, Misses misses) {
+        for (String candidate : leaders.candidates(deadlineNanos())) {
+            String server = candidate;
+            for (int hop = 1; ; hop++) {
+                try {
+                    R reply = call.send(
+                            channels.apply(server), policy.operationTimeout().toNanos());
+                    leaders.found(server);
+                    return reply;
+                } catch (NotLeaderRefusal refusal) {
+                    if (hop < HOPS_MAX
+                            && !refusal.leader().isEmpty()
+                            && !refusal.leader().equals(server)) {
+                        server = refusal.leader();
+                        leaders.found(server);
+                        continue;
+                    }
+                    misses.withoutLeader(candidate);
+                } catch (StatusRuntimeException failure) {
+                    misses.failed(server, failure.getStatus());
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    misses.failed(server, Status.CANCELLED.withDescription("interrupted"));
+                }
+                leaders.failed(server);
+                break;
+            }
+        }
+        throw misses.failure();
+    }
+
     private <R> R attempt(RemoteCall<R> call, String leader, long deadlineNanos, boolean patient) {
         long left = deadlineNanos - waits.nanoTime().getAsLong();
         // Jitter, so that callers waiting for the same server do not probe it at the same time.
@@ -194,7 +279,7 @@ public final class GroupCalls {
     /** Any reply counts, even an error. A stopped process or a failed host sends none. */
     private boolean repliesToProbe(String server) {
         try {
-            Object unused = RouteCalls.probe().send(channels.apply(server), PROBE_NANOS);
+            Object unused = RemoteCall.probe().send(channels.apply(server), PROBE_NANOS);
             return true;
         } catch (StatusRuntimeException e) {
             Status.Code code = e.getStatus().getCode();

@@ -1,13 +1,25 @@
-package io.dbfs.client.connection;
+package io.dbfs.rpc.leader;
+
+import java.util.Collection;
+import java.util.List;
 
 /** Finds a group's leader. Thread-safe. */
-interface LeaderLocator {
+public interface LeaderLocator {
     /**
      * The address of the leader; empty when unknown.
      *
      * @param deadlineNanos end of the search
      */
     String locate(long deadlineNanos);
+
+    /** The processes to try, in order, in a call without retries. */
+    default Collection<String> candidates(long deadlineNanos) {
+        String leader = locate(deadlineNanos);
+        return leader.isEmpty() ? List.of() : List.of(leader);
+    }
+
+    /** The process at {@code server} has replied as the leader, or was just named as the leader. */
+    void found(String server);
 
     /** The process at {@code server} does not lead. {@code hint} is the leader it named; may be empty. */
     void follow(String server, String hint);

@@ -1,7 +1,7 @@
-package io.dbfs.client.connection;
+package io.dbfs.rpc.leader;
 
 /** Sleeps. An interface, so that tests of retries need not wait. */
 @FunctionalInterface
-interface Pause {
+public interface Pause {
     void nanos(long duration) throws InterruptedException;
 }

@@ -1,9 +1,10 @@
-package io.dbfs.client.codec;
+package io.dbfs.rpc.leader;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.refusal.Refusals;
-import io.dbfs.proto.Refusal;
+import io.dbfs.proto.DescribeRequest;
+import io.dbfs.proto.WireGrpc;
 import io.dbfs.rpc.wire.call.WireChannel;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -31,17 +32,26 @@ public final class RemoteCall<R> {
         this.exchange = exchange;
     }
 
-    /** {@code refusalOf} extracts the refusal from a reply. */
-    public static <Q, A> RemoteCall<A> of(MethodDescriptor<Q, A> method, Q request, Function<A, Refusal> refusalOf) {
+    /** A request whose reply has a refusal, which {@link #send} throws. */
+    public static <Q, A> RemoteCall<A> of(MethodDescriptor<Q, A> method, Q request) {
         return new RemoteCall<>(method.getFullMethodName(), (channel, timeoutNanos) -> {
             A reply = exchange(method, request, channel, timeoutNanos);
-            Refusals.check(refusalOf.apply(reply));
+            Refusals.check(Refusals.in(reply));
             return reply;
         });
     }
 
+    /** Checks whether a process responds; needs neither disk nor quorum. */
+    static RemoteCall<?> probe() {
+        MethodDescriptor<DescribeRequest, ?> method = WireGrpc.getDescribeMethod();
+        return new RemoteCall<Object>(
+                method.getFullMethodName(),
+                (channel, timeoutNanos) ->
+                        exchange(method, DescribeRequest.getDefaultInstance(), channel, timeoutNanos));
+    }
+
     /** The same request with a converted reply. */
-    <T> RemoteCall<T> map(Function<R, T> translation) {
+    public <T> RemoteCall<T> map(Function<R, T> translation) {
         return new RemoteCall<>(method, (channel, timeoutNanos) -> {
             R reply = exchange.send(channel, timeoutNanos);
             try {

@@ -1,4 +1,4 @@
-package io.dbfs.client.connection;
+package io.dbfs.rpc.leader;
 
 import java.time.Duration;
 

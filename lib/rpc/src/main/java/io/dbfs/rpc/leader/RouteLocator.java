@@ -1,8 +1,11 @@
-package io.dbfs.client.connection;
+package io.dbfs.rpc.leader;
 
-import io.dbfs.client.codec.RouteCalls;
-import io.dbfs.client.model.ClusterRoute;
 import io.dbfs.common.ClusterId;
+import io.dbfs.proto.GetRoutesReply;
+import io.dbfs.proto.GetRoutesRequest;
+import io.dbfs.proto.NodeAddress;
+import io.dbfs.proto.RegistryGrpc;
+import io.dbfs.proto.Route;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -33,18 +36,25 @@ final class RouteLocator extends FollowedLeader {
     public String locate(long deadlineNanos) {
         String leader = current();
         if (leader.isEmpty()) {
-            leader = choose(supernode.call(RouteCalls.route(cluster, forContents), deadlineNanos));
+            GetRoutesRequest request = GetRoutesRequest.newBuilder()
+                    .addClusterIds(cluster.value())
+                    .setForContents(forContents)
+                    .build();
+            GetRoutesReply reply =
+                    supernode.call(RemoteCall.of(RegistryGrpc.getGetRoutesMethod(), request), deadlineNanos);
+            leader = choose(reply.getRoutesCount() == 0 ? Route.getDefaultInstance() : reply.getRoutes(0));
             adopt("", leader);
         }
         return leader;
     }
 
-    private String choose(ClusterRoute route) {
-        String leader = route.leader();
+    private String choose(Route route) {
+        String leader = route.getLeader();
         if (!leader.isEmpty() && !leader.equals(suspect) && !isAvoided(leader)) {
             return leader;
         }
-        String next = next(route.nodes());
+        String next =
+                next(route.getNodesList().stream().map(NodeAddress::getAddress).toList());
         LOG.debug("trying cluster {} at {}; its leader was {}", cluster, next, leader);
         // It may have been slow rather than dead: allow it in the next round.
         suspect = "";

@@ -1,5 +1,8 @@
-package io.dbfs.rpc;
+package io.dbfs.rpc.leader;
 
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.rpc.TransportFailures;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,13 +11,14 @@ import java.util.List;
  * Collects the failures of contacting each supernode process, to distinguish a process that is down, an address of another kind
  * of server, and a supernode without a majority. Not thread-safe.
  */
-public final class SupernodeContact {
+public final class SupernodeContact implements Misses {
     private final List<String> unreachable = new ArrayList<>();
     private final List<String> strangers = new ArrayList<>();
     private final List<String> leaderless = new ArrayList<>();
     private final List<String> foreign = new ArrayList<>();
+    private boolean failed;
 
-    /** A process did not answer, or not as a supernode. */
+    @Override
     public void failed(String address, Status failure) {
         if (failure.getCode() == Status.Code.FAILED_PRECONDITION) {
             foreign.add(address + ": " + failure.getDescription());
@@ -25,9 +29,14 @@ public final class SupernodeContact {
         }
     }
 
-    /** A process answered that there is no leader. */
+    @Override
     public void withoutLeader(String address) {
         leaderless.add(address);
+    }
+
+    /** Whether the call has failed because no process served it. */
+    public boolean hasFailed() {
+        return failed;
     }
 
     /** Whether any supernode process answered, even though there is no leader. */
@@ -38,6 +47,12 @@ public final class SupernodeContact {
     /** Whether only supernode processes of another system answered. */
     public boolean isForeign() {
         return !foreign.isEmpty() && leaderless.isEmpty();
+    }
+
+    @Override
+    public FsException failure() {
+        failed = true;
+        return new FsException(isForeign() ? Errno.EXDEV : Errno.ENOTCONN, explain());
     }
 
     /** One line with the problem, the addresses, and what to check. */

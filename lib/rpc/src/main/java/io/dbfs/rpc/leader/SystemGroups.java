@@ -1,10 +1,8 @@
-package io.dbfs.client.connection;
+package io.dbfs.rpc.leader;
 
 import io.dbfs.common.ClusterId;
 import io.grpc.Channel;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -17,19 +15,24 @@ public final class SystemGroups {
 
     /** {@code supernodes}: returns host:port of each known supernode process. {@code channels}: returns the channel to a host:port. */
     public SystemGroups(Supplier<List<String>> supernodes, Function<String, Channel> channels, RetryPolicy policy) {
+        this(supernodes, channels, policy, () -> WaitObserver.NONE);
+    }
+
+    /** {@code observer}: returns the observer of the calling thread's waits. */
+    public SystemGroups(
+            Supplier<List<String>> supernodes,
+            Function<String, Channel> channels,
+            RetryPolicy policy,
+            Supplier<WaitObserver> observer) {
         this.channels = channels;
         this.policy = policy;
-        // ThreadLocalRandom must be looked up on the thread that uses it.
-        this.waits = new GroupCalls.Waits(
-                System::nanoTime,
-                TimeUnit.NANOSECONDS::sleep,
-                () -> ThreadLocalRandom.current().nextLong());
+        this.waits = GroupCalls.Waits.real(observer);
         this.supernode = calls(
                 "supernode " + String.join(",", supernodes.get()), new FixedLocator(supernodes, System::nanoTime));
     }
 
     /** Requests that were sent again after a pause, because no leader had answered. */
-    long retries() {
+    public long retries() {
         return waits.retries().sum();
     }
 

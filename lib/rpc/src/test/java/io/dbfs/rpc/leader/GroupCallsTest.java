@@ -1,10 +1,10 @@
-package io.dbfs.client.connection;
+package io.dbfs.rpc.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import io.dbfs.client.codec.RouteCalls;
-import io.dbfs.common.ClusterId;
+import io.dbfs.proto.GetRoutesRequest;
+import io.dbfs.proto.RegistryGrpc;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -35,7 +35,7 @@ final class GroupCallsTest {
             new GroupCalls.Waits(System::nanoTime, nanos -> {}, new Random(0)));
 
     private void call() {
-        assertNotNull(calls.call(RouteCalls.route(new ClusterId(1), true)));
+        assertNotNull(calls.call(RegistryGrpc.getGetRoutesMethod(), GetRoutesRequest.getDefaultInstance()));
     }
 
     @Test

@@ -6,11 +6,9 @@ import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.AwaitJournalsRequest;
 import io.dbfs.proto.ChangeLogGrpc;
 import io.dbfs.proto.ChangePosition;
-import io.dbfs.proto.DescribeLogReply;
 import io.dbfs.proto.DescribeLogRequest;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.LeasesGrpc;
-import io.dbfs.proto.Refusal;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.changes.GroupLogs;
 import io.grpc.CallOptions;
@@ -20,7 +18,6 @@ import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Waits until an index has everything that was acknowledged before. Thread-safe. */
@@ -78,7 +75,6 @@ public final class Freshness {
                 GroupLogs.NAMES,
                 LeasesGrpc.getAwaitJournalsMethod(),
                 AwaitJournalsRequest.getDefaultInstance(),
-                JournalReply::getRefusal,
                 deadlineNanos);
     }
 
@@ -88,13 +84,11 @@ public final class Freshness {
                         group,
                         ChangeLogGrpc.getDescribeLogMethod(),
                         DescribeLogRequest.newBuilder().setSince(since).build(),
-                        DescribeLogReply::getRefusal,
                         deadlineNanos)
                 .getLastChange();
     }
 
-    private <Q, A> A askLeader(
-            int group, MethodDescriptor<Q, A> method, Q request, Function<A, Refusal> refusal, long deadlineNanos)
+    private <Q, A> A askLeader(int group, MethodDescriptor<Q, A> method, Q request, long deadlineNanos)
             throws InterruptedException {
         while (nanoTime.getAsLong() - deadlineNanos < 0) {
             for (String replica : groups.replicas(group)) {
@@ -104,7 +98,7 @@ public final class Freshness {
                             method,
                             CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS),
                             request);
-                    if (!Refusals.refused(refusal.apply(reply))) {
+                    if (!Refusals.refused(Refusals.in(reply))) {
                         return reply;
                     }
                 } catch (StatusRuntimeException e) {

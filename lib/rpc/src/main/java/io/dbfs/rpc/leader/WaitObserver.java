@@ -1,0 +1,26 @@
+package io.dbfs.rpc.leader;
+
+import org.jspecify.annotations.Nullable;
+
+/** Learns what the calling thread waits for, so that slow operations can be explained. */
+public interface WaitObserver {
+    /** Ignores all waits. */
+    WaitObserver NONE = new WaitObserver() {
+        @Override
+        public void waitFor(Object whom, @Nullable String where) {}
+
+        @Override
+        public void proceed() {}
+    };
+
+    /**
+     * The operation is about to wait.
+     *
+     * @param whom its {@code toString} names what is waited for, at any later time and on any thread
+     * @param where "host:port" of the process that is to answer; null if {@code whom} names it
+     */
+    void waitFor(Object whom, @Nullable String where);
+
+    /** The wait has ended. */
+    void proceed();
+}
