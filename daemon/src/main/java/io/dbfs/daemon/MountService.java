@@ -22,7 +22,6 @@ import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
 import io.dbfs.daemon.process.RunRecord;
 import io.dbfs.daemon.process.ShutdownSequence;
-import io.dbfs.daemon.rehearsal.Rehearsal;
 import io.dbfs.fuse.Mount;
 import io.dbfs.fuse.mount.MountPoints;
 import io.dbfs.fuse.mount.Mounts;
@@ -70,7 +69,6 @@ public final class MountService {
     public static SupernodeAddresses start(
             MountPlan plan, TransportSecurity protection, Run run, ShutdownSequence lifetime, Metrics metrics)
             throws IOException {
-        Rehearsal.start();
         lifetime.add("metrics", MetricsEndpoint.start(plan.metrics(), protection, metrics));
         ProcessMetrics.describe(metrics);
         Metrics own = metrics.with("role", Role.MOUNT.text());
@@ -106,7 +104,6 @@ public final class MountService {
         });
         lifetime.add("idle memory", IdleMemory.start(mount::trimBuffers));
         lifetime.add("run record", RunRecord.write(RunDirectory.ofThisUser(), run, supernodes));
-        Rehearsal.start();
         return mount;
     }
 
