@@ -1,8 +1,6 @@
 package io.dbfs.fuse;
 
-import io.dbfs.fuse.mount.Mounts;
-
-/** A filesystem under a directory, from {@link Mounts#mount} until it is unmounted. Thread-safe. */
+/** A filesystem under a directory, from {@code Mounts.mount} until it is unmounted. Thread-safe. */
 public interface Mount extends AutoCloseable {
     /**
      * Returns when the directory is unmounted, by {@link #close} or externally, and all calls into the filesystem have returned.

@@ -128,7 +128,7 @@ public final class FileLocks {
     }
 
     /** A locked open file. */
-    private final class Locked implements OwnerLocks.LockedFile {
+    private final class Locked implements LockedFile {
         private final OpenFile file;
         private final HomeCluster home;
         private final HeapBudget.Account account;

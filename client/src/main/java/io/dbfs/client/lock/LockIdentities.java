@@ -1,7 +1,6 @@
 package io.dbfs.client.lock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.client.lock.OwnerLocks.LockedFile;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.buffer.HeapBudget;

@@ -6,7 +6,6 @@ import io.dbfs.client.model.lock.LockCommand;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
@@ -40,24 +39,6 @@ final class OwnerLocks {
     private final LockEndings endings = new LockEndings();
 
     private volatile RequestOrder order = RequestOrder.NONE;
-
-    /** A locked file. */
-    interface LockedFile {
-        /** The locks of its home cluster. */
-        ClusterLocks locks();
-
-        /** Returns the account that pays for the memory of new owners. */
-        HeapBudget.Account account();
-
-        /** Commits written data. */
-        void commit();
-
-        /** Version stamp for the cluster's next reply. */
-        long stamp();
-
-        /** The lock was granted: drops outdated caches. */
-        void granted(ContentsAttributes contents, long stamp);
-    }
 
     OwnerLocks(Executor workers) {
         this.workers = workers;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.lock.MemoryLocks.Place;
-import io.dbfs.client.lock.OwnerLocks.LockedFile;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

@@ -1,12 +1,11 @@
 package io.dbfs.rpc.wire;
 
-import io.dbfs.rpc.wire.call.CallService;
 import java.util.Arrays;
 import java.util.Optional;
 
 /** The use of a connection: one byte of its preface. */
 public enum WireKind {
-    /** Unary gRPC calls; see {@link CallService}. */
+    /** Unary gRPC calls; see {@code CallService}. */
     CALLS(1),
     /** Chunk data; see {@code chunks.proto}. */
     CHUNKS(2),
