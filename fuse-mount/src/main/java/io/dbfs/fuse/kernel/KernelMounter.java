@@ -111,7 +111,7 @@ public final class KernelMounter {
         return channel;
     }
 
-    static Dispatcher dispatcher(
+    private static Dispatcher dispatcher(
             FileSystem fileSystem,
             KernelCache cache,
             MountOptions options,

@@ -71,8 +71,6 @@ final class SystemCalls {
 
         int utimensat(int directory, String path, @In long[] times, int flags);
 
-        int setpriority(int which, int who, int nice);
-
         int socket(int domain, int type, int protocol);
 
         int bind(int descriptor, Pointer address, int length);
