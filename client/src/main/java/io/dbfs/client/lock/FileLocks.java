@@ -83,14 +83,14 @@ public final class FileLocks {
     public void requireKept(OpenFile file) {
         ClusterLocks locks = clusters.get(file.identity().home());
         if (locks != null) {
-            locks.requireKept(file.inode());
+            locks.ledger().requireKept(file.inode());
         }
     }
 
     /** See {@link LockFences}. */
     public Optional<LockFence> fence(ClusterId home, InodeId inode) {
         ClusterLocks locks = clusters.get(home);
-        return locks == null ? Optional.empty() : locks.fence(inode);
+        return locks == null ? Optional.empty() : locks.ledger().fence(inode);
     }
 
     public Optional<Lock> test(HomeCluster home, LockOwner owner, Lock lock) {

@@ -7,10 +7,11 @@ import io.dbfs.rpc.process.SlowWait;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** A pending or granted lock request. */
 final class LockWait {
-    private final ClusterLocks locks;
+    private final Consumer<LockWait> canceller;
     private final LockOwners.Owner owner;
     private final long ticket;
     private final Lock lock;
@@ -20,10 +21,10 @@ final class LockWait {
     /** Who has the lock now; set when that was asked. */
     private volatile Optional<LockHolder> holder = Optional.empty();
 
-    LockWait(ClusterLocks locks, LockOwners.Owner owner, long ticket, Lock lock, long sinceNanos) {
+    LockWait(Consumer<LockWait> canceller, LockOwners.Owner owner, long ticket, Lock lock, long sinceNanos) {
         this.lock = lock;
         this.sinceNanos = sinceNanos;
-        this.locks = locks;
+        this.canceller = canceller;
         this.owner = owner;
         this.ticket = ticket;
     }
@@ -62,7 +63,7 @@ final class LockWait {
     /** Cancels the request, asynchronously. */
     void cancel() {
         if (!granted.isDone()) {
-            locks.cancel(this);
+            canceller.accept(this);
         }
     }
 }

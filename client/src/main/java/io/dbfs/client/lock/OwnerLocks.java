@@ -171,7 +171,7 @@ final class OwnerLocks {
         List<FsException> failures = new ArrayList<>();
         for (Identity identity : closed) {
             try {
-                if (identity.file().locks().isLost(identity.owner())) {
+                if (identity.file().locks().ledger().isLost(identity.owner())) {
                     // Once the owner is notified, data written under the lost locks could be committed: let it fail
                     // first.
                     identity.file().commit();

@@ -175,7 +175,7 @@ final class OwnerLocksModelTest {
         finish();
         assertTrue(cluster.isEmpty(), "locks are left that nobody holds");
         assertTrue(locks.isEmpty(), "owners are left");
-        assertTrue(clusterLocks.isIdle(), "the mount takes something for locked");
+        assertTrue(clusterLocks.ledger().isIdle(), "the mount takes something for locked");
     }
 
     /** The lowest free number, which was used last. */

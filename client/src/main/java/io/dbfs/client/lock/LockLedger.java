@@ -1,0 +1,284 @@
+package io.dbfs.client.lock;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.lock.LockOwners.Owner;
+import io.dbfs.client.model.lock.LockCommand;
+import io.dbfs.client.model.lock.LockFence;
+import io.dbfs.client.model.lock.LockNews;
+import io.dbfs.client.model.lock.LockOutcome;
+import io.dbfs.client.model.lock.LockRenewal;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This mount's record of its lease, locks and pending requests at one cluster. It sends no requests and never blocks.
+ * Thread-safe.
+ */
+final class LockLedger {
+    private static final Logger LOG = LoggerFactory.getLogger(LockLedger.class);
+    private static final Duration HOLD_MAX = Duration.ofSeconds(2);
+
+    private final long holder;
+    private final Executor workers;
+    private final Runnable keeper;
+
+    @GuardedBy("this")
+    private final LockLease lease = new LockLease();
+
+    @GuardedBy("this")
+    private final LockOwners owners = new LockOwners();
+
+    @GuardedBy("this")
+    private final LockWaits waits = new LockWaits();
+
+    /** Requests that failed and must be sent again. */
+    @GuardedBy("this")
+    private final Deque<Deferred> deferred = new ArrayDeque<>();
+
+    /** A command and the handler of its outcome. */
+    record Deferred(LockCommand command, Consumer<LockOutcome> then) {}
+
+    /** A renewal to send, and the end of the lease. */
+    record Due(LockRenewal request, long validUntilNanos) {}
+
+    /** {@code keeper} starts the renewals of the lease unless they are running. It must not block. */
+    LockLedger(long holder, Executor workers, Runnable keeper) {
+        this.holder = holder;
+        this.workers = workers;
+        this.keeper = keeper;
+    }
+
+    /** The number that identifies this mount at the cluster. */
+    long holder() {
+        return holder;
+    }
+
+    /** EIO if an owner lost its locks on this file and has not been notified yet. */
+    synchronized void requireKept(InodeId inode) {
+        if (owners.isLost(inode)) {
+            throw new FsException(Errno.EIO, "the locks of " + inode + " were lost");
+        }
+    }
+
+    synchronized void requireKept(Owner owner) {
+        if (owners.isLost(owner)) {
+            throw new FsException(Errno.ENOLCK, "the locks of " + owner + " were lost");
+        }
+    }
+
+    /** Whether the owner lost its locks and has not been notified yet. */
+    synchronized boolean isLost(Owner owner) {
+        return owners.isLost(owner);
+    }
+
+    /**
+     * The lease that the cluster must check before it commits data of this file; empty if this mount holds no lock on it.
+     *
+     * @throws FsException EIO if the data was written under a lock that was lost
+     */
+    synchronized Optional<LockFence> fence(InodeId inode) {
+        requireKept(inode);
+        return owners.hold(inode) ? Optional.of(new LockFence(holder, lease.number())) : Optional.empty();
+    }
+
+    synchronized List<LockWait> waiting() {
+        return waits.list();
+    }
+
+    /** Records a granted lock or a wait. Returns false if the lease of the reply has ended. */
+    synchronized boolean enter(LockWait wait, boolean done, long underLease) {
+        boolean live = lease.is(underLease);
+        if (!live || done) {
+            owners.end(wait.owner(), live);
+        } else {
+            waits.add(wait);
+        }
+        keep();
+        return live;
+    }
+
+    synchronized void begin(Owner owner) {
+        owners.begin(owner);
+    }
+
+    synchronized void end(Owner owner, boolean granted) {
+        owners.end(owner, granted);
+        keep();
+    }
+
+    synchronized long grants(Owner owner) {
+        return owners.grants(owner);
+    }
+
+    synchronized void forget(Owner owner, long grants) {
+        owners.forget(owner, grants);
+    }
+
+    /** Whether a request of the owner is still pending. */
+    synchronized boolean hasPending(Owner owner) {
+        return owners.hasPending(owner);
+    }
+
+    synchronized void requireNotLost(Owner owner) {
+        if (owners.takeLost(owner)) {
+            throw new FsException(Errno.EIO, "the locks of " + owner + " were lost");
+        }
+    }
+
+    synchronized void defer(Deferred request, FsException failure) {
+        if (!lease.is(0)) {
+            LOG.warn("{} failed and will be retried: {}", request.command(), failure.getMessage());
+            deferred.add(request);
+            keep();
+        }
+    }
+
+    synchronized long leaseNumber() {
+        return lease.number();
+    }
+
+    synchronized void update(long sentNanos, LockOutcome reply) {
+        if (lease.isFollowedBy(reply)) {
+            lose("replaced by a newer one");
+        }
+        lease.update(sentNanos, reply);
+    }
+
+    /** Called when the cluster has ended this lease. Returns whether nothing was lost. */
+    synchronized boolean ended(long which) {
+        boolean harmless = !lease.is(which) || (waits.isEmpty() && !owners.hold());
+        if (lease.is(which)) {
+            lose("ended by the cluster");
+        }
+        return harmless;
+    }
+
+    @GuardedBy("this")
+    private void lose(String why) {
+        lease.end();
+        deferred.clear();
+        owners.loseAll();
+        List<LockWait> waited = waits.removeAll();
+        if (owners.lostCount() > 0 || !waited.isEmpty()) {
+            LOG.error("lock lease lost ({}): {} owners lost their locks", why, owners.lostCount());
+        }
+        workers.execute(() ->
+                waited.forEach(wait -> fail(wait, new FsException(Errno.ENOLCK, "the lock lease ended"))));
+    }
+
+    @GuardedBy("this")
+    private void keep() {
+        if (!lease.is(0)) {
+            keeper.run();
+        }
+    }
+
+    /** Whether there are no locks, waits or unsent requests. */
+    synchronized boolean isIdle() {
+        return owners.isEmpty() && waits.isEmpty() && deferred.isEmpty();
+    }
+
+    /** Drops the lease if there are no locks. Returns whether there is no lease afterwards. */
+    synchronized boolean endIfIdle() {
+        if (isIdle()) {
+            // Without renewals the cluster ends it. The next lock continues it or starts a new one.
+            lease.end();
+        }
+        return lease.is(0);
+    }
+
+    /** The request that renews the lease and is sent now, or null if there is none. */
+    synchronized @Nullable Due renewal(long nowNanos) {
+        if (lease.is(0)) {
+            return null;
+        }
+        Duration holdFor = hold(Duration.ofNanos(lease.validUntilNanos() - nowNanos));
+        return new Due(new LockRenewal(holder, lease.number(), waits.tickets(), holdFor), lease.validUntilNanos());
+    }
+
+    /** The lease expired here before it was renewed. */
+    synchronized void expired(long which) {
+        if (lease.is(which)) {
+            lose("renewal timed out");
+        }
+    }
+
+    /** The cluster renewed the lease in reply to a request sent at this time. */
+    synchronized void renewed(long which, long sentNanos) {
+        lease.renewed(which, sentNanos);
+    }
+
+    /** Completes waits on other threads, because their handlers block and must not delay the next renewal. */
+    void grant(List<LockNews.Grant> grants) {
+        for (LockNews.Grant grant : grants) {
+            LockWait wait = granted(grant);
+            if (wait != null) {
+                workers.execute(() -> wait.granted().complete(grant.contents()));
+            }
+        }
+    }
+
+    /** From here on the owner holds the lock, and loses it with the lease. */
+    private synchronized @Nullable LockWait granted(LockNews.Grant grant) {
+        LockWait wait = waits.removeGranted(grant);
+        if (wait != null) {
+            owners.end(wait.owner(), true);
+        }
+        return wait;
+    }
+
+    /** If the lock was granted before the cancellation, the next renewal returns the grant and ends the wait. */
+    void cancelled(LockWait wait, LockOutcome reply) {
+        if (reply.result() == LockOutcome.Result.GRANTED_BEFORE) {
+            return;
+        }
+        boolean waited;
+        synchronized (this) {
+            waited = waits.remove(wait);
+        }
+        if (waited) {
+            fail(wait, new FsException(Errno.EINTR));
+        }
+    }
+
+    private void fail(LockWait wait, FsException failure) {
+        end(wait.owner(), false);
+        wait.granted().completeExceptionally(failure);
+    }
+
+    /**
+     * How long the cluster may hold a renewal until there is something to return. The reply has to arrive before the lease ends, and so has the
+     * next one.
+     *
+     * @param left of the lease
+     */
+    static Duration hold(Duration left) {
+        Duration half = left.isNegative() ? Duration.ZERO : left.dividedBy(2);
+        return half.compareTo(HOLD_MAX) < 0 ? half : HOLD_MAX;
+    }
+
+    /** Removes and returns the requests that must be sent again. */
+    synchronized List<Deferred> takeDeferred() {
+        List<Deferred> requests = List.copyOf(deferred);
+        deferred.clear();
+        return requests;
+    }
+
+    /** Drops the lease and returns its number, or 0 if there was none. */
+    synchronized long endLease() {
+        long ending = lease.number();
+        lease.end();
+        return ending;
+    }
+}

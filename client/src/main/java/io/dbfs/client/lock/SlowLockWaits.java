@@ -1,0 +1,56 @@
+package io.dbfs.client.lock;
+
+import io.dbfs.client.connection.LocksClient;
+import io.dbfs.common.FsException;
+import io.dbfs.rpc.process.SlowWait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Describes the lock requests that have waited for long at one cluster, for the report of slow operations. */
+final class SlowLockWaits {
+    private static final Logger LOG = LoggerFactory.getLogger(SlowLockWaits.class);
+    /** Of the requests that wait, at a time. */
+    private static final int HOLDERS_ASKED_MAX = 10;
+
+    private final LockLedger ledger;
+    private final LocksClient client;
+    private final LongSupplier nanoTime;
+    private final Executor workers;
+
+    SlowLockWaits(LockLedger ledger, LocksClient client, LongSupplier nanoTime, Executor workers) {
+        this.ledger = ledger;
+        this.client = client;
+        this.nanoTime = nanoTime;
+        this.workers = workers;
+    }
+
+    /** Requests that have waited for this long. Asks in the background who has their locks, for the next time. */
+    List<SlowWait> slow(Duration limit) {
+        long now = nanoTime.getAsLong();
+        List<SlowWait> slow = new ArrayList<>();
+        for (LockWait wait : ledger.waiting()) {
+            SlowWait described = wait.describe(now);
+            if (described.waiting().compareTo(limit) >= 0) {
+                slow.add(described);
+                if (slow.size() <= HOLDERS_ASKED_MAX) {
+                    workers.execute(() -> findHolder(wait));
+                }
+            }
+        }
+        return slow;
+    }
+
+    private void findHolder(LockWait wait) {
+        try {
+            wait.heldBy(client.holderOf(
+                    ledger.holder(), wait.owner().inode(), wait.owner().id(), wait.lock()));
+        } catch (FsException e) {
+            LOG.debug("who has the lock that {} waits for is not known: {}", wait.owner(), e.getMessage());
+        }
+    }
+}
