@@ -47,8 +47,8 @@ final class MountConnection implements AutoCloseable {
         this.connection = connection;
     }
 
-    /** Connects and starts a mount's filesystem. On failure, closes everything opened so far. */
-    static DbfsFileSystem connect(MountConfig config, Channels channels, HeapBudget budget) {
+    /** Opens the session of a mount. On failure, closes the channels. */
+    static MountConnection open(MountConfig config, Channels channels) {
         Connection connection;
         try {
             connection = Connection.open(
@@ -60,36 +60,38 @@ final class MountConnection implements AutoCloseable {
             channels.close();
             throw e;
         }
-        MountConnection mount = new MountConnection(config, channels, connection);
-        MountServices services = new MountServices(
+        return new MountConnection(config, channels, connection);
+    }
+
+    Connection system() {
+        return connection;
+    }
+
+    MountServices services(MountConfig config, HeapBudget budget) {
+        return new MountServices(
                 connection,
-                mount.leases == null ? connection.names() : mount.leases.names(),
-                mount.leases == null ? connection::cluster : mount.leases,
-                cluster -> mount.transport(config, cluster),
+                leases == null ? connection.names() : leases.names(),
+                leases == null ? connection::cluster : leases,
+                cluster -> transport(config, cluster),
                 TimeSource.SYSTEM,
-                mount.threads,
+                threads,
                 budget);
-        DbfsFileSystem fileSystem = new DbfsFileSystem(services, config, mount);
-        mount.start(config, fileSystem);
-        return fileSystem;
     }
 
     /** Starts the background tasks of the mount. */
-    private void start(MountConfig config, DbfsFileSystem fileSystem) {
-        OperationsInFlight operations = fileSystem.operations();
-        connection
-                .session()
-                .keep(threads.sessionTimer(), fileSystem::tryRelease, operations::report, operations::profile);
+    void start(MountConfig config, MountParts parts) {
+        OperationsInFlight operations = parts.operations;
+        connection.session().keep(threads.sessionTimer(), parts::tryRelease, operations::report, operations::profile);
         if (!config.attributeValidity().isZero() || !config.entryValidity().isZero()) {
-            RemoteInvalidations changes = fileSystem.remoteInvalidations();
+            RemoteInvalidations changes = parts.remoteInvalidations;
             connection
                     .watches()
                     .start(changes.ofNames(), changes::contentsOf, threads.watchTimer(), threads.connectors());
         }
         if (leases != null) {
-            leases.start(fileSystem.caches());
+            leases.start(parts.caches());
         }
-        fileSystem.atimes().start(threads.timer(), threads.workers());
+        parts.stats.atimes().start(threads.timer(), threads.workers());
     }
 
     private ChunkTransport transport(MountConfig config, ClusterId cluster) {

@@ -241,15 +241,19 @@ final class CoherenceTest {
         // The stream of the supernode has a lease of its own, and no change of attributes waits for it.
         Await.until(
                 "the other lease has expired",
-                () -> !cut.fileSystem.validity().names().isAlive());
+                () -> !cut.fileSystem.parts().validity.names().isAlive());
         there.change(fd, AttributeChange.NONE.withMode(0600));
         assertEquals(0600, cut.stat("file").mode());
         there.close(fd);
         silence.end();
         Await.until(
                 "the streams are reopened",
-                () -> cut.fileSystem.validity().names().isAlive()
-                        && cut.fileSystem.validity().contents(new ClusterId(1)).isAlive());
+                () -> cut.fileSystem.parts().validity.names().isAlive()
+                        && cut.fileSystem
+                                .parts()
+                                .validity
+                                .contents(new ClusterId(1))
+                                .isAlive());
         assertEquals(3, cut.stat("file").sizeBytes());
         assertEquals(Map.of(), cut.calls(() -> cut.stat("file")));
     }

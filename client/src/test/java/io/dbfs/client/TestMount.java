@@ -79,8 +79,12 @@ public final class TestMount {
         unlink("awaiting-streams");
         Await.until(
                 "the invalidation streams are alive",
-                () -> fileSystem.validity().names().isAlive()
-                        && fileSystem.validity().contents(new ClusterId(1)).isAlive());
+                () -> fileSystem.parts().validity.names().isAlive()
+                        && fileSystem
+                                .parts()
+                                .validity
+                                .contents(new ClusterId(1))
+                                .isAlive());
     }
 
     Fd create(String name) {

@@ -370,7 +370,7 @@ public final class TestSystem implements AutoCloseable {
                 identity,
                 Stream.concat(Stream.of(counter, background), Stream.of(interceptors))
                         .toArray(ClientInterceptor[]::new));
-        DbfsFileSystem fileSystem = MountConnection.connect(config, channels, budget);
+        DbfsFileSystem fileSystem = DbfsFileSystem.connect(config, channels, budget);
         mounts.add(fileSystem);
         return new TestMount(fileSystem, counter, background, channels.wire());
     }

@@ -1,0 +1,206 @@
+package io.dbfs.client;
+
+import io.dbfs.client.attributes.AtimePolicy;
+import io.dbfs.client.attributes.AttributeService;
+import io.dbfs.client.attributes.InodeCache;
+import io.dbfs.client.coherence.CacheValidity;
+import io.dbfs.client.coherence.KernelNotices;
+import io.dbfs.client.coherence.KernelPages;
+import io.dbfs.client.coherence.NameNotices;
+import io.dbfs.client.connection.NamesClient;
+import io.dbfs.client.connection.Session;
+import io.dbfs.client.connection.Watches;
+import io.dbfs.client.file.FileServices;
+import io.dbfs.client.handle.EofPageGuard;
+import io.dbfs.client.handle.FileFactory;
+import io.dbfs.client.handle.FileTable;
+import io.dbfs.client.handle.KernelView;
+import io.dbfs.client.handle.OpenFiles;
+import io.dbfs.client.inflight.OperationsInFlight;
+import io.dbfs.client.lease.MountCaches;
+import io.dbfs.client.lock.FileLocks;
+import io.dbfs.client.namespace.Directories;
+import io.dbfs.client.namespace.NameCaches;
+import io.dbfs.client.namespace.NameOperations;
+import io.dbfs.client.namespace.OwnedNames;
+import io.dbfs.client.operations.AttributeChanges;
+import io.dbfs.client.operations.FileOperations;
+import io.dbfs.client.operations.FlagOperations;
+import io.dbfs.client.operations.RemoteInvalidations;
+import io.dbfs.client.operations.StatfsCache;
+import io.dbfs.client.operations.XattrOperations;
+import io.dbfs.client.read.ReadServices;
+import io.dbfs.client.read.ReadSources;
+import io.dbfs.client.upload.HomeClusters;
+import io.dbfs.client.write.DurableVersions;
+import io.dbfs.client.write.Flusher;
+import io.dbfs.client.write.WriteServices;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.access.ExportedTree;
+import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.common.metrics.Metrics;
+import java.time.Duration;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the components of a mount's filesystem and connects them to each other. */
+final class MountParts {
+    private static final Logger LOG = LoggerFactory.getLogger(MountParts.class);
+
+    /** Abandoned chunks are collected for this long and then reported in one request. */
+    private static final Duration ABANDONED_DELAY = Duration.ofSeconds(1);
+
+    final AttributeService stats;
+    final NameOperations names;
+    final FileOperations files;
+    final AttributeChanges changes;
+    final FlagOperations flags;
+    final OwnedNames owned;
+    final Directories directories;
+    final XattrOperations xattrs;
+    final StatfsCache statistics;
+    final FileLocks locks;
+    final MountBuffers buffers;
+    final CacheValidity validity;
+    final KernelNotices notices;
+    final NameNotices nameNotices;
+    final RemoteInvalidations remoteInvalidations;
+    final OperationsInFlight operations = new OperationsInFlight(System::nanoTime);
+    final ExportedTree tree;
+
+    private final MountThreads threads;
+    private final HomeClusters homes;
+    private final Flusher flusher;
+    private final Duration operationTimeout;
+    private final ReadSources sources = new ReadSources();
+    private final OpenFiles open = new OpenFiles();
+    private final InodeCache inodes;
+    private final NameCaches nameCaches;
+
+    MountParts(MountServices services, MountConfig config) {
+        this.threads = services.threads();
+        this.operationTimeout = config.operationTimeout();
+        LongSupplier nanoTime = services.time().monotonic();
+        NamesClient supernode = services.names();
+        Session session = services.connection().session();
+        this.tree = session.tree();
+        Watches watches = services.connection().watches();
+
+        this.validity = new CacheValidity(
+                nanoTime, config.attributeValidity(), config.entryValidity(), watches.names(), watches::contents);
+        this.inodes = new InodeCache(validity);
+        this.buffers = MountBuffers.of(config);
+        KernelPages kernelPages = new KernelPages();
+        this.flusher = new Flusher(threads.workers(), threads.timer(), nanoTime, config.commitDelay());
+        this.notices = new KernelNotices(threads.notices(), threads.urgentNotices());
+        this.nameNotices = new NameNotices(threads.notices(), threads.urgentNotices(), nanoTime);
+        EofPageGuard eofPages = new EofPageGuard(notices, nanoTime);
+        this.stats = new AttributeService(
+                supernode,
+                services.clusters(),
+                inodes,
+                open,
+                eofPages,
+                services.time().wallClock(),
+                tree.readOnly() ? AtimePolicy.NEVER : new AtimePolicy(config.accessTimes(), config.directoryTimes()));
+        this.locks = new FileLocks(
+                session.id(),
+                nanoTime,
+                threads.workers(),
+                DaemonThreads.factory("dbfs-locks"),
+                stats,
+                kernelPages,
+                eofPages);
+        operations.reportAlso(locks::slow);
+        this.statistics = new StatfsCache(supernode, nanoTime);
+        this.homes = new HomeClusters(
+                services.clusters(),
+                services.transports(),
+                statistics::isReleasing,
+                this::runSoon,
+                config.operationTimeout(),
+                services.time());
+        FileFactory factory = new FileFactory(
+                homes,
+                readServices(config),
+                new WriteServices(
+                        fileServices(config, kernelPages, services), flusher, new DurableVersions(), locks::fence));
+        this.nameCaches = new NameCaches(supernode, validity, stats, nameNotices);
+        this.names = new NameOperations(supernode, nameCaches, stats, nameNotices);
+        this.xattrs = new XattrOperations(supernode, names, stats);
+        this.files = new FileOperations(
+                names,
+                stats,
+                new FileTable(open, factory, services.budget(), session::releaseOrphan),
+                new KernelView(kernelPages, notices, eofPages),
+                statistics,
+                locks,
+                xattrs);
+        this.changes = new AttributeChanges(names, files, stats, services.time().wallClock());
+        this.directories = new Directories(supernode, nameCaches, stats, services.budget(), session::releaseOrphan);
+        this.flags = new FlagOperations(names, files, stats, notices);
+        this.owned = new OwnedNames(supernode, stats);
+        this.remoteInvalidations = new RemoteInvalidations(open, notices, nameNotices, eofPages, nameCaches);
+    }
+
+    private FileServices fileServices(MountConfig config, KernelPages kernelPages, MountServices services) {
+        return new FileServices(
+                buffers.written(), services.budget(), config.writeLimits(), kernelPages, inodes, services.time());
+    }
+
+    private ReadServices readServices(MountConfig config) {
+        return new ReadServices(
+                buffers.blocks(), buffers.readAhead(), config.fileReadAheadBytes(), sources, stats::forgetMap);
+    }
+
+    /** Runs the task after a short delay, so that several reports are batched. */
+    private void runSoon(Runnable task) {
+        ScheduledFuture<?> unused = threads.timer()
+                .schedule(() -> threads.workers().execute(task), ABANDONED_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * Called when the inode's last link was removed. Returns whether this mount does not hold it open, and so can never open it
+     * again.
+     */
+    boolean tryRelease(InodeId inode) {
+        // Check this first: once a create has finished, its file shows up among the open files.
+        boolean mayBeCreating = files.mayBeCreating(inode);
+        return stats.tryRelease(inode) && !mayBeCreating && !directories.holds(inode);
+    }
+
+    /** The caches, as directory leases see them. */
+    MountCaches caches() {
+        return new FileSystemCaches(inodes, open, remoteInvalidations);
+    }
+
+    /** Registers the metrics of the buffers and caches. */
+    void describe(Metrics metrics) {
+        buffers.describe(metrics);
+        sources.describe(metrics);
+        inodes.counts().describe(metrics, "attributes");
+        nameCaches.counts().describe(metrics, "names");
+    }
+
+    /** Returns false if the statistics do not cover the whole system in time. */
+    boolean awaitStatistics(Duration timeout) throws InterruptedException {
+        return statistics.awaitComplete(timeout, threads.timer(), threads.workers());
+    }
+
+    /** Flushes all pending changes and releases the locks, before the connection closes. */
+    void close() {
+        flusher.flushAll(operationTimeout);
+        homes.releaseAbandoned();
+        stats.atimes().flush();
+        locks.close();
+        try {
+            files.syncClosed();
+        } catch (FsException e) {
+            LOG.warn("some closed files are on fewer disks than min_replicas requires: {}", e.getMessage());
+        }
+    }
+}
