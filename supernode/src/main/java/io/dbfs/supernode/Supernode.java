@@ -150,10 +150,10 @@ final class Supernode implements AutoCloseable {
         watching = new WatchService(
                 subscribers,
                 session -> owners.require(session).thenCompose(own -> group.readBarrier()),
-                failure -> namespace.refusal("watch", failure),
+                failure -> namespace.replies().refusal("watch", failure),
                 nanoTime);
-        changeLog = new ChangeLogService(group, failure -> namespace.refusal("pin", failure));
-        backup = new BackupService(group, failure -> namespace.refusal("backup", failure), releases, nanoTime);
+        changeLog = new ChangeLogService(group, namespace.replies());
+        backup = new BackupService(group, namespace.replies(), releases, nanoTime);
         leaderContact = new LeaderContact(nanoTime);
         upgrade = new UpgradeFinalizer(namespace, registry, () -> others(self.get()), memberQuery);
         indexer = new NameIndexer(namespace);

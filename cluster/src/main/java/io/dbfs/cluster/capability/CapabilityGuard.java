@@ -13,6 +13,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.io.ByteArrayInputStream;
 import java.util.Optional;
 
 /**
@@ -94,7 +95,7 @@ public final class CapabilityGuard implements ServerInterceptor {
 
         synchronized void refuse(Refusal refusal) {
             sendHeaders(new Metadata());
-            send(rule.refused().apply(refusal));
+            send(getMethodDescriptor().parseResponse(new ByteArrayInputStream(Refusals.encoded(refusal))));
             close(Status.OK, new Metadata());
         }
     }

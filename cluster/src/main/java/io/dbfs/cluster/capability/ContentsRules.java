@@ -5,7 +5,6 @@ import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.proto.AbandonChunksReply;
 import io.dbfs.proto.AbandonChunksRequest;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.AllocateRequest;
@@ -14,20 +13,13 @@ import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.CloneOperation;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ContentsOperation;
-import io.dbfs.proto.ContentsOutcome;
 import io.dbfs.proto.Extent;
-import io.dbfs.proto.GetExtentsReply;
 import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.MembersGrpc;
-import io.dbfs.proto.OpenReply;
 import io.dbfs.proto.OpenRequest;
-import io.dbfs.proto.ReportBadReplicaReply;
 import io.dbfs.proto.ReportBadReplicaRequest;
 import io.dbfs.proto.RewriteExtents;
-import io.dbfs.proto.RewriteReply;
-import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
-import io.dbfs.proto.SyncChunksReply;
 import io.dbfs.proto.SyncChunksRequest;
 import io.dbfs.proto.TouchOperation;
 import java.util.HashSet;
@@ -48,68 +40,33 @@ final class ContentsRules {
     }
 
     void addTo(CallRules rules) {
-        rules.add(
-                ContentsGrpc.getExecuteMethod(),
-                CallRule.of(
-                        this::execute,
-                        refusal ->
-                                ContentsOutcome.newBuilder().setRefusal(refusal).build()));
+        rules.add(ContentsGrpc.getExecuteMethod(), this::execute);
+
         rules.add(
                 ContentsGrpc.getOpenMethod(),
-                new CallRule<>(
-                        ContentsRules::open,
-                        (reply, caller) -> reply.toBuilder()
-                                .clearChunks()
-                                .addAllChunks(readable(reply.getChunksList(), caller))
-                                .build(),
-                        refusal -> OpenReply.newBuilder().setRefusal(refusal).build()));
+                ContentsRules::open,
+                (reply, caller) -> reply.toBuilder()
+                        .clearChunks()
+                        .addAllChunks(readable(reply.getChunksList(), caller))
+                        .build());
         rules.add(
                 ContentsGrpc.getGetExtentsMethod(),
-                new CallRule<>(
-                        ContentsRules::extents,
-                        (reply, caller) -> reply.toBuilder()
-                                .clearChunks()
-                                .addAllChunks(readable(reply.getChunksList(), caller))
-                                .build(),
-                        refusal ->
-                                GetExtentsReply.newBuilder().setRefusal(refusal).build()));
-        rules.add(
-                ContentsGrpc.getStatMethod(),
-                CallRule.of(
-                        ContentsRules::stat,
-                        refusal -> StatReply.newBuilder().setRefusal(refusal).build()));
-        rules.add(
-                ContentsGrpc.getAllocateMethod(),
-                new CallRule<>(
-                        ContentsRules::allocate,
-                        ContentsRules::writable,
-                        refusal ->
-                                AllocateReply.newBuilder().setRefusal(refusal).build()));
-        rules.add(
-                ContentsGrpc.getAbandonChunksMethod(),
-                CallRule.of(
-                        ContentsRules::abandon,
-                        refusal -> AbandonChunksReply.newBuilder()
-                                .setRefusal(refusal)
-                                .build()));
-        rules.add(
-                ContentsGrpc.getReportBadReplicaMethod(),
-                CallRule.of(
-                        ContentsRules::report,
-                        refusal -> ReportBadReplicaReply.newBuilder()
-                                .setRefusal(refusal)
-                                .build()));
-        rules.add(
-                MembersGrpc.getRewriteMethod(),
-                CallRule.of(
-                        this::rewrite,
-                        refusal -> RewriteReply.newBuilder().setRefusal(refusal).build()));
-        rules.add(
-                ChunkControlGrpc.getSyncChunksMethod(),
-                CallRule.of(
-                        ContentsRules::sync,
-                        refusal ->
-                                SyncChunksReply.newBuilder().setRefusal(refusal).build()));
+                ContentsRules::extents,
+                (reply, caller) -> reply.toBuilder()
+                        .clearChunks()
+                        .addAllChunks(readable(reply.getChunksList(), caller))
+                        .build());
+        rules.add(ContentsGrpc.getStatMethod(), ContentsRules::stat);
+
+        rules.add(ContentsGrpc.getAllocateMethod(), ContentsRules::allocate, ContentsRules::writable);
+
+        rules.add(ContentsGrpc.getAbandonChunksMethod(), ContentsRules::abandon);
+
+        rules.add(ContentsGrpc.getReportBadReplicaMethod(), ContentsRules::report);
+
+        rules.add(MembersGrpc.getRewriteMethod(), this::rewrite);
+
+        rules.add(ChunkControlGrpc.getSyncChunksMethod(), ContentsRules::sync);
     }
 
     /** Refuses a request without a capability for each of the things that it names. */

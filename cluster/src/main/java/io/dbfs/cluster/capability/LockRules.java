@@ -4,53 +4,32 @@ import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.proto.ChangesGrpc;
-import io.dbfs.proto.KeepLocksReply;
 import io.dbfs.proto.KeepLocksRequest;
-import io.dbfs.proto.LockReply;
 import io.dbfs.proto.LockRequest;
 import io.dbfs.proto.LocksGrpc;
-import io.dbfs.proto.SettledReply;
 import io.dbfs.proto.SettledRequest;
-import io.dbfs.proto.TestLockReply;
 import io.dbfs.proto.TestLockRequest;
 import io.dbfs.proto.WaitingTicket;
-import io.dbfs.proto.WatchReply;
 
 /** Rules of what belongs to a mount's session: locks, and the stream of invalidations. Who may read a file may lock it. */
 final class LockRules {
     private LockRules() {}
 
     static void addTo(CallRules rules) {
-        rules.add(
-                LocksGrpc.getExecuteMethod(),
-                CallRule.of(
-                        LockRules::execute,
-                        refusal -> LockReply.newBuilder().setRefusal(refusal).build()));
-        rules.add(
-                LocksGrpc.getTestLockMethod(),
-                CallRule.of(
-                        LockRules::test,
-                        refusal ->
-                                TestLockReply.newBuilder().setRefusal(refusal).build()));
-        rules.add(
-                LocksGrpc.getKeepLocksMethod(),
-                CallRule.of(
-                        LockRules::keep,
-                        refusal ->
-                                KeepLocksReply.newBuilder().setRefusal(refusal).build()));
-        rules.add(
-                LocksGrpc.getSettledMethod(),
-                CallRule.of(
-                        LockRules::settled,
-                        refusal -> SettledReply.newBuilder().setRefusal(refusal).build()));
+        rules.add(LocksGrpc.getExecuteMethod(), LockRules::execute);
+
+        rules.add(LocksGrpc.getTestLockMethod(), LockRules::test);
+
+        rules.add(LocksGrpc.getKeepLocksMethod(), LockRules::keep);
+
+        rules.add(LocksGrpc.getSettledMethod(), LockRules::settled);
+
         // It reports files that the session has asked for with a capability.
         rules.add(
                 ChangesGrpc.getWatchMethod(),
-                CallRule.of(
-                        (request, caller) -> request.toBuilder()
-                                .setSession(caller.session(request.getSession()))
-                                .build(),
-                        refusal -> WatchReply.newBuilder().setRefusal(refusal).build()));
+                (request, caller) -> request.toBuilder()
+                        .setSession(caller.session(request.getSession()))
+                        .build());
     }
 
     private static LockRequest execute(LockRequest request, LimitedCaller caller) {

@@ -4,7 +4,6 @@ import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.check.ContentsChecksService;
 import io.dbfs.cluster.leader.group.ApiLocator;
 import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.ContentsReplies;
 import io.dbfs.cluster.leader.group.LeaderCommands;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.cluster.leader.lock.LocksService;
@@ -40,6 +39,7 @@ import io.dbfs.proto.InternalOutcome;
 import io.dbfs.raft.backup.BackupService;
 import io.dbfs.raft.backup.ReleasePause;
 import io.dbfs.raft.changes.ChangeLogService;
+import io.dbfs.raft.reply.Replies;
 import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import io.dbfs.rpc.invalidation.WatchService;
 import io.grpc.ServerServiceDefinition;
@@ -141,7 +141,7 @@ public final class ClusterLeader implements AutoCloseable {
         keeper = new NodeKeeper(group, nodes, returned);
         maintenance = new Maintenance(nodes, time.wallClock(), this::propose);
         spread = new SpreadKeeper(group, nodes, this::propose);
-        ContentsReplies replies = new ContentsReplies(locator);
+        Replies replies = locator.replies();
         Allocator allocator = new Allocator(
                 ids,
                 nodes,
@@ -159,9 +159,8 @@ public final class ClusterLeader implements AutoCloseable {
                 session -> group.confirmServing(),
                 failure -> replies.refusal("watch", failure),
                 nanoClock);
-        changeLog = new ChangeLogService(group.group(), failure -> replies.refusal("pin", failure));
-        backup = new BackupService(
-                group.group(), failure -> replies.refusal("backup", failure), ReleasePause.NONE, nanoClock);
+        changeLog = new ChangeLogService(group.group(), replies);
+        backup = new BackupService(group.group(), replies, ReleasePause.NONE, nanoClock);
         ContentsQueries queries = new ContentsQueries(nodes);
         copied = new CopiedChanges(group, nanoClock);
         contentsService = new ContentsService(group, this, replies, queries, packed, allocator, subscribers);

@@ -1,7 +1,6 @@
 package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.ContentsReplies;
 import io.dbfs.cluster.leader.group.LeaderCommands;
 import io.dbfs.cluster.leader.pack.PackedReplies;
 import io.dbfs.cluster.leader.placement.Allocator;
@@ -33,6 +32,7 @@ import io.dbfs.proto.ReportBadReplicaRequest;
 import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
 import io.dbfs.proto.TouchOperation;
+import io.dbfs.raft.reply.Replies;
 import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -45,7 +45,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
 
     private final ContentsGroup group;
     private final ClusterLeader leader;
-    private final ContentsReplies replies;
+    private final Replies replies;
     private final ContentsQueries queries;
     private final PackedReplies packed;
     private final Allocator allocator;
@@ -54,7 +54,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
     ContentsService(
             ContentsGroup group,
             ClusterLeader leader,
-            ContentsReplies replies,
+            Replies replies,
             ContentsQueries queries,
             PackedReplies packed,
             Allocator allocator,
@@ -84,7 +84,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
                         .thenApply(outcome -> outcome.toBuilder()
                                 .setAcceptsInitialize(takesBatches && knowsInitialize())
                                 .build()),
-                refusal -> ContentsOutcome.newBuilder().setRefusal(refusal).build(),
+                ContentsOutcome.getDefaultInstance(),
                 observer);
     }
 
@@ -94,7 +94,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
         replies.send(
                 "open",
                 group.readForClient(view -> queries.open(view, request)).thenCompose(packed::open),
-                refusal -> OpenReply.newBuilder().setRefusal(refusal).build(),
+                OpenReply.getDefaultInstance(),
                 observer);
     }
 
@@ -107,7 +107,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
         replies.send(
                 "getExtents",
                 request.getLocatePacks() ? stored : stored.thenCompose(packed::extents),
-                refusal -> GetExtentsReply.newBuilder().setRefusal(refusal).build(),
+                GetExtentsReply.getDefaultInstance(),
                 observer);
     }
 
@@ -117,7 +117,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
         replies.send(
                 "stat",
                 group.readForClient(view -> queries.stat(view, request)).thenCompose(packed::stat),
-                refusal -> StatReply.newBuilder().setRefusal(refusal).build(),
+                StatReply.getDefaultInstance(),
                 observer);
     }
 
@@ -128,11 +128,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
                 : CompletableFuture.completedFuture(AllocateReply.newBuilder()
                         .setRefusal(replies.notLeader())
                         .build());
-        replies.send(
-                "allocate",
-                reply,
-                refusal -> AllocateReply.newBuilder().setRefusal(refusal).build(),
-                observer);
+        replies.send("allocate", reply, AllocateReply.getDefaultInstance(), observer);
     }
 
     @Override
@@ -140,7 +136,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
         replies.send(
                 "listLost",
                 group.read(view -> LostChunks.list(view, request)),
-                refusal -> ListLostReply.newBuilder().setRefusal(refusal).build(),
+                ListLostReply.getDefaultInstance(),
                 observer);
     }
 
@@ -150,7 +146,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
                 "assessLoss",
                 group.read(
                         view -> queries.assessLoss(view, request, group.group().members())),
-                refusal -> AssessLossReply.newBuilder().setRefusal(refusal).build(),
+                AssessLossReply.getDefaultInstance(),
                 observer);
     }
 
@@ -168,11 +164,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
 
     @Override
     public void abandonChunks(AbandonChunksRequest request, StreamObserver<AbandonChunksReply> observer) {
-        replies.send(
-                "abandonChunks",
-                abandon(request),
-                refusal -> AbandonChunksReply.newBuilder().setRefusal(refusal).build(),
-                observer);
+        replies.send("abandonChunks", abandon(request), AbandonChunksReply.getDefaultInstance(), observer);
     }
 
     private CompletableFuture<AbandonChunksReply> abandon(AbandonChunksRequest request) {

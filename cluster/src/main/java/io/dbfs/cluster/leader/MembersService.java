@@ -1,7 +1,6 @@
 package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.ContentsReplies;
 import io.dbfs.cluster.leader.group.LeaderCommands;
 import io.dbfs.cluster.leader.member.Maintenance;
 import io.dbfs.cluster.leader.member.NodeWatch;
@@ -41,6 +40,7 @@ import io.dbfs.proto.RewriteExtents;
 import io.dbfs.proto.RewriteReply;
 import io.dbfs.proto.StoppingReply;
 import io.dbfs.proto.StoppingRequest;
+import io.dbfs.raft.reply.Replies;
 import io.dbfs.rpc.HostPort;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
 
     private final ContentsGroup group;
     private final ClusterLeader leader;
-    private final ContentsReplies replies;
+    private final Replies replies;
     private final NodeWatch nodes;
     private final ReturnedNodes returned;
     private final NodeWork work;
@@ -69,7 +69,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
     MembersService(
             ContentsGroup group,
             ClusterLeader leader,
-            ContentsReplies replies,
+            Replies replies,
             NodeWatch nodes,
             ReturnedNodes returned,
             NodeWork work,
@@ -92,7 +92,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         replies.send(
                 "join of " + request.getName(),
                 whenReady(() -> join(request)),
-                refusal -> JoinReply.newBuilder().setRefusal(refusal).build(),
+                JoinReply.getDefaultInstance(),
                 observer);
     }
 
@@ -102,7 +102,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         replies.send(
                 "leave of n" + request.getNodeId(),
                 whenReady(() -> admission.leave(request)),
-                refusal -> LeaveReply.newBuilder().setRefusal(refusal).build(),
+                LeaveReply.getDefaultInstance(),
                 observer);
     }
 
@@ -119,7 +119,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         replies.send(
                 "drain of n" + request.getNodeId(),
                 whenReady(() -> admission.drain(request)),
-                refusal -> DrainReply.newBuilder().setRefusal(refusal).build(),
+                DrainReply.getDefaultInstance(),
                 observer);
     }
 
@@ -131,7 +131,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         replies.send(
                 "maintenance of n" + request.getNodeId(),
                 whenReady(() -> admission.maintain(request)),
-                refusal -> MaintainReply.newBuilder().setRefusal(refusal).build(),
+                MaintainReply.getDefaultInstance(),
                 observer);
     }
 
@@ -140,17 +140,13 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         replies.send(
                 "stopping of n" + request.getNodeId(),
                 whenReady(() -> admission.stopping(request)),
-                refusal -> StoppingReply.newBuilder().setRefusal(refusal).build(),
+                StoppingReply.getDefaultInstance(),
                 observer);
     }
 
     @Override
     public void listNodes(ListNodesRequest request, StreamObserver<ListNodesReply> observer) {
-        replies.send(
-                "list of nodes",
-                whenReady(admission::list),
-                refusal -> ListNodesReply.newBuilder().setRefusal(refusal).build(),
-                observer);
+        replies.send("list of nodes", whenReady(admission::list), ListNodesReply.getDefaultInstance(), observer);
     }
 
     @Override
@@ -158,7 +154,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         replies.send(
                 "list of tasks",
                 whenReady(() -> group.read(view -> work.tasks(view, nodes))),
-                refusal -> ListTasksReply.newBuilder().setRefusal(refusal).build(),
+                ListTasksReply.getDefaultInstance(),
                 observer);
     }
 
@@ -167,7 +163,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         replies.send(
                 "heartbeat of n" + request.getNodeId(),
                 whenReady(() -> CompletableFuture.completedFuture(heartbeat(request))),
-                refusal -> HeartbeatReply.newBuilder().setRefusal(refusal).build(),
+                HeartbeatReply.getDefaultInstance(),
                 observer);
     }
 
@@ -176,7 +172,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         replies.send(
                 "checkChunks of n" + request.getNodeId(),
                 whenReady(() -> checkChunks(request)),
-                refusal -> CheckChunksReply.newBuilder().setRefusal(refusal).build(),
+                CheckChunksReply.getDefaultInstance(),
                 observer);
     }
 
@@ -188,7 +184,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
                         .thenApply(outcome -> RewriteReply.newBuilder()
                                 .setRefusal(outcome.getRefusal())
                                 .build())),
-                refusal -> RewriteReply.newBuilder().setRefusal(refusal).build(),
+                RewriteReply.getDefaultInstance(),
                 observer);
     }
 

@@ -3,7 +3,6 @@ package io.dbfs.cluster.leader;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.ContentsReplies;
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.cluster.leader.pack.PackedReplies;
 import io.dbfs.common.ChunkId;
@@ -17,13 +16,14 @@ import io.dbfs.proto.ListFilesRequest;
 import io.dbfs.proto.MirrorSourceGrpc;
 import io.dbfs.proto.ReadFileReply;
 import io.dbfs.proto.ReadFileRequest;
+import io.dbfs.raft.reply.Replies;
 import io.grpc.stub.StreamObserver;
 import java.util.TreeSet;
 
 /** Serves the nodes of the cluster's mirror, also while the cluster does not serve clients. No method blocks. */
 final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
     private final ContentsGroup group;
-    private final ContentsReplies replies;
+    private final Replies replies;
     private final ContentsQueries queries;
     private final PackedReplies packed;
     private final NodeWatch nodes;
@@ -31,7 +31,7 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
 
     MirrorSourceService(
             ContentsGroup group,
-            ContentsReplies replies,
+            Replies replies,
             ContentsQueries queries,
             PackedReplies packed,
             NodeWatch nodes,
@@ -47,10 +47,7 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
     @Override
     public void listFiles(ListFilesRequest request, StreamObserver<ListFilesReply> observer) {
         replies.send(
-                "listFiles",
-                group.read(view -> list(view, request)),
-                refusal -> ListFilesReply.newBuilder().setRefusal(refusal).build(),
-                observer);
+                "listFiles", group.read(view -> list(view, request)), ListFilesReply.getDefaultInstance(), observer);
     }
 
     private static ListFilesReply list(ContentsView view, ListFilesRequest request) {
@@ -80,7 +77,7 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
         replies.send(
                 "readFile",
                 group.read(view -> read(view, request)).thenCompose(packed::file),
-                refusal -> ReadFileReply.newBuilder().setRefusal(refusal).build(),
+                ReadFileReply.getDefaultInstance(),
                 observer);
     }
 

@@ -1,5 +1,6 @@
 package io.dbfs.search;
 
+import com.google.protobuf.MessageLite;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
@@ -12,7 +13,6 @@ import io.dbfs.proto.DescribeIndexReply;
 import io.dbfs.proto.DescribeIndexRequest;
 import io.dbfs.proto.FindReply;
 import io.dbfs.proto.FindRequest;
-import io.dbfs.proto.Refusal;
 import io.dbfs.proto.SearchIndexGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.search.IndexKeeper.Opened;
@@ -25,7 +25,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.apache.lucene.store.AlreadyClosedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,11 +60,7 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
 
     @Override
     public void find(FindRequest request, StreamObserver<FindReply> client) {
-        answer(
-                request.getFresh() ? waiting : threads,
-                client,
-                () -> find(request),
-                refusal -> FindReply.newBuilder().setRefusal(refusal).build());
+        answer(request.getFresh() ? waiting : threads, client, () -> find(request), FindReply.getDefaultInstance());
     }
 
     private FindReply find(FindRequest request) throws IOException, InterruptedException {
@@ -94,11 +89,7 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
 
     @Override
     public void describeIndex(DescribeIndexRequest request, StreamObserver<DescribeIndexReply> client) {
-        answer(
-                threads,
-                client,
-                this::describe,
-                refusal -> DescribeIndexReply.newBuilder().setRefusal(refusal).build());
+        answer(threads, client, this::describe, DescribeIndexReply.getDefaultInstance());
     }
 
     private DescribeIndexReply describe() throws IOException {
@@ -118,27 +109,29 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
         T get() throws IOException, InterruptedException;
     }
 
-    private static <T> void answer(
-            Executor executor, StreamObserver<T> client, Answer<T> answer, Function<Refusal, T> refused) {
+    private static <T extends MessageLite> void answer(
+            Executor executor, StreamObserver<T> client, Answer<T> answer, T prototype) {
         try {
-            executor.execute(() -> reply(client, answer, refused));
+            executor.execute(() -> reply(client, answer, prototype));
         } catch (RejectedExecutionException e) {
-            client.onNext(refused.apply(Refusals.of(Errno.EAGAIN, QUEUE + " searches are already queued")));
+            client.onNext(Refusals.reply(prototype, Refusals.of(Errno.EAGAIN, QUEUE + " searches are already queued")));
             client.onCompleted();
         }
     }
 
-    private static <T> void reply(StreamObserver<T> client, Answer<T> answer, Function<Refusal, T> refused) {
+    private static <T extends MessageLite> void reply(StreamObserver<T> client, Answer<T> answer, T prototype) {
         T reply;
         try {
             reply = answer.get();
         } catch (FsException e) {
-            reply = refused.apply(Refusals.of(e));
+            reply = Refusals.reply(prototype, Refusals.of(e));
         } catch (AlreadyClosedException | InterruptedException e) {
-            reply = refused.apply(Refusals.of(Errno.EAGAIN, "the search index is closed; try another process"));
+            reply = Refusals.reply(
+                    prototype, Refusals.of(Errno.EAGAIN, "the search index is closed; try another process"));
         } catch (IOException | RuntimeException e) {
             LOG.warn("search failed", e);
-            reply = refused.apply(Refusals.of(Errno.EAGAIN, "the search index failed; try another process"));
+            reply = Refusals.reply(
+                    prototype, Refusals.of(Errno.EAGAIN, "the search index failed; try another process"));
         }
         client.onNext(reply);
         client.onCompleted();

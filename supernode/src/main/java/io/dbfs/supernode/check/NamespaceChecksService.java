@@ -21,7 +21,6 @@ import io.dbfs.supernode.session.OrphanHolders;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** Serves an administrator's walks and checks of the namespace. No method blocks. */
 public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceChecksImplBase {
@@ -40,22 +39,20 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
 
     @Override
     public void readTree(ReadTreeRequest request, StreamObserver<ReadTreeReply> client) {
-        send(
-                namespace.readCurrent(0, names -> TreeReads.read(names, request)),
-                client,
-                failure -> ReadTreeReply.newBuilder()
-                        .setRefusal(namespace.refusal("read tree", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "read tree",
+                        namespace.readCurrent(0, names -> TreeReads.read(names, request)),
+                        ReadTreeReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void listHeld(ListHeldRequest request, StreamObserver<ListHeldReply> client) {
-        send(
-                namespace.read(this::held),
-                client,
-                failure -> ListHeldReply.newBuilder()
-                        .setRefusal(namespace.refusal("list held files", failure))
-                        .build());
+        namespace
+                .replies()
+                .send("list held files", namespace.read(this::held), ListHeldReply.getDefaultInstance(), client);
     }
 
     private ListHeldReply held(NamesReader names) {
@@ -77,28 +74,31 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
 
     @Override
     public void findStray(StrayRequest request, StreamObserver<StrayReply> client) {
-        send(strays(request).thenApply(NamespaceChecksService::reply), client, failure -> refuse("find", failure));
+        namespace
+                .replies()
+                .send(
+                        "find stray contents",
+                        strays(request).thenApply(NamespaceChecksService::reply),
+                        StrayReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void dropStray(StrayRequest request, StreamObserver<StrayReply> client) {
-        send(
-                strays(request)
-                        .thenCompose(strays -> releases.drop(new ClusterId(request.getCluster()), strays)
-                                .thenApply(dropped -> reply(strays))),
-                client,
-                failure -> refuse("drop", failure));
+        namespace
+                .replies()
+                .send(
+                        "drop stray contents",
+                        strays(request)
+                                .thenCompose(strays -> releases.drop(new ClusterId(request.getCluster()), strays)
+                                        .thenApply(dropped -> reply(strays))),
+                        StrayReply.getDefaultInstance(),
+                        client);
     }
 
     private static StrayReply reply(List<InodeId> strays) {
         return StrayReply.newBuilder()
                 .addAllInodes(strays.stream().map(InodeId::value).toList())
-                .build();
-    }
-
-    private StrayReply refuse(String operation, Throwable failure) {
-        return StrayReply.newBuilder()
-                .setRefusal(namespace.refusal(operation + " stray contents", failure))
                 .build();
     }
 
@@ -123,12 +123,5 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
                 .filter(known -> known.getHomeCluster() == cluster.value())
                 .isPresent();
         return !isKnown && !names.isReleasing(cluster, inode) && !names.leases().isReserved(inode);
-    }
-
-    private static <R> void send(CompletableFuture<R> reply, StreamObserver<R> client, Function<Throwable, R> refuse) {
-        CompletableFuture<Void> unused = reply.exceptionally(refuse).thenAccept(message -> {
-            client.onNext(message);
-            client.onCompleted();
-        });
     }
 }

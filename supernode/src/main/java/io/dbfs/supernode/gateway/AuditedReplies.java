@@ -1,14 +1,16 @@
 package io.dbfs.supernode.gateway;
 
+import com.google.protobuf.MessageLite;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.proto.Refusal;
+import io.dbfs.raft.reply.Replies;
 import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.rpc.audit.AuditLog.Source;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +29,8 @@ record AuditedReplies(Namespace namespace, SystemAuthority authority, AuditLog a
         CompletableFuture<R> begin(@Nullable PeerIdentity caller);
     }
 
-    /** Answers a request with the result of {@code work} or, if that fails, with what {@code refused} makes of the refusal. */
-    <R> void answer(StreamObserver<R> client, Action action, Work<R> work, Function<Refusal, R> refused) {
+    /** Answers a request with the result of {@code work} or, if that fails, with the refusal. */
+    <R extends MessageLite> void answer(StreamObserver<R> client, Action action, Work<R> work, R prototype) {
         Source source = Source.current();
         CompletableFuture<R> reply = authority
                 .authorities()
@@ -37,12 +39,12 @@ record AuditedReplies(Namespace namespace, SystemAuthority authority, AuditLog a
                     audit.add(source, action.name, action.subject, AuditLog.DONE);
                     return done;
                 });
-        NamesReplies.send(reply, client, failure -> {
-            Refusal refusal = namespace.refusal(action.name, failure);
+        Replies.send(reply, client, failure -> {
+            Refusal refusal = namespace.replies().refusal(action.name, failure);
             if (!refusal.getNotLeader()) {
                 audit.add(source, action.name, action.subject, refusal.getMessage());
             }
-            return refused.apply(refusal);
+            return Refusals.reply(prototype, refusal);
         });
     }
 }

@@ -38,13 +38,14 @@ public final class CapabilityService extends CapabilitiesGrpc.CapabilitiesImplBa
     @Override
     public void getCapabilities(GetCapabilitiesRequest request, StreamObserver<GetCapabilitiesReply> client) {
         Optional<Holder> caller = ExportScope.holder();
-        NamesReplies.send(
-                namespace.readCurrent(
-                        0, names -> sign(names, caller.orElseThrow(CapabilityService::unneeded), request)),
-                client,
-                failure -> GetCapabilitiesReply.newBuilder()
-                        .setRefusal(namespace.refusal("get capabilities", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "get capabilities",
+                        namespace.readCurrent(
+                                0, names -> sign(names, caller.orElseThrow(CapabilityService::unneeded), request)),
+                        GetCapabilitiesReply.getDefaultInstance(),
+                        client);
     }
 
     private static FsException unneeded() {
@@ -68,12 +69,13 @@ public final class CapabilityService extends CapabilitiesGrpc.CapabilitiesImplBa
     @Override
     public void getCapabilityKeys(GetCapabilityKeysRequest request, StreamObserver<GetCapabilityKeysReply> client) {
         PeerIdentity caller = Callers.IDENTITY.get();
-        NamesReplies.send(
-                namespace.read(names -> keys(names, caller)),
-                client,
-                failure -> GetCapabilityKeysReply.newBuilder()
-                        .setRefusal(namespace.refusal("get capability keys", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "get capability keys",
+                        namespace.read(names -> keys(names, caller)),
+                        GetCapabilityKeysReply.getDefaultInstance(),
+                        client);
     }
 
     /** Not without a certificate, even if the system serves callers that have none: the keys would travel in clear. */

@@ -1,6 +1,8 @@
 package io.dbfs.supernode.gateway;
 
+import com.google.protobuf.MessageLite;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.names.NameReads;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.FindNamesReply;
@@ -24,9 +26,9 @@ import io.dbfs.proto.ReadDirectoryReply;
 import io.dbfs.proto.ReadDirectoryRequest;
 import io.dbfs.proto.ReadLinkReply;
 import io.dbfs.proto.ReadLinkRequest;
-import io.dbfs.proto.Refusal;
 import io.dbfs.proto.StatFilesystemReply;
 import io.dbfs.proto.StatFilesystemRequest;
+import io.dbfs.raft.reply.Replies;
 import io.dbfs.supernode.export.ExportScope;
 import io.dbfs.supernode.export.ExportScope.Holder;
 import io.dbfs.supernode.export.ExportedChange;
@@ -35,7 +37,6 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -57,12 +58,8 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
         Q apply(ExportScope scope, NamesReader names, Q request);
     }
 
-    private <Q, A> void serve(
-            Q request,
-            Check<Q> check,
-            BiConsumer<Q, StreamObserver<A>> method,
-            StreamObserver<A> client,
-            Function<Refusal, A> refuse) {
+    private <Q, A extends MessageLite> void serve(
+            Q request, Check<Q> check, BiConsumer<Q, StreamObserver<A>> method, StreamObserver<A> client, A prototype) {
         Optional<Holder> holder = ExportScope.holder();
         if (holder.isEmpty()) {
             method.accept(request, client);
@@ -74,7 +71,8 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
                     if (failure == null) {
                         method.accept(admitted, client);
                     } else {
-                        NamesReplies.send(refuse.apply(namespace.refusal("export", failure)), client);
+                        Replies.send(
+                                Refusals.reply(prototype, namespace.replies().refusal("export", failure)), client);
                     }
                     return null;
                 });
@@ -90,12 +88,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
 
     @Override
     public void execute(NameOperation request, StreamObserver<NameOutcome> client) {
-        serve(
-                request,
-                ExportedChange::admit,
-                service::execute,
-                client,
-                refusal -> NameOutcome.newBuilder().setRefusal(refusal).build());
+        serve(request, ExportedChange::admit, service::execute, client, NameOutcome.getDefaultInstance());
     }
 
     @Override
@@ -111,7 +104,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
                 },
                 service::lookup,
                 client,
-                refusal -> InodeReply.newBuilder().setRefusal(refusal).build());
+                InodeReply.getDefaultInstance());
     }
 
     /** Inodes outside of the export are left out, as if they did not exist. */
@@ -127,7 +120,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
                         .build(),
                 service::getInodes,
                 client,
-                refusal -> GetInodesReply.newBuilder().setRefusal(refusal).build());
+                GetInodesReply.getDefaultInstance());
     }
 
     @Override
@@ -137,7 +130,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
                 within(ReadLinkRequest::getInode),
                 service::readLink,
                 client,
-                refusal -> ReadLinkReply.newBuilder().setRefusal(refusal).build());
+                ReadLinkReply.getDefaultInstance());
     }
 
     @Override
@@ -152,7 +145,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
                 },
                 service::readDirectory,
                 client,
-                refusal -> ReadDirectoryReply.newBuilder().setRefusal(refusal).build());
+                ReadDirectoryReply.getDefaultInstance());
     }
 
     @Override
@@ -162,7 +155,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
                 within(GetXattrRequest::getInode),
                 service::getXattr,
                 client,
-                refusal -> GetXattrReply.newBuilder().setRefusal(refusal).build());
+                GetXattrReply.getDefaultInstance());
     }
 
     @Override
@@ -172,7 +165,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
                 within(ListXattrsRequest::getInode),
                 service::listXattrs,
                 client,
-                refusal -> ListXattrsReply.newBuilder().setRefusal(refusal).build());
+                ListXattrsReply.getDefaultInstance());
     }
 
     // What follows is the same for everybody, or not for callers that are limited (RoleTable).

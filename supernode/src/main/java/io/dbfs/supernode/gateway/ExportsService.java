@@ -32,20 +32,21 @@ public final class ExportsService extends ExportsGrpc.ExportsImplBase {
                 client,
                 new Action("create export", request.getName()),
                 caller -> exports.create(caller, request).thenApply(done -> CreateExportReply.getDefaultInstance()),
-                refusal -> CreateExportReply.newBuilder().setRefusal(refusal).build());
+                CreateExportReply.getDefaultInstance());
     }
 
     @Override
     public void listExports(ListExportsRequest request, StreamObserver<ListExportsReply> client) {
-        NamesReplies.send(
-                exports.list()
-                        .thenApply(found -> ListExportsReply.newBuilder()
-                                .addAllExports(found)
-                                .build()),
-                client,
-                failure -> ListExportsReply.newBuilder()
-                        .setRefusal(namespace.refusal("list exports", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "list exports",
+                        exports.list()
+                                .thenApply(found -> ListExportsReply.newBuilder()
+                                        .addAllExports(found)
+                                        .build()),
+                        ListExportsReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
@@ -55,6 +56,6 @@ public final class ExportsService extends ExportsGrpc.ExportsImplBase {
                 new Action("remove export", request.getName()),
                 caller -> exports.remove(caller, request.getName())
                         .thenApply(done -> RemoveExportReply.getDefaultInstance()),
-                refusal -> RemoveExportReply.newBuilder().setRefusal(refusal).build());
+                RemoveExportReply.getDefaultInstance());
     }
 }

@@ -4,6 +4,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.BeginProfileReply;
 import io.dbfs.proto.BeginProfileRequest;
 import io.dbfs.proto.FindingMute;
@@ -21,6 +22,7 @@ import io.dbfs.proto.HealthChecksGrpc;
 import io.dbfs.proto.MuteFindingsCommand;
 import io.dbfs.proto.MuteFindingsReply;
 import io.dbfs.proto.MuteFindingsRequest;
+import io.dbfs.proto.NamesCommand;
 import io.dbfs.proto.ProfileReport;
 import io.dbfs.supernode.health.ActivityHistory;
 import io.dbfs.supernode.health.HealthCode;
@@ -67,99 +69,108 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
 
     @Override
     public void getFindings(GetFindingsRequest request, StreamObserver<GetFindingsReply> client) {
-        NamesReplies.send(
-                namespace.read(names -> GetFindingsReply.newBuilder()
-                        .addAllFindings(monitor.findings())
-                        .setPartial(status.snapshot().isEmpty())
-                        .build()),
-                client,
-                failure -> GetFindingsReply.newBuilder()
-                        .setRefusal(namespace.refusal("get findings", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "get findings",
+                        namespace.read(names -> GetFindingsReply.newBuilder()
+                                .addAllFindings(monitor.findings())
+                                .setPartial(status.snapshot().isEmpty())
+                                .build()),
+                        GetFindingsReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void getSlowOperations(GetSlowOperationsRequest request, StreamObserver<GetSlowOperationsReply> client) {
-        NamesReplies.send(
-                namespace.read(names -> GetSlowOperationsReply.newBuilder()
-                        .addAllMounts(status.slowOperations(names))
-                        .build()),
-                client,
-                failure -> GetSlowOperationsReply.newBuilder()
-                        .setRefusal(namespace.refusal("get slow operations", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "get slow operations",
+                        namespace.read(names -> GetSlowOperationsReply.newBuilder()
+                                .addAllMounts(status.slowOperations(names))
+                                .build()),
+                        GetSlowOperationsReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void getActivity(GetActivityRequest request, StreamObserver<GetActivityReply> client) {
-        NamesReplies.send(
-                namespace.read(names -> GetActivityReply.newBuilder()
-                        .addAllRows(activity.busiest(names, request.getGrouping()))
-                        .build()),
-                client,
-                failure -> GetActivityReply.newBuilder()
-                        .setRefusal(namespace.refusal("get activity", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "get activity",
+                        namespace.read(names -> GetActivityReply.newBuilder()
+                                .addAllRows(activity.busiest(names, request.getGrouping()))
+                                .build()),
+                        GetActivityReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void getActivityHistory(GetActivityHistoryRequest request, StreamObserver<GetActivityHistoryReply> client) {
-        NamesReplies.send(
-                namespace.read(names -> history.after(request.getAfterSeconds())),
-                client,
-                failure -> GetActivityHistoryReply.newBuilder()
-                        .setRefusal(namespace.refusal("get the history of activity", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "get the history of activity",
+                        namespace.read(names -> history.after(request.getAfterSeconds())),
+                        GetActivityHistoryReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void beginProfile(BeginProfileRequest request, StreamObserver<BeginProfileReply> client) {
         SessionId mount = new SessionId(request.getSession());
-        NamesReplies.send(
-                namespace.read(names -> {
-                    if (names.session(mount).isEmpty()) {
-                        throw new FsException(Errno.ENOENT, "mount " + mount + " has ended");
-                    }
-                    profiles.begin(mount, request.getProfile());
-                    return BeginProfileReply.getDefaultInstance();
-                }),
-                client,
-                failure -> BeginProfileReply.newBuilder()
-                        .setRefusal(namespace.refusal("begin a profile", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "begin a profile",
+                        namespace.read(names -> {
+                            if (names.session(mount).isEmpty()) {
+                                throw new FsException(Errno.ENOENT, "mount " + mount + " has ended");
+                            }
+                            profiles.begin(mount, request.getProfile());
+                            return BeginProfileReply.getDefaultInstance();
+                        }),
+                        BeginProfileReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void getProfile(GetProfileRequest request, StreamObserver<GetProfileReply> client) {
-        NamesReplies.send(
-                namespace.read(names -> {
-                    ProfileReport.Builder report =
-                            profiles.report(new SessionId(request.getSession()), request.getId()).toBuilder();
-                    report.getOperationsBuilderList()
-                            .forEach(operation -> names.index()
-                                    .anyPath(new InodeId(operation.getInode()))
-                                    .ifPresent(path -> operation.setPath(path.toStringUtf8())));
-                    return GetProfileReply.newBuilder().setReport(report).build();
-                }),
-                client,
-                failure -> GetProfileReply.newBuilder()
-                        .setRefusal(namespace.refusal("get a profile", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "get a profile",
+                        namespace.read(names -> {
+                            ProfileReport.Builder report =
+                                    profiles.report(new SessionId(request.getSession()), request.getId()).toBuilder();
+                            report.getOperationsBuilderList()
+                                    .forEach(operation -> names.index()
+                                            .anyPath(new InodeId(operation.getInode()))
+                                            .ifPresent(path -> operation.setPath(path.toStringUtf8())));
+                            return GetProfileReply.newBuilder()
+                                    .setReport(report)
+                                    .build();
+                        }),
+                        GetProfileReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void muteFindings(MuteFindingsRequest request, StreamObserver<MuteFindingsReply> client) {
-        NamesReplies.send(
-                CompletableFuture.completedFuture(request)
-                        .thenCompose(this::mute)
-                        .thenApply(muted -> {
-                            monitor.check();
-                            return MuteFindingsReply.getDefaultInstance();
-                        }),
-                client,
-                failure -> MuteFindingsReply.newBuilder()
-                        .setRefusal(namespace.refusal("mute " + request.getCode(), failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "mute " + request.getCode(),
+                        CompletableFuture.completedFuture(request)
+                                .thenCompose(this::mute)
+                                .thenApply(muted -> {
+                                    monitor.check();
+                                    return MuteFindingsReply.getDefaultInstance();
+                                }),
+                        MuteFindingsReply.getDefaultInstance(),
+                        client);
     }
 
     private CompletableFuture<Void> mute(MuteFindingsRequest request) {
@@ -175,12 +186,16 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
             throw new FsException(Errno.EINVAL, "subject: longer than " + SUBJECT_MAX + " characters");
         }
         long now = clock.millis();
-        return namespace.muteFindings(MuteFindingsCommand.newBuilder()
-                .setNowMillis(now)
-                .setMute(FindingMute.newBuilder()
-                        .setCode(request.getCode())
-                        .setSubject(request.getSubject())
-                        .setUntilMillis(millis == 0 ? 0 : now + millis))
-                .build());
+        return namespace.change(
+                NamesCommand.newBuilder()
+                        .setMuteFindings(MuteFindingsCommand.newBuilder()
+                                .setNowMillis(now)
+                                .setMute(FindingMute.newBuilder()
+                                        .setCode(request.getCode())
+                                        .setSubject(request.getSubject())
+                                        .setUntilMillis(millis == 0 ? 0 : now + millis))
+                                .build()),
+                FeatureLevel.LOCAL_DECISIONS,
+                "muting findings");
     }
 }

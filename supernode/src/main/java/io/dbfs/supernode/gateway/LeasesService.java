@@ -171,16 +171,17 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
 
     @Override
     public void fetchEntries(FetchEntriesRequest request, StreamObserver<FetchEntriesReply> client) {
-        NamesReplies.send(
-                namespace
-                        .read(names -> new Fetched(
-                                LeasedRecords.fetch(names, request),
-                                names.leases().journal(request.getJournal())))
-                        .thenCompose(fetched -> invalidate(request.getDirectory(), fetched)),
-                client,
-                failure -> FetchEntriesReply.newBuilder()
-                        .setRefusal(namespace.refusal("fetch entries of " + request.getDirectory(), failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "fetch entries of " + request.getDirectory(),
+                        namespace
+                                .read(names -> new Fetched(
+                                        LeasedRecords.fetch(names, request),
+                                        names.leases().journal(request.getJournal())))
+                                .thenCompose(fetched -> invalidate(request.getDirectory(), fetched)),
+                        FetchEntriesReply.getDefaultInstance(),
+                        client);
     }
 
     /** Other mounts may have cached the inodes since before the grant, which did not name them. */
@@ -305,15 +306,16 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     /** Adds what the leader chooses for operations that it decides itself: home clusters and the time. */
     private void send(String operation, CompletableFuture<JournalReply> reply, StreamObserver<JournalReply> client) {
         List<HomeOffer> homes = homes();
-        NamesReplies.send(
-                reply.thenApply(done -> done.toBuilder()
-                        .addAllHomes(homes)
-                        .setTimeNanos(Math.max(done.getTimeNanos(), TimeSource.epochNanos(clock)))
-                        .build()),
-                client,
-                failure -> JournalReply.newBuilder()
-                        .setRefusal(namespace.refusal(operation, failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        operation,
+                        reply.thenApply(done -> done.toBuilder()
+                                .addAllHomes(homes)
+                                .setTimeNanos(Math.max(done.getTimeNanos(), TimeSource.epochNanos(clock)))
+                                .build()),
+                        JournalReply.getDefaultInstance(),
+                        client);
     }
 
     private List<HomeOffer> homes() {

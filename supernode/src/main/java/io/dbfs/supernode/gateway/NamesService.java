@@ -29,7 +29,6 @@ import io.dbfs.proto.ReadDirectoryReply;
 import io.dbfs.proto.ReadDirectoryRequest;
 import io.dbfs.proto.ReadLinkReply;
 import io.dbfs.proto.ReadLinkRequest;
-import io.dbfs.proto.Refusal;
 import io.dbfs.proto.StatFilesystemReply;
 import io.dbfs.proto.StatFilesystemRequest;
 import io.dbfs.rpc.invalidation.InvalidationSubscribers;
@@ -73,8 +72,9 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     @Override
     public void execute(NameOperation request, StreamObserver<NameOutcome> client) {
         if (request.hasReleaseOrphans()) {
-            NamesReplies.send(
-                    orphans.release(request), client, failure -> refused(refusal("release orphans", failure)));
+            namespace
+                    .replies()
+                    .send("release orphans", orphans.release(request), NameOutcome.getDefaultInstance(), client);
             return;
         }
         CompletableFuture<NameOutcome> outcome;
@@ -89,10 +89,9 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
         } catch (FsException | NotLeaderException refused) {
             outcome = CompletableFuture.failedFuture(refused);
         }
-        NamesReplies.send(
-                outcome,
-                client,
-                failure -> refused(refusal(request.getOperationCase().name(), failure)));
+        namespace
+                .replies()
+                .send(() -> request.getOperationCase().name(), outcome, NameOutcome.getDefaultInstance(), client);
     }
 
     /**
@@ -131,74 +130,78 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                 || (request.hasCreate() && request.getCreate().getType() == InodeType.REGULAR);
     }
 
-    private static NameOutcome refused(Refusal refusal) {
-        return NameOutcome.newBuilder().setRefusal(refusal).build();
-    }
-
     @Override
     public void lookup(LookupRequest request, StreamObserver<InodeReply> client) {
         subscribers.watchNames(request.getNamesCachedBy(), List.of(request.getParent()));
-        NamesReplies.send(
-                request.getWithLogPosition()
-                        ? namespace.readWithPosition(
-                                request.getNamesCachedBy(), (names, at) -> NameReads.lookup(names, request, at))
-                        : namespace.readCurrent(request.getNamesCachedBy(), names -> NameReads.lookup(names, request)),
-                client,
-                failure -> InodeReply.newBuilder()
-                        .setRefusal(refusal("lookup in " + request.getParent(), failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "lookup in " + request.getParent(),
+                        request.getWithLogPosition()
+                                ? namespace.readWithPosition(
+                                        request.getNamesCachedBy(), (names, at) -> NameReads.lookup(names, request, at))
+                                : namespace.readCurrent(
+                                        request.getNamesCachedBy(), names -> NameReads.lookup(names, request)),
+                        InodeReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void getInodes(GetInodesRequest request, StreamObserver<GetInodesReply> client) {
-        NamesReplies.send(
-                namespace.readCurrent(0, names -> NameReads.getInodes(names, request)),
-                client,
-                failure -> GetInodesReply.newBuilder()
-                        .setRefusal(refusal("get " + request.getIdsCount() + " inodes", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "get " + request.getIdsCount() + " inodes",
+                        namespace.readCurrent(0, names -> NameReads.getInodes(names, request)),
+                        GetInodesReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void readLink(ReadLinkRequest request, StreamObserver<ReadLinkReply> client) {
-        NamesReplies.send(
-                namespace.readCurrent(0, names -> NameReads.readLink(names, request)),
-                client,
-                failure -> ReadLinkReply.newBuilder()
-                        .setRefusal(refusal("readlink " + request.getInode(), failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "readlink " + request.getInode(),
+                        namespace.readCurrent(0, names -> NameReads.readLink(names, request)),
+                        ReadLinkReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void readDirectory(ReadDirectoryRequest request, StreamObserver<ReadDirectoryReply> client) {
         subscribers.watch(request.getWatchedBy(), List.of(request.getDirectory()));
         subscribers.watchNames(request.getNamesCachedBy(), List.of(request.getDirectory()));
-        NamesReplies.send(
-                namespace.readCurrent(request.getNamesCachedBy(), names -> NameReads.readDirectory(names, request)),
-                client,
-                failure -> ReadDirectoryReply.newBuilder()
-                        .setRefusal(refusal("readdir " + request.getDirectory(), failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "readdir " + request.getDirectory(),
+                        namespace.readCurrent(
+                                request.getNamesCachedBy(), names -> NameReads.readDirectory(names, request)),
+                        ReadDirectoryReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void getXattr(GetXattrRequest request, StreamObserver<GetXattrReply> client) {
-        NamesReplies.send(
-                namespace.readCurrent(0, names -> NameReads.getXattr(names, request)),
-                client,
-                failure -> GetXattrReply.newBuilder()
-                        .setRefusal(refusal("getxattr " + request.getInode(), failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "getxattr " + request.getInode(),
+                        namespace.readCurrent(0, names -> NameReads.getXattr(names, request)),
+                        GetXattrReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void listXattrs(ListXattrsRequest request, StreamObserver<ListXattrsReply> client) {
-        NamesReplies.send(
-                namespace.readCurrent(0, names -> NameReads.listXattrs(names, request)),
-                client,
-                failure -> ListXattrsReply.newBuilder()
-                        .setRefusal(refusal("listxattr " + request.getInode(), failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "listxattr " + request.getInode(),
+                        namespace.readCurrent(0, names -> NameReads.listXattrs(names, request)),
+                        ListXattrsReply.getDefaultInstance(),
+                        client);
     }
 
     /** Whether space will be freed soon: a deleted file is an orphan until no mount holds it open. */
@@ -208,58 +211,58 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
 
     @Override
     public void statFilesystem(StatFilesystemRequest request, StreamObserver<StatFilesystemReply> client) {
-        NamesReplies.send(
-                namespace.read(names -> {
-                    ClusterCapacity capacity = registry.capacity();
-                    return StatFilesystemReply.newBuilder()
-                            .setTotalBytes(capacity.totalBytes())
-                            .setFreeBytes(capacity.freeBytes())
-                            .setInodes(names.namespace().getInodes())
-                            .setPartial(registry.isPartial(names.clusters().stream()
-                                    .map(cluster -> new ClusterId(cluster.getId()))
-                                    .toList()))
-                            .setReleasing(isReleasing(names.namespace()))
-                            .build();
-                }),
-                client,
-                failure -> StatFilesystemReply.newBuilder()
-                        .setRefusal(refusal("statfs", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "statfs",
+                        namespace.read(names -> {
+                            ClusterCapacity capacity = registry.capacity();
+                            return StatFilesystemReply.newBuilder()
+                                    .setTotalBytes(capacity.totalBytes())
+                                    .setFreeBytes(capacity.freeBytes())
+                                    .setInodes(names.namespace().getInodes())
+                                    .setPartial(registry.isPartial(names.clusters().stream()
+                                            .map(cluster -> new ClusterId(cluster.getId()))
+                                            .toList()))
+                                    .setReleasing(isReleasing(names.namespace()))
+                                    .build();
+                        }),
+                        StatFilesystemReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void findNames(FindNamesRequest request, StreamObserver<FindNamesReply> client) {
-        NamesReplies.send(
-                namespace.read(names -> NameSearch.find(names, request)),
-                client,
-                failure -> FindNamesReply.newBuilder()
-                        .setRefusal(refusal("find names", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "find names",
+                        namespace.read(names -> NameSearch.find(names, request)),
+                        FindNamesReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void listOwned(ListOwnedRequest request, StreamObserver<ListOwnedReply> client) {
         CompletableFuture<Void> shipped =
                 request.hasAfter() ? CompletableFuture.completedFuture(null) : namespace.awaitJournals();
-        NamesReplies.send(
-                shipped.thenCompose(done -> namespace.read(names -> IndexReads.listOwned(names, request))),
-                client,
-                failure -> ListOwnedReply.newBuilder()
-                        .setRefusal(refusal("list files of user " + request.getUid(), failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "list files of user " + request.getUid(),
+                        shipped.thenCompose(done -> namespace.read(names -> IndexReads.listOwned(names, request))),
+                        ListOwnedReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void getPlaces(GetPlacesRequest request, StreamObserver<GetPlacesReply> client) {
-        NamesReplies.send(
-                namespace.read(names -> IndexReads.getPlaces(names, request)),
-                client,
-                failure -> GetPlacesReply.newBuilder()
-                        .setRefusal(refusal("get places", failure))
-                        .build());
-    }
-
-    private Refusal refusal(String operation, Throwable failure) {
-        return namespace.refusal(operation, failure);
+        namespace
+                .replies()
+                .send(
+                        "get places",
+                        namespace.read(names -> IndexReads.getPlaces(names, request)),
+                        GetPlacesReply.getDefaultInstance(),
+                        client);
     }
 }

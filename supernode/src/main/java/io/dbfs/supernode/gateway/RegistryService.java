@@ -32,6 +32,7 @@ import io.dbfs.proto.RemoveSupernodeReply;
 import io.dbfs.proto.RemoveSupernodeRequest;
 import io.dbfs.proto.SetPolicyReply;
 import io.dbfs.proto.SetPolicyRequest;
+import io.dbfs.raft.reply.Replies;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.process.ProcessProbe;
 import io.dbfs.supernode.authority.SharedSecrets;
@@ -100,12 +101,13 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
 
     @Override
     public void getRoutes(GetRoutesRequest request, StreamObserver<GetRoutesReply> client) {
-        NamesReplies.send(
-                namespace.read(names -> routes(names, request)),
-                client,
-                failure -> GetRoutesReply.newBuilder()
-                        .setRefusal(namespace.refusal("get routes", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "get routes",
+                        namespace.read(names -> routes(names, request)),
+                        GetRoutesReply.getDefaultInstance(),
+                        client);
     }
 
     private GetRoutesReply routes(NamesReader names, GetRoutesRequest request) {
@@ -128,14 +130,15 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
 
     @Override
     public void reportNode(NodeReport request, StreamObserver<NodeReportReply> client) {
-        NamesReplies.send(
-                record(request.toBuilder()
-                        .setProcess(ProcessProbe.received(request.getProcess(), InstantSource.system()))
-                        .build()),
-                client,
-                failure -> NodeReportReply.newBuilder()
-                        .setRefusal(namespace.refusal("report of node " + request.getNodeId(), failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "report of node " + request.getNodeId(),
+                        record(request.toBuilder()
+                                .setProcess(ProcessProbe.received(request.getProcess(), InstantSource.system()))
+                                .build()),
+                        NodeReportReply.getDefaultInstance(),
+                        client);
     }
 
     private CompletableFuture<NodeReportReply> record(NodeReport report) {
@@ -236,86 +239,93 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
 
     @Override
     public void getGateways(GetGatewaysRequest request, StreamObserver<GetGatewaysReply> client) {
-        NamesReplies.send(
-                namespace.read(names -> GetGatewaysReply.newBuilder()
-                        .addAllAddresses(registry.gateways())
-                        .build()),
-                client,
-                failure -> GetGatewaysReply.newBuilder()
-                        .setRefusal(namespace.refusal("get gateways", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "get gateways",
+                        namespace.read(names -> GetGatewaysReply.newBuilder()
+                                .addAllAddresses(registry.gateways())
+                                .build()),
+                        GetGatewaysReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void finalizeUpgrade(FinalizeUpgradeRequest request, StreamObserver<FinalizeUpgradeReply> client) {
-        NamesReplies.send(
-                upgrade.run(),
-                client,
-                failure -> FinalizeUpgradeReply.newBuilder()
-                        .setRefusal(namespace.refusal("finalize the upgrade", failure))
-                        .build());
+        namespace
+                .replies()
+                .send("finalize the upgrade", upgrade.run(), FinalizeUpgradeReply.getDefaultInstance(), client);
     }
 
     @Override
     public void addSupernode(AddSupernodeRequest request, StreamObserver<AddSupernodeReply> client) {
-        NamesReplies.send(
-                membership
-                        .add(request.getAddress())
-                        .thenApply(known ->
-                                AddSupernodeReply.newBuilder().setKnown(known).build()),
-                client,
-                failure -> AddSupernodeReply.newBuilder()
-                        .setRefusal(namespace.refusal("add supernode " + request.getAddress(), failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "add supernode " + request.getAddress(),
+                        membership
+                                .add(request.getAddress())
+                                .thenApply(known -> AddSupernodeReply.newBuilder()
+                                        .setKnown(known)
+                                        .build()),
+                        AddSupernodeReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void removeSupernode(RemoveSupernodeRequest request, StreamObserver<RemoveSupernodeReply> client) {
-        NamesReplies.send(
-                membership
-                        .remove(request.getAddress())
-                        .thenApply(gone ->
-                                RemoveSupernodeReply.newBuilder().setGone(gone).build()),
-                client,
-                failure -> RemoveSupernodeReply.newBuilder()
-                        .setRefusal(namespace.refusal("remove supernode " + request.getAddress(), failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "remove supernode " + request.getAddress(),
+                        membership
+                                .remove(request.getAddress())
+                                .thenApply(gone -> RemoveSupernodeReply.newBuilder()
+                                        .setGone(gone)
+                                        .build()),
+                        RemoveSupernodeReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void changeMirror(ChangeMirrorRequest request, StreamObserver<ChangeMirrorReply> client) {
-        NamesReplies.send(
-                mirrors.change(request),
-                client,
-                failure -> ChangeMirrorReply.newBuilder()
-                        .setRefusal(namespace.refusal("change the mirror of cluster " + request.getCluster(), failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "change the mirror of cluster " + request.getCluster(),
+                        mirrors.change(request),
+                        ChangeMirrorReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void setPolicy(SetPolicyRequest request, StreamObserver<SetPolicyReply> client) {
-        NamesReplies.send(
-                new DirectoryPolicies(namespace).set(request),
-                client,
-                failure -> SetPolicyReply.newBuilder()
-                        .setRefusal(namespace.refusal("set the policy of directories", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "set the policy of directories",
+                        new DirectoryPolicies(namespace).set(request),
+                        SetPolicyReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void promoteSupernode(PromoteSupernodeRequest request, StreamObserver<PromoteSupernodeReply> client) {
-        NamesReplies.send(
-                CompletableFuture.completedFuture(null).thenCompose(start -> promotion.run()),
-                client,
-                failure -> PromoteSupernodeReply.newBuilder()
-                        .setRefusal(namespace.refusal("promote supernode", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "promote supernode",
+                        CompletableFuture.completedFuture(null).thenCompose(start -> promotion.run()),
+                        PromoteSupernodeReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void getStatus(GetStatusRequest request, StreamObserver<GetStatusReply> client) {
-        NamesReplies.send(
-                namespace.read(this::status), client, failure -> lastStatus(namespace.refusal("get status", failure)));
+        Replies.send(
+                namespace.read(this::status),
+                client,
+                failure -> lastStatus(namespace.replies().refusal("get status", failure)));
     }
 
     /** A refusal; if this process does not lead, with its last registered state and the age of that. */

@@ -22,7 +22,6 @@ import io.dbfs.proto.ListTokensReply;
 import io.dbfs.proto.ListTokensRequest;
 import io.dbfs.proto.RecertifyReply;
 import io.dbfs.proto.RecertifyRequest;
-import io.dbfs.proto.Refusal;
 import io.dbfs.proto.RenewReply;
 import io.dbfs.proto.RenewRequest;
 import io.dbfs.proto.RevokeCertificateReply;
@@ -44,7 +43,6 @@ import io.dbfs.supernode.gateway.AuditedReplies.Action;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +82,7 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                 client,
                 new Action("join", request.getRole() + "/" + request.getName()),
                 caller -> certificates.join(request).thenApply(this::joined),
-                refusal -> JoinSystemReply.newBuilder().setRefusal(refusal).build());
+                JoinSystemReply.getDefaultInstance());
     }
 
     private JoinSystemReply joined(Issued issued) {
@@ -107,13 +105,12 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                                 .addAllChain(issued.chain())
                                 .setTrust(issued.trust())
                                 .build()),
-                refusal -> RenewReply.newBuilder().setRefusal(refusal).build());
+                RenewReply.getDefaultInstance());
     }
 
     @Override
     public void recertify(RecertifyRequest request, StreamObserver<RecertifyReply> client) {
-        Function<Refusal, RecertifyReply> refused =
-                refusal -> RecertifyReply.newBuilder().setRefusal(refusal).build();
+        RecertifyReply refused = RecertifyReply.getDefaultInstance();
         Recertification.Claim claim;
         try {
             claim = Recertification.Claim.of(request);
@@ -145,23 +142,24 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                 caller -> certificates
                         .revoke(require(caller).role().text(), require(caller).name())
                         .thenApply(revoked -> LeaveSystemReply.getDefaultInstance()),
-                refusal -> LeaveSystemReply.newBuilder().setRefusal(refusal).build());
+                LeaveSystemReply.getDefaultInstance());
     }
 
     /** Not in the audit log: every process asks regularly. */
     @Override
     public void getTrust(GetTrustRequest request, StreamObserver<GetTrustReply> client) {
         PeerIdentity caller = Callers.IDENTITY.get();
-        NamesReplies.send(
-                (caller != null && caller.role() == Role.NODE ? authority.trustForNodes() : authority.trust())
-                        .thenApply(trust -> GetTrustReply.newBuilder()
-                                .setTrust(trust)
-                                .addAllSupernodes(tokens.servers())
-                                .build()),
-                client,
-                failure -> GetTrustReply.newBuilder()
-                        .setRefusal(namespace.refusal("get trust", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "get trust",
+                        (caller != null && caller.role() == Role.NODE ? authority.trustForNodes() : authority.trust())
+                                .thenApply(trust -> GetTrustReply.newBuilder()
+                                        .setTrust(trust)
+                                        .addAllSupernodes(tokens.servers())
+                                        .build()),
+                        GetTrustReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
@@ -170,19 +168,21 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                 client,
                 new Action("create token", String.join("+", request.getRolesList()) + "/" + request.getName()),
                 caller -> tokens.create(request, caller),
-                refusal -> CreateTokenReply.newBuilder().setRefusal(refusal).build());
+                CreateTokenReply.getDefaultInstance());
     }
 
     @Override
     public void listTokens(ListTokensRequest request, StreamObserver<ListTokensReply> client) {
-        NamesReplies.send(
-                tokens.list()
-                        .thenApply(found ->
-                                ListTokensReply.newBuilder().addAllTokens(found).build()),
-                client,
-                failure -> ListTokensReply.newBuilder()
-                        .setRefusal(namespace.refusal("list tokens", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "list tokens",
+                        tokens.list()
+                                .thenApply(found -> ListTokensReply.newBuilder()
+                                        .addAllTokens(found)
+                                        .build()),
+                        ListTokensReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
@@ -191,17 +191,18 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                 client,
                 new Action("revoke token", request.getId()),
                 caller -> tokens.revoke(request.getId()).thenApply(done -> RevokeTokenReply.getDefaultInstance()),
-                refusal -> RevokeTokenReply.newBuilder().setRefusal(refusal).build());
+                RevokeTokenReply.getDefaultInstance());
     }
 
     @Override
     public void listCertificates(ListCertificatesRequest request, StreamObserver<ListCertificatesReply> client) {
-        NamesReplies.send(
-                certificates.list(request),
-                client,
-                failure -> ListCertificatesReply.newBuilder()
-                        .setRefusal(namespace.refusal("list certificates", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "list certificates",
+                        certificates.list(request),
+                        ListCertificatesReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
@@ -217,8 +218,7 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                         .thenApply(serials -> RevokeCertificateReply.newBuilder()
                                 .addAllSerials(serials)
                                 .build()),
-                refusal ->
-                        RevokeCertificateReply.newBuilder().setRefusal(refusal).build());
+                RevokeCertificateReply.getDefaultInstance());
     }
 
     @Override
@@ -233,7 +233,7 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                         .thenApply(trust -> RotateAuthorityReply.newBuilder()
                                 .setTrust(trust)
                                 .build()),
-                refusal -> RotateAuthorityReply.newBuilder().setRefusal(refusal).build());
+                RotateAuthorityReply.getDefaultInstance());
     }
 
     @Override
@@ -245,6 +245,6 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                         .allowPlain(request.getAllowed())
                         .thenApply(trust ->
                                 AllowPlainReply.newBuilder().setTrust(trust).build()),
-                refusal -> AllowPlainReply.newBuilder().setRefusal(refusal).build());
+                AllowPlainReply.getDefaultInstance());
     }
 }

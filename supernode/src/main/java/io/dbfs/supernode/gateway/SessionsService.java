@@ -4,6 +4,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.CloseSessionReply;
 import io.dbfs.proto.CloseSessionRequest;
@@ -13,6 +14,7 @@ import io.dbfs.proto.ExpectMountRequest;
 import io.dbfs.proto.ExpectedMount;
 import io.dbfs.proto.KeepAliveReply;
 import io.dbfs.proto.KeepAliveRequest;
+import io.dbfs.proto.NamesCommand;
 import io.dbfs.proto.OpenSessionReply;
 import io.dbfs.proto.OpenSessionRequest;
 import io.dbfs.proto.SessionRecord;
@@ -66,12 +68,13 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
                 .setVersion(request.getVersion());
         Optional<Holder> holder = ExportScope.holder();
         holder.ifPresent(limited -> session.setHolder(limited.identity().name()));
-        NamesReplies.send(
-                namespace.openSession(session.build()).thenApply(opened -> withLease(opened, holder)),
-                client,
-                failure -> OpenSessionReply.newBuilder()
-                        .setRefusal(namespace.refusal("open session", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "open session",
+                        namespace.openSession(session.build()).thenApply(opened -> withLease(opened, holder)),
+                        OpenSessionReply.getDefaultInstance(),
+                        client);
     }
 
     private OpenSessionReply withLease(OpenSessionReply opened, Optional<Holder> holder) {
@@ -89,13 +92,14 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
     @Override
     public void keepAlive(KeepAliveRequest request, StreamObserver<KeepAliveReply> client) {
         SessionId session = new SessionId(request.getSession());
-        NamesReplies.send(
-                owners.require(session.value())
-                        .thenCompose(own -> namespace.read(names -> keepAlive(names, session, request))),
-                client,
-                failure -> KeepAliveReply.newBuilder()
-                        .setRefusal(namespace.refusal("keep session " + session + " alive", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "keep session " + session + " alive",
+                        owners.require(session.value())
+                                .thenCompose(own -> namespace.read(names -> keepAlive(names, session, request))),
+                        KeepAliveReply.getDefaultInstance(),
+                        client);
     }
 
     private KeepAliveReply keepAlive(NamesReader names, SessionId session, KeepAliveRequest request) {
@@ -121,29 +125,35 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
                 ExpectedMount.newBuilder().setHost(request.getHost()).setMountPoint(request.getMountPoint());
         ExportScope.holder()
                 .ifPresent(limited -> mount.setHolder(limited.identity().name()));
-        NamesReplies.send(
-                namespace
-                        .expectMount(ExpectMountCommand.newBuilder()
-                                .setMount(mount)
-                                .setExpected(request.getExpected())
-                                .build())
-                        .thenApply(changed -> ExpectMountReply.getDefaultInstance()),
-                client,
-                failure -> ExpectMountReply.newBuilder()
-                        .setRefusal(namespace.refusal("record a persistent mount", failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        "record a persistent mount",
+                        namespace
+                                .change(
+                                        NamesCommand.newBuilder()
+                                                .setExpectMount(ExpectMountCommand.newBuilder()
+                                                        .setMount(mount)
+                                                        .setExpected(request.getExpected())
+                                                        .build()),
+                                        FeatureLevel.RELEASE_0_3,
+                                        "tracking persistent mounts")
+                                .thenApply(changed -> ExpectMountReply.getDefaultInstance()),
+                        ExpectMountReply.getDefaultInstance(),
+                        client);
     }
 
     @Override
     public void closeSession(CloseSessionRequest request, StreamObserver<CloseSessionReply> client) {
         SessionId session = new SessionId(request.getSession());
-        NamesReplies.send(
-                owners.require(session.value())
-                        .thenCompose(own -> keeper.end(session))
-                        .thenApply(ended -> CloseSessionReply.getDefaultInstance()),
-                client,
-                failure -> CloseSessionReply.newBuilder()
-                        .setRefusal(namespace.refusal("close session " + session, failure))
-                        .build());
+        namespace
+                .replies()
+                .send(
+                        () -> "close session " + session,
+                        owners.require(session.value())
+                                .thenCompose(own -> keeper.end(session))
+                                .thenApply(ended -> CloseSessionReply.getDefaultInstance()),
+                        CloseSessionReply.getDefaultInstance(),
+                        client);
     }
 }

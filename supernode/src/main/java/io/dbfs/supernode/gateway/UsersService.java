@@ -36,7 +36,7 @@ public final class UsersService extends UsersGrpc.UsersImplBase {
                 client,
                 new Action("add user", request.getUser().getName()),
                 caller -> users.add(request).thenApply(added -> AddUserReply.getDefaultInstance()),
-                refusal -> AddUserReply.newBuilder().setRefusal(refusal).build());
+                AddUserReply.getDefaultInstance());
     }
 
     @Override
@@ -45,18 +45,13 @@ public final class UsersService extends UsersGrpc.UsersImplBase {
                 client,
                 new Action("remove user", request.getName()),
                 caller -> users.remove(request.getName()).thenApply(removed -> RemoveUserReply.getDefaultInstance()),
-                refusal -> RemoveUserReply.newBuilder().setRefusal(refusal).build());
+                RemoveUserReply.getDefaultInstance());
     }
 
     /** Not in the audit log: every gateway asks all the time. */
     @Override
     public void listUsers(ListUsersRequest request, StreamObserver<ListUsersReply> client) {
-        NamesReplies.send(
-                users.list(request),
-                client,
-                failure -> ListUsersReply.newBuilder()
-                        .setRefusal(namespace.refusal("list users", failure))
-                        .build());
+        namespace.replies().send("list users", users.list(request), ListUsersReply.getDefaultInstance(), client);
     }
 
     @Override
@@ -65,7 +60,7 @@ public final class UsersService extends UsersGrpc.UsersImplBase {
                 client,
                 new Action("create user token", request.getName()),
                 caller -> users.createToken(request),
-                refusal -> CreateUserTokenReply.newBuilder().setRefusal(refusal).build());
+                CreateUserTokenReply.getDefaultInstance());
     }
 
     @Override
@@ -75,6 +70,6 @@ public final class UsersService extends UsersGrpc.UsersImplBase {
                 new Action("revoke user token", request.getName() + " " + request.getId()),
                 caller -> users.revokeToken(request.getName(), request.getId())
                         .thenApply(revoked -> RevokeUserTokenReply.getDefaultInstance()),
-                refusal -> RevokeUserTokenReply.newBuilder().setRefusal(refusal).build());
+                RevokeUserTokenReply.getDefaultInstance());
     }
 }

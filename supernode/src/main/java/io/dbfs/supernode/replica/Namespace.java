@@ -13,12 +13,10 @@ import io.dbfs.machine.KvStore;
 import io.dbfs.machine.LogPositions;
 import io.dbfs.machine.MessageCommand;
 import io.dbfs.machine.NotLeaderException;
-import io.dbfs.machine.OutcomeExpiredException;
 import io.dbfs.machine.Proposal;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.ReservedIds;
 import io.dbfs.machine.StateView;
-import io.dbfs.machine.UnknownOutcomeException;
 import io.dbfs.names.lease.LeaseRecalls;
 import io.dbfs.names.operation.HomeChoice;
 import io.dbfs.names.state.NamesReader;
@@ -30,14 +28,12 @@ import io.dbfs.proto.ConfirmReleasedCommand;
 import io.dbfs.proto.DeleteOrphansCommand;
 import io.dbfs.proto.EndSessionCommand;
 import io.dbfs.proto.EndSessionOutcome;
-import io.dbfs.proto.ExpectMountCommand;
 import io.dbfs.proto.IndexNamesCommand;
 import io.dbfs.proto.IndexNamesOutcome;
 import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.LeaseCommand;
 import io.dbfs.proto.LogPosition;
-import io.dbfs.proto.MuteFindingsCommand;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import io.dbfs.proto.NamesCommand;
@@ -46,7 +42,6 @@ import io.dbfs.proto.OpId;
 import io.dbfs.proto.OpenSessionCommand;
 import io.dbfs.proto.OpenSessionReply;
 import io.dbfs.proto.PutPairCommand;
-import io.dbfs.proto.Refusal;
 import io.dbfs.proto.RegisterClusterCommand;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.ReserveInodesCommand;
@@ -57,26 +52,23 @@ import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.SetPolicyCommand;
 import io.dbfs.proto.SkipInodesCommand;
 import io.dbfs.proto.StampedNameOperation;
+import io.dbfs.raft.reply.Replies;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Typed access to the replicated namespace. Thread-safe. Futures fail as those of {@link ReplicatedGroup}. */
 public final class Namespace {
-    private static final Logger LOG = LoggerFactory.getLogger(Namespace.class);
 
     /** Inode ids reserved at a time. */
     private static final int INODE_RANGE = 1 << 16;
 
     private final ReplicatedGroup group;
     private final LeaseWaits leases;
-    private final UnaryOperator<String> apiAddresses;
+    private final Replies replies;
     private final io.dbfs.proto.Caller rootOwner;
     /** A range is this process's for ever, whoever leads meanwhile. */
     private final ReservedIds inodeIds = new ReservedIds(INODE_RANGE, this::reserveInodes);
@@ -88,7 +80,9 @@ public final class Namespace {
     public Namespace(ReplicatedGroup group, UnaryOperator<String> apiAddresses, Caller rootOwner) {
         this.group = group;
         this.leases = new LeaseWaits(group, System::nanoTime);
-        this.apiAddresses = apiAddresses;
+        this.replies = new Replies(
+                leader -> leader.map(apiAddresses).orElse(""),
+                (operation, cause) -> operation + " failed at the supernode");
         this.rootOwner = io.dbfs.proto.Caller.newBuilder()
                 .setUid(rootOwner.uid())
                 .setGid(rootOwner.gid())
@@ -284,24 +278,18 @@ public final class Namespace {
                 .thenAccept(outcome -> Refusals.check(outcome.getRefusal()));
     }
 
-    /** Hides findings of the health checks, or shows them again; a refusal fails the future with an {@link FsException}. */
-    public CompletableFuture<Void> muteFindings(MuteFindingsCommand mute) {
-        if (featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
+    /**
+     * Applies an administrative command whose outcome is a {@link NameOutcome}. A refusal fails the future with an {@link FsException}.
+     *
+     * @param level the feature level that introduced the command
+     * @param feature what the refusal below that level names, such as "muting findings"
+     */
+    public CompletableFuture<Void> change(NamesCommand.Builder command, int level, String feature) {
+        if (featureLevel() < level) {
             return CompletableFuture.failedFuture(new FsException(
-                    Errno.EOPNOTSUPP, "muting findings requires a finalized upgrade: dbfs upgrade finalize"));
+                    Errno.EOPNOTSUPP, feature + " requires a finalized upgrade: dbfs upgrade finalize"));
         }
-        return propose(NamesCommand.newBuilder().setMuteFindings(mute), NameOutcome.getDefaultInstance())
-                .thenAccept(outcome -> Refusals.check(outcome.getRefusal()));
-    }
-
-    /** Adds or removes a persistent mount. A refusal fails the future with an {@link FsException}. */
-    public CompletableFuture<Void> expectMount(ExpectMountCommand change) {
-        if (featureLevel() < FeatureLevel.RELEASE_0_3) {
-            return CompletableFuture.failedFuture(new FsException(
-                    Errno.EOPNOTSUPP,
-                    "tracking persistent mounts requires a finalized upgrade: dbfs upgrade finalize"));
-        }
-        return propose(NamesCommand.newBuilder().setExpectMount(change), NameOutcome.getDefaultInstance())
+        return propose(command, NameOutcome.getDefaultInstance())
                 .thenAccept(outcome -> Refusals.check(outcome.getRefusal()));
     }
 
@@ -392,31 +380,9 @@ public final class Namespace {
         return new NotLeaderException(group.leadership().leaderRaftAddress());
     }
 
-    /** Maps a failure of these futures, or an {@link FsException}, to the refusal sent to a client. */
-    public Refusal refusal(String operation, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (cause instanceof FsException expected) {
-            return Refusals.of(expected);
-        }
-        if (cause instanceof NotLeaderException elsewhere) {
-            return refusal(elsewhere);
-        }
-        if (cause instanceof UnknownOutcomeException) {
-            // The client retries the same operation at the leader; if it was applied, it gets the recorded outcome.
-            return Refusals.notLeader("");
-        }
-        if (cause instanceof OutcomeExpiredException) {
-            // Happens only if a client breaks its own sequence of requests; the outcome is unknown.
-            LOG.warn("{} failed: {}", operation, cause.getMessage());
-            return Refusals.of(Errno.EIO, String.valueOf(cause.getMessage()));
-        }
-        LOG.error("{} failed", operation, cause);
-        return Refusals.of(Errno.EIO, operation + " failed at the supernode");
-    }
-
-    private Refusal refusal(NotLeaderException elsewhere) {
-        return Refusals.notLeader(apiAddresses.apply(elsewhere.leaderRaftAddress()));
+    /** Sends the results of these futures as replies. */
+    public Replies replies() {
+        return replies;
     }
 
     /** Every mount opens a session before it operates on names, so the first command ever is one of these. */

@@ -2,7 +2,6 @@ package io.dbfs.cluster.leader.check;
 
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.ContentsReplies;
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.cluster.leader.work.NodeWork;
 import io.dbfs.cluster.leader.work.SettlePolicy;
@@ -12,6 +11,7 @@ import io.dbfs.proto.CollectChunksReply;
 import io.dbfs.proto.CollectChunksRequest;
 import io.dbfs.proto.ContentsChecksGrpc;
 import io.dbfs.proto.NodeRecord;
+import io.dbfs.raft.reply.Replies;
 import io.grpc.stub.StreamObserver;
 
 /** Serves an administrator's checks of the contents. No method blocks. */
@@ -19,13 +19,13 @@ public final class ContentsChecksService extends ContentsChecksGrpc.ContentsChec
     private static final int COUNTED_MAX = 10_000;
 
     private final ContentsGroup group;
-    private final ContentsReplies replies;
+    private final Replies replies;
     private final NodeWatch nodes;
     private final NodeWork work;
     private final SettlePolicy settling;
 
     public ContentsChecksService(
-            ContentsGroup group, ContentsReplies replies, NodeWatch nodes, NodeWork work, SettlePolicy settling) {
+            ContentsGroup group, Replies replies, NodeWatch nodes, NodeWork work, SettlePolicy settling) {
         this.settling = settling;
         this.group = group;
         this.replies = replies;
@@ -38,7 +38,7 @@ public final class ContentsChecksService extends ContentsChecksGrpc.ContentsChec
         replies.send(
                 "checkFiles",
                 group.readForClient(view -> new FileCheck(view).run(request.getFrom())),
-                refusal -> CheckFilesReply.newBuilder().setRefusal(refusal).build(),
+                CheckFilesReply.getDefaultInstance(),
                 observer);
     }
 
@@ -47,7 +47,7 @@ public final class ContentsChecksService extends ContentsChecksGrpc.ContentsChec
         replies.send(
                 "collectChunks",
                 group.read(view -> collect(view, request.getStart())),
-                refusal -> CollectChunksReply.newBuilder().setRefusal(refusal).build(),
+                CollectChunksReply.getDefaultInstance(),
                 observer);
     }
 

@@ -1,5 +1,6 @@
 package io.dbfs.cluster.leader.group;
 
+import io.dbfs.raft.reply.Replies;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.leader.GroupCalls;
 import java.time.Duration;
@@ -11,6 +12,11 @@ import java.util.Optional;
 public interface ApiLocator {
     /** "host:port" of the leader's API; empty if unknown. */
     Optional<String> leaderAddress();
+
+    /** Replies that redirect clients to the leader that this locator finds. */
+    default Replies replies() {
+        return new Replies(named -> leaderAddress().orElse(""), (operation, cause) -> operation + ": " + cause);
+    }
 
     /** Calls to a cluster's leader. The locators are asked in order if no reply has named the leader. */
     static GroupCalls calls(Channels channels, List<ApiLocator> locators) {

@@ -2,7 +2,6 @@ package io.dbfs.cluster.leader.lock;
 
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.ContentsReplies;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -24,6 +23,7 @@ import io.dbfs.proto.SettledRequest;
 import io.dbfs.proto.TestLockReply;
 import io.dbfs.proto.TestLockRequest;
 import io.dbfs.proto.WaitingTicket;
+import io.dbfs.raft.reply.Replies;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,13 +43,13 @@ public final class LocksService extends LocksGrpc.LocksImplBase {
     private static final int LISTED_MAX = 1_000;
 
     private final ContentsGroup group;
-    private final ContentsReplies replies;
+    private final Replies replies;
     private final LockLeases leases;
     private final LockPolls polls = new LockPolls();
     private final LockInquiries inquiries = new LockInquiries();
     private final int leaseMillis;
 
-    public LocksService(ContentsGroup group, ContentsReplies replies, Duration lease, LongSupplier nanoClock) {
+    public LocksService(ContentsGroup group, Replies replies, Duration lease, LongSupplier nanoClock) {
         this.group = group;
         this.replies = replies;
         this.leases = new LockLeases(lease, nanoClock);
@@ -116,7 +116,7 @@ public final class LocksService extends LocksGrpc.LocksImplBase {
         replies.send(
                 "lock " + request.getRequestCase(),
                 checked(() -> execute(request)),
-                refusal -> LockReply.newBuilder().setRefusal(refusal).build(),
+                LockReply.getDefaultInstance(),
                 observer);
     }
 
@@ -188,7 +188,7 @@ public final class LocksService extends LocksGrpc.LocksImplBase {
         replies.send(
                 "testLock",
                 group.readForClient(view -> test(view, request)).thenCompose(now -> again(now, request)),
-                refusal -> TestLockReply.newBuilder().setRefusal(refusal).build(),
+                TestLockReply.getDefaultInstance(),
                 observer);
     }
 
@@ -208,7 +208,7 @@ public final class LocksService extends LocksGrpc.LocksImplBase {
                 group.readForClient(view -> ListLocksReply.newBuilder()
                         .addAllLocks(view.listLocks(LISTED_MAX))
                         .build()),
-                refusal -> ListLocksReply.newBuilder().setRefusal(refusal).build(),
+                ListLocksReply.getDefaultInstance(),
                 observer);
     }
 
@@ -234,11 +234,7 @@ public final class LocksService extends LocksGrpc.LocksImplBase {
 
     @Override
     public void keepLocks(KeepLocksRequest request, StreamObserver<KeepLocksReply> observer) {
-        replies.send(
-                "keepLocks",
-                checked(() -> keep(request)),
-                refusal -> KeepLocksReply.newBuilder().setRefusal(refusal).build(),
-                observer);
+        replies.send("keepLocks", checked(() -> keep(request)), KeepLocksReply.getDefaultInstance(), observer);
     }
 
     private CompletableFuture<KeepLocksReply> keep(KeepLocksRequest request) {

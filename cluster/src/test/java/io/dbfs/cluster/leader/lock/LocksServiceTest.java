@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.contents.ContentsMachine;
+import io.dbfs.cluster.leader.group.ApiLocator;
 import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.ContentsReplies;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
@@ -50,7 +50,10 @@ final class LocksServiceTest {
     private final AtomicReference<Runnable> afterNext = new AtomicReference<>(() -> {});
 
     private final LocksService service = new LocksService(
-            new ContentsGroup(interrupted()), new ContentsReplies(Optional::empty), Duration.ofSeconds(30), () -> 0);
+            new ContentsGroup(interrupted()),
+            ((ApiLocator) Optional::empty).replies(),
+            Duration.ofSeconds(30),
+            () -> 0);
 
     private long sequence;
 

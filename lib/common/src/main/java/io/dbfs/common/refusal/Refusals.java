@@ -1,8 +1,11 @@
 package io.dbfs.common.refusal;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.proto.Refusal;
+import io.dbfs.proto.Refused;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -34,6 +37,21 @@ public final class Refusals {
         } catch (Throwable e) {
             throw new IllegalStateException("a getter threw a checked exception", e);
         }
+    }
+
+    /** Returns a reply of the prototype's type that has only this refusal, which is field 1 of every reply. */
+    @SuppressWarnings("unchecked") // The parser of a message returns messages of its type.
+    public static <R extends MessageLite> R reply(R prototype, Refusal refusal) {
+        try {
+            return (R) prototype.getParserForType().parseFrom(encoded(refusal));
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException(prototype.getClass().getName() + " has no refusal", e);
+        }
+    }
+
+    /** Returns the encoding of any reply that has only this refusal. */
+    public static byte[] encoded(Refusal refusal) {
+        return Refused.newBuilder().setRefusal(refusal).build().toByteArray();
     }
 
     /** A failure that the program receives. */

@@ -13,15 +13,14 @@ import io.dbfs.proto.OpenStateReply;
 import io.dbfs.proto.OpenStateRequest;
 import io.dbfs.proto.ReadStateReply;
 import io.dbfs.proto.ReadStateRequest;
-import io.dbfs.proto.Refusal;
 import io.dbfs.proto.StateOrigin;
+import io.dbfs.raft.reply.Replies;
 import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,42 +32,35 @@ public final class BackupService extends BackupGrpc.BackupImplBase implements Au
     static final long IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
     private final ReplicatedGroup group;
-    private final Function<Throwable, Refusal> refusals;
+    private final Replies replies;
     private final ReleasePause pause;
     private final LongSupplier nanoTime;
     private final Map<Long, StateCopy> copies = new HashMap<>();
     private long lastId;
 
     /**
-     * @param refusals maps a failure of the group to a refusal
      * @param pause begins before a view is opened, and ends with its first read
      * @param nanoTime monotonic clock; the ids of views begin with it, so that they differ from those of an earlier process
      */
-    public BackupService(
-            ReplicatedGroup group, Function<Throwable, Refusal> refusals, ReleasePause pause, LongSupplier nanoTime) {
+    public BackupService(ReplicatedGroup group, Replies replies, ReleasePause pause, LongSupplier nanoTime) {
         this.group = group;
-        this.refusals = refusals;
+        this.replies = replies;
         this.pause = pause;
         this.nanoTime = nanoTime;
         this.lastId = nanoTime.getAsLong();
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // The stage handles every outcome.
     public void openState(OpenStateRequest request, StreamObserver<OpenStateReply> client) {
         pause.begin();
-        group.readBarrier().thenApply(passed -> open()).whenComplete((reply, failure) -> {
-            if (failure != null) {
-                pause.end();
-            }
-            client.onNext(
-                    failure == null
-                            ? reply
-                            : OpenStateReply.newBuilder()
-                                    .setRefusal(refusals.apply(failure))
-                                    .build());
-            client.onCompleted();
-        });
+        CompletableFuture<OpenStateReply> opened = group.readBarrier()
+                .thenApply(passed -> open())
+                .whenComplete((reply, failure) -> {
+                    if (failure != null) {
+                        pause.end();
+                    }
+                });
+        replies.send("backup", opened, OpenStateReply.getDefaultInstance(), client);
     }
 
     private synchronized OpenStateReply open() {
@@ -100,42 +92,30 @@ public final class BackupService extends BackupGrpc.BackupImplBase implements Au
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // The stage handles every outcome.
     public void readState(ReadStateRequest request, StreamObserver<ReadStateReply> client) {
+        replies.send("backup", read(request), ReadStateReply.getDefaultInstance(), client);
+    }
+
+    private CompletableFuture<ReadStateReply> read(ReadStateRequest request) {
         if (request.getClose()) {
             close(request.getView());
-            reply(client, ReadStateReply.getDefaultInstance(), null);
-            return;
+            return CompletableFuture.completedFuture(ReadStateReply.getDefaultInstance());
         }
         StateCopy copy = copy(request.getView());
         if (copy == null) {
-            reply(client, null, notOpen());
-            return;
+            return CompletableFuture.failedFuture(notOpen());
         }
         // Another leader would not have paused. After the first read that does not matter.
         CompletableFuture<Void> confirmed = copy.isUnread()
                 ? group.readBarrier().thenRun(() -> requireTerm(copy.term()))
                 : CompletableFuture.completedFuture(null);
-        confirmed
-                .thenApply(passed -> copy.read(request.getAfter(), nanoTime.getAsLong()))
-                .whenComplete((records, failure) -> reply(client, records, failure));
+        return confirmed.thenApply(passed -> copy.read(request.getAfter(), nanoTime.getAsLong()));
     }
 
     private void requireTerm(long term) {
         if (requireLeader().term() != term) {
             throw notOpen();
         }
-    }
-
-    private void reply(
-            StreamObserver<ReadStateReply> client, @Nullable ReadStateReply reply, @Nullable Throwable failure) {
-        client.onNext(
-                failure == null && reply != null
-                        ? reply
-                        : ReadStateReply.newBuilder()
-                                .setRefusal(refusals.apply(failure == null ? notOpen() : failure))
-                                .build());
-        client.onCompleted();
     }
 
     static FsException notOpen() {

@@ -16,7 +16,7 @@ import io.dbfs.proto.FollowReply;
 import io.dbfs.proto.FollowRequest;
 import io.dbfs.proto.PinReply;
 import io.dbfs.proto.PinRequest;
-import io.dbfs.proto.Refusal;
+import io.dbfs.raft.reply.Replies;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -28,8 +28,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +54,7 @@ public final class ChangeLogService extends ChangeLogGrpc.ChangeLogImplBase impl
     private static final int PINS_MAX = 100;
 
     private final ReplicatedGroup group;
-    private final Function<Throwable, Refusal> refusals;
+    private final Replies replies;
     private final Set<Follower> followers = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService reader =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("change-log"));
@@ -68,12 +66,9 @@ public final class ChangeLogService extends ChangeLogGrpc.ChangeLogImplBase impl
 
     private volatile boolean closed;
 
-    /**
-     * @param refusals maps a failure of the group to a refusal
-     */
-    public ChangeLogService(ReplicatedGroup group, Function<Throwable, Refusal> refusals) {
+    public ChangeLogService(ReplicatedGroup group, Replies replies) {
         this.group = group;
-        this.refusals = refusals;
+        this.replies = replies;
     }
 
     @Override
@@ -152,24 +147,15 @@ public final class ChangeLogService extends ChangeLogGrpc.ChangeLogImplBase impl
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // The stage handles every outcome.
     public void pin(PinRequest request, StreamObserver<PinReply> client) {
-        try {
-            check(request);
-            group.changeLog(ChangeLogCommand.newBuilder().setPin(request).build())
-                    .whenComplete((done, failure) -> reply(client, failure));
-        } catch (FsException e) {
-            reply(client, e);
-        }
-    }
-
-    private void reply(StreamObserver<PinReply> client, @Nullable Throwable failure) {
-        PinReply.Builder reply = PinReply.newBuilder();
-        if (failure != null) {
-            reply.setRefusal(refusals.apply(failure));
-        }
-        client.onNext(reply.build());
-        client.onCompleted();
+        replies.send(
+                "pin",
+                CompletableFuture.runAsync(() -> check(request), Runnable::run)
+                        .thenCompose(valid -> group.changeLog(
+                                ChangeLogCommand.newBuilder().setPin(request).build()))
+                        .thenApply(done -> PinReply.getDefaultInstance()),
+                PinReply.getDefaultInstance(),
+                client);
     }
 
     private void check(PinRequest request) {
@@ -197,19 +183,14 @@ public final class ChangeLogService extends ChangeLogGrpc.ChangeLogImplBase impl
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // The stage handles every outcome.
     public void describeLog(DescribeLogRequest request, StreamObserver<DescribeLogReply> client) {
         CompletableFuture<Void> ready =
                 request.hasSince() ? group.readBarrier() : CompletableFuture.completedFuture(null);
-        ready.thenApply(passed -> describe(request)).whenComplete((reply, failure) -> {
-            client.onNext(
-                    failure == null
-                            ? reply
-                            : DescribeLogReply.newBuilder()
-                                    .setRefusal(refusals.apply(failure))
-                                    .build());
-            client.onCompleted();
-        });
+        replies.send(
+                "describe the change log",
+                ready.thenApply(passed -> describe(request)),
+                DescribeLogReply.getDefaultInstance(),
+                client);
     }
 
     private DescribeLogReply describe(DescribeLogRequest request) {

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
-import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.Proposal;
 import io.dbfs.machine.StateMachine;
 import io.dbfs.machine.memory.BytesMachine;
@@ -18,12 +16,11 @@ import io.dbfs.proto.ReadStateReply;
 import io.dbfs.proto.ReadStateRequest;
 import io.dbfs.proto.Refusal;
 import io.dbfs.proto.StateRecord;
+import io.dbfs.raft.reply.Replies;
 import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +38,8 @@ final class BackupServiceTest implements ReleasePause {
             () -> Instant.ofEpochSecond(1));
     private long nanos;
     private int pauses;
-    private final BackupService service = new BackupService(group, BackupServiceTest::refusal, this, () -> nanos);
+    private final BackupService service =
+            new BackupService(group, new Replies(leader -> "", (operation, cause) -> operation), this, () -> nanos);
 
     @Override
     public void begin() {
@@ -51,11 +49,6 @@ final class BackupServiceTest implements ReleasePause {
     @Override
     public void end() {
         pauses--;
-    }
-
-    private static Refusal refusal(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return Refusals.of((FsException) Objects.requireNonNull(cause));
     }
 
     @AfterEach
