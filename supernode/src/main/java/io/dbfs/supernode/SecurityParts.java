@@ -1,26 +1,7 @@
 package io.dbfs.supernode;
 
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.proto.AddSupernodeReply;
-import io.dbfs.proto.AddSupernodeRequest;
-import io.dbfs.proto.BackupGrpc;
-import io.dbfs.proto.BeginProfileReply;
-import io.dbfs.proto.ChangeMirrorReply;
-import io.dbfs.proto.ExpectMountReply;
-import io.dbfs.proto.FinalizeUpgradeReply;
-import io.dbfs.proto.HealthChecksGrpc;
-import io.dbfs.proto.MuteFindingsReply;
-import io.dbfs.proto.NamespaceChecksGrpc;
-import io.dbfs.proto.OpenStateReply;
-import io.dbfs.proto.PromoteSupernodeReply;
-import io.dbfs.proto.RegistryGrpc;
-import io.dbfs.proto.RemoveSupernodeReply;
-import io.dbfs.proto.RemoveSupernodeRequest;
-import io.dbfs.proto.SessionsGrpc;
-import io.dbfs.proto.SetPolicyReply;
-import io.dbfs.proto.StrayReply;
 import io.dbfs.rpc.audit.AuditLog;
-import io.dbfs.rpc.audit.AuditedCalls;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.authority.AuthorityKeys;
 import io.dbfs.supernode.authority.AuthorityUpkeep;
@@ -48,7 +29,6 @@ import java.util.function.Supplier;
 /** The certificate authority's part of a supernode process. Thread-safe. */
 final class SecurityParts {
 
-    private final AuditLog audit;
     private final AuthorityUpkeep upkeep;
     private final Optional<ProvisionalCertificate> provisional;
     private final List<BindableService> services;
@@ -68,7 +48,7 @@ final class SecurityParts {
         Optional<AuthorityFiles> files = directory.map(AuthorityFiles::new);
         AuthorityKeys keys = new AuthorityKeys(files);
         SystemAuthority authority = new SystemAuthority(namespace, keys, clock);
-        this.audit = audit;
+
         SharedSecrets secrets = new SharedSecrets(keys, clock);
         upkeep = new AuthorityUpkeep(namespace, authority, files, secrets);
         provisional = directory.map(own -> new ProvisionalCertificate(namespace, keys, own, security, clock));
@@ -83,68 +63,6 @@ final class SecurityParts {
     /** The audit log beside the authority's files; without them nothing is written. */
     static AuditLog auditLog(Optional<Path> directory, InstantSource clock) {
         return new AuditLog(directory.map(path -> path.resolve(AuditLog.FILE)), AuditLog.DEFAULT_BYTES_MAX, clock);
-    }
-
-    /** Notes what others of the process's services do and refuse. */
-    AuditedCalls administration() {
-        return new AuditedCalls(audit)
-                .with(
-                        RegistryGrpc.getFinalizeUpgradeMethod(),
-                        "finalize upgrade",
-                        request -> "",
-                        FinalizeUpgradeReply::getRefusal)
-                .with(
-                        RegistryGrpc.getAddSupernodeMethod(),
-                        "add supernode",
-                        AddSupernodeRequest::getAddress,
-                        AddSupernodeReply::getRefusal)
-                .with(
-                        RegistryGrpc.getRemoveSupernodeMethod(),
-                        "remove supernode",
-                        RemoveSupernodeRequest::getAddress,
-                        RemoveSupernodeReply::getRefusal)
-                .with(
-                        HealthChecksGrpc.getMuteFindingsMethod(),
-                        "mute findings",
-                        request -> (request.getCode() + " " + request.getSubject()).strip(),
-                        MuteFindingsReply::getRefusal)
-                .with(
-                        SessionsGrpc.getExpectMountMethod(),
-                        "change persistent mounts",
-                        request -> (request.getExpected() ? "add " : "remove ") + request.getHost() + ":"
-                                + request.getMountPoint(),
-                        ExpectMountReply::getRefusal)
-                .with(
-                        RegistryGrpc.getPromoteSupernodeMethod(),
-                        "promote supernode",
-                        request -> "",
-                        PromoteSupernodeReply::getRefusal)
-                .with(
-                        HealthChecksGrpc.getBeginProfileMethod(),
-                        "profile mount",
-                        request -> "session " + Long.toUnsignedString(request.getSession()),
-                        BeginProfileReply::getRefusal)
-                .with(BackupGrpc.getOpenStateMethod(), "back up names", request -> "", OpenStateReply::getRefusal)
-                .with(
-                        NamespaceChecksGrpc.getDropStrayMethod(),
-                        "drop stray contents",
-                        request -> request.getInodesCount() + " files",
-                        StrayReply::getRefusal)
-                .with(
-                        RegistryGrpc.getChangeMirrorMethod(),
-                        "change mirror",
-                        request ->
-                                (request.getChange() + " " + request.getCluster() + " " + request.getMirror()).strip(),
-                        ChangeMirrorReply::getRefusal)
-                .with(
-                        RegistryGrpc.getSetPolicyMethod(),
-                        "set policy",
-                        request -> (request.getMirrored() ? "mirror" : "no mirror") + " for "
-                                + request.getDirectoriesCount() + " directories from inode "
-                                + request.getDirectoriesList().stream()
-                                        .findFirst()
-                                        .orElse(0L),
-                        SetPolicyReply::getRefusal);
     }
 
     List<ServerServiceDefinition> services() {

@@ -46,7 +46,6 @@ import io.dbfs.supernode.session.SessionKeeper;
 import io.dbfs.supernode.session.SessionLeases;
 import io.dbfs.supernode.upgrade.NameIndexer;
 import io.dbfs.supernode.upgrade.UpgradeFinalizer;
-import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.time.InstantSource;
@@ -220,8 +219,7 @@ final class Supernode implements AutoCloseable {
         return departure.removed();
     }
 
-    /** @param audit sees the calls of administrators */
-    List<ServerServiceDefinition> services(ServerInterceptor audit) {
+    List<ServerServiceDefinition> services() {
         return List.of(
                 new ExportedNames(
                                 namespace, new NamesService(namespace, registry, orphans, subscribers, disk::exhausted))
@@ -229,10 +227,8 @@ final class Supernode implements AutoCloseable {
                 ServerInterceptors.intercept(watching, new ExportedStreams(namespace)),
                 directoryLeases.bindService(),
                 changeLog.bindService(),
-                ServerInterceptors.intercept(
-                        new SessionsService(namespace, leases, keeper, orphans, owners, profiles), audit),
-                ServerInterceptors.intercept(
-                        new RegistryService(
+                new SessionsService(namespace, leases, keeper, orphans, owners, profiles).bindService(),
+                new RegistryService(
                                 namespace,
                                 registry,
                                 system,
@@ -242,14 +238,12 @@ final class Supernode implements AutoCloseable {
                                 leaderContact::lostMillis,
                                 upgrade,
                                 mirrors,
-                                new ClusterAdmission(namespace, systemId, rollbacks)),
-                        audit),
-                ServerInterceptors.intercept(
-                        new HealthChecksService(
-                                namespace, system, activity, history, profiles, health, InstantSource.system()),
-                        audit),
-                ServerInterceptors.intercept(backup, audit),
-                ServerInterceptors.intercept(new NamespaceChecksService(namespace, orphans, releases), audit));
+                                new ClusterAdmission(namespace, systemId, rollbacks))
+                        .bindService(),
+                new HealthChecksService(namespace, system, activity, history, profiles, health, InstantSource.system())
+                        .bindService(),
+                backup.bindService(),
+                new NamespaceChecksService(namespace, orphans, releases).bindService());
     }
 
     /** Registers the metrics of the system, as its supernode knows them. */

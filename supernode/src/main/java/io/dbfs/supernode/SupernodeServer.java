@@ -365,11 +365,12 @@ public final class SupernodeServer implements AutoCloseable {
         IndexKeeper index =
                 resources.add(new IndexKeeper(group, supernode::addresses, channels, searchIndex, TimeSource.SYSTEM));
         SearchService search = resources.add(new SearchService(group, index, channels));
-        AuditedCalls audit = certification.administration();
+        AuditedCalls audit = new AuditedCalls(auditLog);
         List<ServerServiceDefinition> services = new ArrayList<>();
         supernode
-                .services(audit)
-                .forEach(service -> services.add(ServerInterceptors.intercept(service, certification.capabilities())));
+                .services()
+                .forEach(service -> services.add(
+                        ServerInterceptors.intercept(audit.record(service, "names"), certification.capabilities())));
         services.add(search.bindService());
         services.addAll(certification.services());
         RpcServer server = resources.add(RpcServer.start(apiBind, services, List.of(), wire, audit, Runnable::run));

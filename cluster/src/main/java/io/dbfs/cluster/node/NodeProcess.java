@@ -217,7 +217,7 @@ final class NodeProcess implements AutoCloseable {
         leader.ifPresent(present -> services.addAll(present.services()));
         services.addAll(parts.guests().services());
         List<ServerServiceDefinition> guarded = services.stream()
-                .map(service -> ServerInterceptors.intercept(service, guard, parts.audit()))
+                .map(service -> parts.audit().record(ServerInterceptors.intercept(service, guard), "contents"))
                 .toList();
         try {
             return RpcServer.start(

@@ -4,7 +4,6 @@ import io.dbfs.cluster.chunk.store.ChunkFormat;
 import io.dbfs.cluster.chunk.store.ChunkStoreOptions;
 import io.dbfs.cluster.chunk.store.FileChunkStore;
 import io.dbfs.cluster.contents.ContentsMachine;
-import io.dbfs.cluster.leader.AuditedMembers;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.scrub.ScrubProgress;
 import io.dbfs.cluster.supernode.SupernodeFile;
@@ -26,6 +25,7 @@ import io.dbfs.raft.rocksdb.RocksKvStore;
 import io.dbfs.raft.rocksdb.RocksOptions;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.rpc.audit.AuditedCalls;
 import io.dbfs.rpc.host.DiskSpace;
 import io.dbfs.rpc.host.OshiHostStatistics;
 import io.dbfs.rpc.wire.WireServer;
@@ -140,7 +140,7 @@ public final class NodeServer implements AutoCloseable {
                     Optional.empty(),
                     supernodes,
                     BackgroundParts.of(config.background(), ScrubProgress.load(directory.path())),
-                    AuditedMembers.of(audit),
+                    new AuditedCalls(audit),
                     guests,
                     failed::complete));
         } catch (IOException | RuntimeException failure) {

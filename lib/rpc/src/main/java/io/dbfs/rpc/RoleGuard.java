@@ -1,12 +1,12 @@
 package io.dbfs.rpc;
 
 import io.dbfs.common.Errno;
+import io.dbfs.common.security.CallPolicy;
 import io.dbfs.common.security.CallerAttributes;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.LocalUser;
 import io.dbfs.common.security.PeerIdentity;
-import io.dbfs.common.security.RoleTable;
 import io.dbfs.common.security.TransportSecurity;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -16,8 +16,13 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,10 +43,16 @@ final class RoleGuard implements ServerInterceptor {
 
     private final TransportSecurity security;
     private final RefusedCalls refused;
+    /** By full method name. */
+    private final Map<String, CallPolicy> policies = new HashMap<>();
+
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     /** @param security the server's, with TLS */
-    RoleGuard(TransportSecurity security, RefusedCalls refused) {
+    RoleGuard(List<ServerServiceDefinition> services, TransportSecurity security, RefusedCalls refused) {
+        services.stream()
+                .flatMap(service -> service.getServiceDescriptor().getMethods().stream())
+                .forEach(method -> policies.put(method.getFullMethodName(), CallPolicy.of(method)));
         this.security = security;
         this.refused = refused;
     }
@@ -50,6 +61,7 @@ final class RoleGuard implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         String method = call.getMethodDescriptor().getFullMethodName();
+        CallPolicy policy = Objects.requireNonNull(policies.get(method), method);
         Attributes attributes = call.getAttributes();
         SSLSession session = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         // The wire protocol has checked the certificate.
@@ -60,16 +72,16 @@ final class RoleGuard implements ServerInterceptor {
                         .flatMap(Certificates::identity);
         LocalUser local = CallerAttributes.localUser(attributes);
         if (local != null) {
-            return interceptLocal(local, call, headers, next);
+            return interceptLocal(local, policy, call, headers, next);
         }
         boolean isPlain = session == null && attributes.get(CallerAttributes.IDENTITY) == null;
         boolean allowed = isPlain
-                ? security.allowsPlain() && RoleTable.allowsPlain(method)
-                : caller.map(known -> RoleTable.allows(known, method)).orElse(false);
-        boolean mayShowToken = !isPlain && caller.isEmpty() && RoleTable.allowsTokens(method);
-        if (allowed || mayShowToken || RoleTable.allowsAnybody(method)) {
+                ? security.allowsPlain() && policy.allowsPlain()
+                : caller.map(known -> policy.allows(known)).orElse(false);
+        boolean mayShowToken = !isPlain && caller.isEmpty() && policy.allowsTokens();
+        if (allowed || mayShowToken || policy.allowsAnybody()) {
             // Few services ask, and a context costs something with every call.
-            boolean matters = caller.filter(known -> known.isLimited() || RoleTable.needsCaller(method))
+            boolean matters = caller.filter(known -> known.isLimited() || policy.needsCaller())
                     .isPresent();
             ServerCallHandler<Q, A> handler = RecheckedStream.isStream(call)
                     ? RecheckedStream.handler(next, () -> lostRights(session, isPlain, caller.isPresent()))
@@ -83,18 +95,18 @@ final class RoleGuard implements ServerInterceptor {
     }
 
     private <Q, A> ServerCall.Listener<Q> interceptLocal(
-            LocalUser user, ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+            LocalUser user, CallPolicy policy, ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         String method = call.getMethodDescriptor().getFullMethodName();
-        if (!RoleTable.allows(user, method) && !RoleTable.allowsAnybody(method)) {
+        if (!policy.allows(user) && !policy.allowsAnybody()) {
             return refuse(
                     call,
                     Optional.empty(),
                     user + " may not call " + method + " (expected: root, or the user who runs dbfs up)");
         }
         // The file services use the local user instead of an identity.
-        boolean needsIdentity = user.isPrivileged() && RoleTable.needsCaller(method) && !RoleTable.allowsTokens(method);
+        boolean needsIdentity = user.isPrivileged() && policy.needsCaller() && !policy.allowsTokens();
         return needsIdentity
-                ? Contexts.interceptCall(context(user.identityFor(method), call.getAttributes()), call, headers, next)
+                ? Contexts.interceptCall(context(user.identityFor(policy), call.getAttributes()), call, headers, next)
                 : next.startCall(call, headers);
     }
 

@@ -147,7 +147,7 @@ public final class RpcServer implements AutoCloseable {
         List<ServerInterceptor> interceptors = new ArrayList<>();
         interceptors.add(new SystemHeader(wire.security().system()));
         if (wire.security().protectsServer()) {
-            interceptors.add(new RoleGuard(wire.security(), refused));
+            interceptors.add(new RoleGuard(services, wire.security(), refused));
         }
         // The last one is called first.
         interceptors.add(new ServedCalls(wire.calls(), wire.requests()));

@@ -1,26 +1,27 @@
 package io.dbfs.supernode.gateway;
 
-import com.google.protobuf.MessageLite;
+import com.google.protobuf.Message;
 import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.security.CallPolicy;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.proto.Refusal;
 import io.dbfs.raft.reply.Replies;
 import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.rpc.audit.AuditLog.Source;
+import io.dbfs.rpc.audit.AuditTemplate;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.replica.Namespace;
+import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
+import java.io.ByteArrayInputStream;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Answers requests if the system has an authority, and notes them in the audit log. What another process has to be asked for is noted
- * there. Thread-safe.
+ * there. Unlike {@code AuditedCalls}, it records repeated calls too. Thread-safe.
  */
 record AuditedReplies(Namespace namespace, SystemAuthority authority, AuditLog audit) {
-
-    /** What is done to whom, for the audit log. */
-    record Action(String name, String subject) {}
 
     /** Begins what a request asks for. */
     @FunctionalInterface
@@ -29,22 +30,31 @@ record AuditedReplies(Namespace namespace, SystemAuthority authority, AuditLog a
         CompletableFuture<R> begin(@Nullable PeerIdentity caller);
     }
 
-    /** Answers a request with the result of {@code work} or, if that fails, with the refusal. */
-    <R extends MessageLite> void answer(StreamObserver<R> client, Action action, Work<R> work, R prototype) {
+    /** Answers a request with the result of {@code work} or with its refusal. */
+    <Q extends Message, R> void answer(
+            MethodDescriptor<Q, R> method, Q request, StreamObserver<R> client, Work<R> work) {
+        String subject = AuditTemplate.fill(CallPolicy.of(method).declaration().getAuditSubject(), request);
+        answer(method, request, subject, client, work);
+    }
+
+    /** The same with a subject that is not a field of the request. */
+    <Q extends Message, R> void answer(
+            MethodDescriptor<Q, R> method, Q request, String subject, StreamObserver<R> client, Work<R> work) {
+        String action = AuditTemplate.fill(CallPolicy.of(method).declaration().getAudit(), request);
         Source source = Source.current();
         CompletableFuture<R> reply = authority
                 .authorities()
                 .thenCompose(present -> work.begin(source.by()))
                 .thenApply(done -> {
-                    audit.add(source, action.name, action.subject, AuditLog.DONE);
+                    audit.add(source, action, subject, AuditLog.DONE);
                     return done;
                 });
         Replies.send(reply, client, failure -> {
-            Refusal refusal = namespace.replies().refusal(action.name, failure);
+            Refusal refusal = namespace.replies().refusal(action, failure);
             if (!refusal.getNotLeader()) {
-                audit.add(source, action.name, action.subject, refusal.getMessage());
+                audit.add(source, action, subject, refusal.getMessage());
             }
-            return Refusals.reply(prototype, refusal);
+            return method.parseResponse(new ByteArrayInputStream(Refusals.encoded(refusal)));
         });
     }
 }

@@ -168,7 +168,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
                 ListXattrsReply.getDefaultInstance());
     }
 
-    // What follows is the same for everybody, or not for callers that are limited (RoleTable).
+    // What follows is the same for everybody, or not for callers that are limited (see limited_mounts in names.proto).
 
     @Override
     public void statFilesystem(StatFilesystemRequest request, StreamObserver<StatFilesystemReply> client) {

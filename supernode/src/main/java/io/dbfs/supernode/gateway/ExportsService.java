@@ -10,7 +10,6 @@ import io.dbfs.proto.RemoveExportRequest;
 import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.export.ExportRequests;
-import io.dbfs.supernode.gateway.AuditedReplies.Action;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;
 
@@ -29,10 +28,10 @@ public final class ExportsService extends ExportsGrpc.ExportsImplBase {
     @Override
     public void createExport(CreateExportRequest request, StreamObserver<CreateExportReply> client) {
         replies.answer(
+                ExportsGrpc.getCreateExportMethod(),
+                request,
                 client,
-                new Action("create export", request.getName()),
-                caller -> exports.create(caller, request).thenApply(done -> CreateExportReply.getDefaultInstance()),
-                CreateExportReply.getDefaultInstance());
+                caller -> exports.create(caller, request).thenApply(done -> CreateExportReply.getDefaultInstance()));
     }
 
     @Override
@@ -52,10 +51,10 @@ public final class ExportsService extends ExportsGrpc.ExportsImplBase {
     @Override
     public void removeExport(RemoveExportRequest request, StreamObserver<RemoveExportReply> client) {
         replies.answer(
+                ExportsGrpc.getRemoveExportMethod(),
+                request,
                 client,
-                new Action("remove export", request.getName()),
                 caller -> exports.remove(caller, request.getName())
-                        .thenApply(done -> RemoveExportReply.getDefaultInstance()),
-                RemoveExportReply.getDefaultInstance());
+                        .thenApply(done -> RemoveExportReply.getDefaultInstance()));
     }
 }

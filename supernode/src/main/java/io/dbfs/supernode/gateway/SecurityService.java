@@ -39,7 +39,6 @@ import io.dbfs.supernode.authority.SharedSecrets;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.SystemAuthority.Issued;
 import io.dbfs.supernode.authority.TokenRequests;
-import io.dbfs.supernode.gateway.AuditedReplies.Action;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
@@ -79,10 +78,10 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
     @Override
     public void join(JoinSystemRequest request, StreamObserver<JoinSystemReply> client) {
         replies.answer(
+                SecurityGrpc.getJoinMethod(),
+                request,
                 client,
-                new Action("join", request.getRole() + "/" + request.getName()),
-                caller -> certificates.join(request).thenApply(this::joined),
-                JoinSystemReply.getDefaultInstance());
+                caller -> certificates.join(request).thenApply(this::joined));
     }
 
     private JoinSystemReply joined(Issued issued) {
@@ -97,34 +96,38 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
     @Override
     public void renew(RenewRequest request, StreamObserver<RenewReply> client) {
         replies.answer(
+                SecurityGrpc.getRenewMethod(),
+                request,
                 client,
-                new Action("renew", ""),
                 caller -> certificates
                         .renew(require(caller), request.getPublicKey())
                         .thenApply(issued -> RenewReply.newBuilder()
                                 .addAllChain(issued.chain())
                                 .setTrust(issued.trust())
-                                .build()),
-                RenewReply.getDefaultInstance());
+                                .build()));
     }
 
     @Override
     public void recertify(RecertifyRequest request, StreamObserver<RecertifyReply> client) {
-        RecertifyReply refused = RecertifyReply.getDefaultInstance();
+
         Recertification.Claim claim;
         try {
             claim = Recertification.Claim.of(request);
         } catch (FsException invalid) {
             replies.answer(
-                    client, new Action("recertify", ""), caller -> CompletableFuture.failedFuture(invalid), refused);
+                    SecurityGrpc.getRecertifyMethod(),
+                    request,
+                    client,
+                    caller -> CompletableFuture.failedFuture(invalid));
             return;
         }
         PeerIdentity member = claim.identity();
         replies.answer(
+                SecurityGrpc.getRecertifyMethod(),
+                request,
+                member.role().text() + "/" + member.name(),
                 client,
-                new Action("recertify", member.role().text() + "/" + member.name()),
-                caller -> recertification.recertify(claim),
-                refused);
+                caller -> recertification.recertify(claim));
     }
 
     private static PeerIdentity require(@Nullable PeerIdentity caller) {
@@ -137,12 +140,12 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
     @Override
     public void leave(LeaveSystemRequest request, StreamObserver<LeaveSystemReply> client) {
         replies.answer(
+                SecurityGrpc.getLeaveMethod(),
+                request,
                 client,
-                new Action("leave", ""),
                 caller -> certificates
                         .revoke(require(caller).role().text(), require(caller).name())
-                        .thenApply(revoked -> LeaveSystemReply.getDefaultInstance()),
-                LeaveSystemReply.getDefaultInstance());
+                        .thenApply(revoked -> LeaveSystemReply.getDefaultInstance()));
     }
 
     /** Not in the audit log: every process asks regularly. */
@@ -164,11 +167,7 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
 
     @Override
     public void createToken(CreateTokenRequest request, StreamObserver<CreateTokenReply> client) {
-        replies.answer(
-                client,
-                new Action("create token", String.join("+", request.getRolesList()) + "/" + request.getName()),
-                caller -> tokens.create(request, caller),
-                CreateTokenReply.getDefaultInstance());
+        replies.answer(SecurityGrpc.getCreateTokenMethod(), request, client, caller -> tokens.create(request, caller));
     }
 
     @Override
@@ -188,10 +187,10 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
     @Override
     public void revokeToken(RevokeTokenRequest request, StreamObserver<RevokeTokenReply> client) {
         replies.answer(
+                SecurityGrpc.getRevokeTokenMethod(),
+                request,
                 client,
-                new Action("revoke token", request.getId()),
-                caller -> tokens.revoke(request.getId()).thenApply(done -> RevokeTokenReply.getDefaultInstance()),
-                RevokeTokenReply.getDefaultInstance());
+                caller -> tokens.revoke(request.getId()).thenApply(done -> RevokeTokenReply.getDefaultInstance()));
     }
 
     @Override
@@ -207,44 +206,42 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
 
     @Override
     public void revokeCertificate(RevokeCertificateRequest request, StreamObserver<RevokeCertificateReply> client) {
-        String subject = request.getSerial() == 0
-                ? request.getRole() + "/" + request.getName()
-                : Long.toUnsignedString(request.getSerial());
+
         replies.answer(
+                SecurityGrpc.getRevokeCertificateMethod(),
+                request,
                 client,
-                new Action("revoke certificate", subject),
                 caller -> certificates
                         .revoke(request)
                         .thenApply(serials -> RevokeCertificateReply.newBuilder()
                                 .addAllSerials(serials)
-                                .build()),
-                RevokeCertificateReply.getDefaultInstance());
+                                .build()));
     }
 
     @Override
     public void rotateAuthority(RotateAuthorityRequest request, StreamObserver<RotateAuthorityReply> client) {
         replies.answer(
+                SecurityGrpc.getRotateAuthorityMethod(),
+                request,
                 client,
-                new Action("rotate authority", ""),
                 caller -> authority
                         .read(secrets::successor)
                         .thenCompose(authority::apply)
                         .thenCompose(renewed -> authority.rotate())
                         .thenApply(trust -> RotateAuthorityReply.newBuilder()
                                 .setTrust(trust)
-                                .build()),
-                RotateAuthorityReply.getDefaultInstance());
+                                .build()));
     }
 
     @Override
     public void allowPlain(AllowPlainRequest request, StreamObserver<AllowPlainReply> client) {
         replies.answer(
+                SecurityGrpc.getAllowPlainMethod(),
+                request,
                 client,
-                new Action(request.getAllowed() ? "allow plain connections" : "require encryption", ""),
                 caller -> authority
                         .allowPlain(request.getAllowed())
                         .thenApply(trust ->
-                                AllowPlainReply.newBuilder().setTrust(trust).build()),
-                AllowPlainReply.getDefaultInstance());
+                                AllowPlainReply.newBuilder().setTrust(trust).build()));
     }
 }

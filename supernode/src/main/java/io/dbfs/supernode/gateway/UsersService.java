@@ -14,7 +14,6 @@ import io.dbfs.proto.UsersGrpc;
 import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.UserRequests;
-import io.dbfs.supernode.gateway.AuditedReplies.Action;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;
 
@@ -33,19 +32,19 @@ public final class UsersService extends UsersGrpc.UsersImplBase {
     @Override
     public void addUser(AddUserRequest request, StreamObserver<AddUserReply> client) {
         replies.answer(
+                UsersGrpc.getAddUserMethod(),
+                request,
                 client,
-                new Action("add user", request.getUser().getName()),
-                caller -> users.add(request).thenApply(added -> AddUserReply.getDefaultInstance()),
-                AddUserReply.getDefaultInstance());
+                caller -> users.add(request).thenApply(added -> AddUserReply.getDefaultInstance()));
     }
 
     @Override
     public void removeUser(RemoveUserRequest request, StreamObserver<RemoveUserReply> client) {
         replies.answer(
+                UsersGrpc.getRemoveUserMethod(),
+                request,
                 client,
-                new Action("remove user", request.getName()),
-                caller -> users.remove(request.getName()).thenApply(removed -> RemoveUserReply.getDefaultInstance()),
-                RemoveUserReply.getDefaultInstance());
+                caller -> users.remove(request.getName()).thenApply(removed -> RemoveUserReply.getDefaultInstance()));
     }
 
     /** Not in the audit log: every gateway asks all the time. */
@@ -56,20 +55,16 @@ public final class UsersService extends UsersGrpc.UsersImplBase {
 
     @Override
     public void createUserToken(CreateUserTokenRequest request, StreamObserver<CreateUserTokenReply> client) {
-        replies.answer(
-                client,
-                new Action("create user token", request.getName()),
-                caller -> users.createToken(request),
-                CreateUserTokenReply.getDefaultInstance());
+        replies.answer(UsersGrpc.getCreateUserTokenMethod(), request, client, caller -> users.createToken(request));
     }
 
     @Override
     public void revokeUserToken(RevokeUserTokenRequest request, StreamObserver<RevokeUserTokenReply> client) {
         replies.answer(
+                UsersGrpc.getRevokeUserTokenMethod(),
+                request,
                 client,
-                new Action("revoke user token", request.getName() + " " + request.getId()),
                 caller -> users.revokeToken(request.getName(), request.getId())
-                        .thenApply(revoked -> RevokeUserTokenReply.getDefaultInstance()),
-                RevokeUserTokenReply.getDefaultInstance());
+                        .thenApply(revoked -> RevokeUserTokenReply.getDefaultInstance()));
     }
 }

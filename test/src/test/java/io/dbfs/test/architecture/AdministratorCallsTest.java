@@ -8,28 +8,29 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import io.dbfs.common.security.CallPolicy;
 import io.dbfs.common.security.Role;
-import io.dbfs.common.security.RoleTable;
 import io.grpc.MethodDescriptor;
 import java.util.List;
 
-/** Commands run with an administrator's certificate, so the table of roles has to allow what they call. */
+/** Commands run with an administrator's certificate, so the option {@code call} has to allow what they call. */
 @AnalyzeClasses(packages = "io.dbfs.cli", importOptions = ImportOption.DoNotIncludeTests.class)
 final class AdministratorCallsTest {
     @ArchTest
     static void administratorsMayCallWhatCommandsCall(JavaClasses commands) {
-        List<String> called = commands.stream()
+        List<MethodDescriptor<?, ?>> called = commands.stream()
                 .flatMap(type -> type.getMethodCallsFromSelf().stream())
                 .filter(AdministratorCallsTest::describesMethod)
-                .map(AdministratorCallsTest::nameOf)
+                .<MethodDescriptor<?, ?>>map(AdministratorCallsTest::methodOf)
                 .distinct()
-                .sorted()
                 .toList();
         assertTrue(called.size() > 20, called::toString);
         assertEquals(
                 List.of(),
                 called.stream()
-                        .filter(method -> !RoleTable.allowsAnybody(method) && !RoleTable.allows(Role.ADMIN, method))
+                        .filter(method -> !CallPolicy.of(method).allowsAnybody()
+                                && !CallPolicy.of(method).allows(Role.ADMIN))
+                        .map(MethodDescriptor::getFullMethodName)
                         .toList());
     }
 
@@ -39,12 +40,12 @@ final class AdministratorCallsTest {
                 && call.getName().matches("get\\w+Method");
     }
 
-    private static String nameOf(JavaMethodCall call) {
+    private static MethodDescriptor<?, ?> methodOf(JavaMethodCall call) {
         try {
             Object method = Class.forName(call.getTargetOwner().getName())
                     .getMethod(call.getName())
                     .invoke(null);
-            return ((MethodDescriptor<?, ?>) method).getFullMethodName();
+            return (MethodDescriptor<?, ?>) method;
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(call.getDescription(), e);
         }

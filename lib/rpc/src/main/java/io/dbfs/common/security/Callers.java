@@ -6,7 +6,7 @@ import io.grpc.Context;
 public final class Callers {
     /**
      * Proven by the client's certificate; absent if it has shown none, as in a system that runs without security. Set for
-     * services that ask ({@link RoleTable#needsCaller}), and for callers that are limited to an export.
+     * services that ask ({@link CallPolicy#needsCaller}), and for callers that are limited to an export.
      */
     public static final Context.Key<PeerIdentity> IDENTITY = Context.key("identity");
 

@@ -8,8 +8,8 @@ package io.dbfs.common.security;
  */
 public record LocalUser(int uid, boolean isPrivileged) {
     /** Returns the identity of a privileged user in a call: an administrator, or a node for the calls that only nodes make. */
-    public PeerIdentity identityFor(String method) {
-        Role role = RoleTable.allows(Role.ADMIN, method) ? Role.ADMIN : Role.NODE;
+    public PeerIdentity identityFor(CallPolicy method) {
+        Role role = method.allows(Role.ADMIN) ? Role.ADMIN : Role.NODE;
         return new PeerIdentity("local", role, "uid-" + Integer.toUnsignedString(uid));
     }
 

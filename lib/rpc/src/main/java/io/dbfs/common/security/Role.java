@@ -29,6 +29,16 @@ public enum Role {
         return this == ADMIN || this == SUPERNODE;
     }
 
+    /** Whether the role may read and write chunks at a server. */
+    public boolean transfersChunks() {
+        return this == MOUNT || this == GATEWAY || this == NODE;
+    }
+
+    /** Whether the role may send Raft messages to a replica with this role. The processes of a group all have the same role. */
+    public boolean replicatesTo(Role replica) {
+        return this == replica && (this == SUPERNODE || this == NODE);
+    }
+
     /** The role of this {@link #text}. */
     public static Optional<Role> of(String text) {
         return Arrays.stream(values()).filter(role -> role.text().equals(text)).findFirst();

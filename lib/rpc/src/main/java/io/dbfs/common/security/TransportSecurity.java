@@ -79,7 +79,7 @@ public final class TransportSecurity {
     public static TransportSecurity on(Supplier<Credentials> credentials) throws SSLException {
         CurrentKeyManager keys = new CurrentKeyManager(credentials);
         SystemTrustManager trust = new SystemTrustManager(credentials);
-        // A client without a certificate can only join: see RoleTable.
+        // A client without a certificate can only join: see CallPolicy.
         SessionContext server = new SessionContext(
                 () -> context(
                         SslContextBuilder.forServer(keys).trustManager(trust).clientAuth(ClientAuth.OPTIONAL)),

@@ -9,7 +9,6 @@ import io.dbfs.common.config.SettingType;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.LocalPeers;
-import io.dbfs.common.security.RoleTable;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.rpc.http.HttpListener;
 import java.io.ByteArrayOutputStream;
@@ -23,7 +22,7 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Serves the metrics of this process to Prometheus, at {@code http://ADDRESS/metrics}, with the TLS of the process if it has
- * certificates. Scraping needs a certificate of the same system then, see {@link RoleTable#allowsMetrics}.
+ * certificates. Scraping needs a certificate of the same system then that is not limited to an export.
  */
 public final class MetricsEndpoint implements Closeable {
     /** The setting of all roles. */
@@ -119,7 +118,7 @@ public final class MetricsEndpoint implements Closeable {
         if (exchange instanceof HttpsExchange encrypted
                 && !TransportSecurity.peer(encrypted.getSSLSession())
                         .flatMap(Certificates::identity)
-                        .filter(RoleTable::allowsMetrics)
+                        .filter(caller -> !caller.isLimited())
                         .isPresent()) {
             return FORBIDDEN;
         }

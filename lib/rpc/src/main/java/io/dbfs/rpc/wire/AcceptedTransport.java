@@ -4,7 +4,6 @@ import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.LocalPeers;
 import io.dbfs.common.security.LocalUser;
 import io.dbfs.common.security.Role;
-import io.dbfs.common.security.RoleTable;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.rpc.wire.transport.PlainTransport;
@@ -137,8 +136,8 @@ final class AcceptedTransport implements WireTransport {
         Role role = peer().flatMap(Certificates::identity).orElseThrow().role();
         return switch (kind) {
             case CALLS -> true;
-            case CHUNKS -> RoleTable.allowsChunks(role);
-            case RAFT -> RoleTable.allowsRaft(role, security.role());
+            case CHUNKS -> role.transfersChunks();
+            case RAFT -> role.replicatesTo(security.role());
         };
     }
 

@@ -1,12 +1,10 @@
-package io.dbfs.client.membership;
+package io.dbfs.test.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.Empty;
-import io.dbfs.cluster.leader.AuditedMembers;
+import io.dbfs.common.security.CallPolicy;
 import io.dbfs.common.security.Role;
-import io.dbfs.common.security.RoleTable;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.proto.GetTrustRequest;
 import io.dbfs.proto.SecurityGrpc;
@@ -16,6 +14,7 @@ import io.dbfs.supernode.SupernodeConfig;
 import io.dbfs.supernode.SupernodeMember;
 import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.supernode.authority.NewSystem;
+import io.dbfs.test.harness.ContractMethods;
 import io.dbfs.testing.Await;
 import io.dbfs.testing.TestPorts;
 import io.grpc.CallOptions;
@@ -33,55 +32,19 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every method that an administrator may call is audited, unless it is listed here as one that only reads. */
+/** Every method that an administrator may call is audited, unless it is declared as read-only. */
 @Timeout(120)
 final class AdministrativeAuditTest {
-    private static final String PACKAGE = "dbfs.v1.";
-    private static final Set<String> READ_ONLY = Set.of(
-            "Backup/ReadState",
-            "Contents/AssessLoss",
-            "Contents/GetExtents",
-            "Contents/ListLost",
-            "Contents/Stat",
-            "ContentsChecks/CheckFiles",
-            "Exports/ListExports",
-            "HealthChecks/GetActivity",
-            "HealthChecks/GetActivityHistory",
-            "HealthChecks/GetFindings",
-            "HealthChecks/GetProfile",
-            "HealthChecks/GetSlowOperations",
-            "Locks/ListLocks",
-            "Members/ListNodes",
-            "Members/ListTasks",
-            "Names/FindNames",
-            "Names/GetInodes",
-            "Names/Lookup",
-            "Names/ReadDirectory",
-            "NamespaceChecks/FindStray",
-            "NamespaceChecks/ListHeld",
-            "NamespaceChecks/ReadTree",
-            "Registry/GetGateways",
-            "Registry/GetRoutes",
-            "Registry/GetStatus",
-            "Scrub/GetScrub",
-            "Security/GetTrust",
-            "Security/ListCertificates",
-            "Security/ListTokens",
-            "Users/ListUsers",
-            "Wire/Describe",
-            "Wire/ListPlainClients",
-            "Wire/ListSlowRequests");
 
     @TempDir
     private Path directory;
 
     @Test
-    void everyAdministrativeCallIsAuditedWithItsCaller() throws IOException {
+    void everyAdministrativeCallIsAuditedWithItsCaller() throws Exception {
         SecurityDirectory host = new SecurityDirectory(directory.resolve("security"));
         NewSystem.found(
                 List.of(new NewSystem.Host(host, "one", List.of(Role.SUPERNODE, Role.ADMIN))), Instant.now(), false);
@@ -98,22 +61,22 @@ final class AdministrativeAuditTest {
                     () -> SecurityGrpc.newBlockingStub(admin)
                             .getTrust(GetTrustRequest.getDefaultInstance())
                             .hasTrust());
+            // Nodes pass all of their services through AuditedCalls, so the declaration suffices for their methods.
             for (String method : administrativeMethods()) {
                 long before = linesOfAdministrator(log);
                 if (callWithEmptyRequest(admin, method)) {
                     Await.until(method + " is audited", () -> linesOfAdministrator(log) > before);
-                } else {
-                    assertTrue(AuditedMembers.of(AuditLog.NONE).audits(method), method + " is audited by nodes");
-                    assertTrue(RoleTable.needsCaller(method), method + " is audited with its caller");
                 }
             }
         }
     }
 
     /** Leaving revokes the caller's certificate, so it comes last. */
-    private static List<String> administrativeMethods() {
-        return RoleTable.methodsOf(Role.ADMIN).stream()
-                .filter(method -> !READ_ONLY.contains(method.substring(PACKAGE.length())))
+    private static List<String> administrativeMethods() throws Exception {
+        return ContractMethods.all().stream()
+                .filter(method -> CallPolicy.of(method).allows(Role.ADMIN)
+                        && !CallPolicy.of(method).declaration().getReadOnly())
+                .map(MethodDescriptor::getFullMethodName)
                 .sorted(Comparator.comparing((String method) -> method.endsWith("Security/Leave"))
                         .thenComparing(method -> method))
                 .toList();
