@@ -89,6 +89,11 @@
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-services</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cluster</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-fuse-mount</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency>
         <groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version>
@@ -175,6 +180,26 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- The test jar of a module has its in-memory fakes, for the tests of other modules. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+            <configuration>
+              <!-- With maven.test.skip, Maven still resolves test dependencies, so it needs the jar even if it is empty. -->
+              <skip>false</skip>
+              <includes>
+                <include>**/Memory*.class</include>
+                <include>io/dbfs/machine/memory/*.class</include>
+                <include>**/FixedHostStatistics.class</include>
+                <include>**/RpcCounter*.class</include>
+              </includes>
+              <excludes><exclude>**/*Test.class</exclude><exclude>**/*Test$*.class</exclude></excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.2</version>
         <executions>

@@ -11,8 +11,8 @@ cd tree
 build() { mvn -o -q -B -f build.xml -Dmaven.test.skip=true -Djacoco.skip=true -Dspotless.check.skip=true "$@"; }
 sed '/<module>/ { /proto\|testing\|common/! d }' pom.xml >build.xml
 build package
-unzip -tq lib/common/target/dbfs-common-*.jar
+unzip -tq lib/common/target/dbfs-common-*[0-9].jar
 build clean
 [[ ! -e lib/common/target && ! -e proto/target ]]
 build package
-unzip -tq lib/common/target/dbfs-common-*.jar
+unzip -tq lib/common/target/dbfs-common-*[0-9].jar

@@ -2,6 +2,7 @@ package io.dbfs.cli;
 
 import io.dbfs.proto.SessionsGrpc;
 import io.dbfs.rpc.Channels;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import io.grpc.Channel;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ final class CommandSupernode implements BeforeEachCallback, AfterEachCallback {
 
     @Override
     public void beforeEach(ExtensionContext context) throws Exception {
-        server = SupernodeServer.startInMemory("127.0.0.1:0");
+        server = MemorySupernode.start("127.0.0.1:0");
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.dbfs.services.Gateway;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.client.FileLocation;
 import io.dbfs.services.client.FilesClient;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.testing.Seeds;
 import io.grpc.Status;
@@ -65,7 +66,7 @@ final class CoreutilsComparisonTest {
 
     @BeforeAll
     static void start() throws IOException {
-        SupernodeServer names = SupernodeServer.startInMemory("127.0.0.1:0");
+        SupernodeServer names = MemorySupernode.start("127.0.0.1:0");
         SYSTEM.add(0, names);
         SYSTEM.add(0, MemoryCluster.start("local", 3, List.of(names.address())));
         Gateway started = Gateway.start(GatewayConfig.of("127.0.0.1:0", List.of(names.address()), "localhost"));

@@ -16,6 +16,7 @@ import io.dbfs.files.UpdateRequest;
 import io.dbfs.services.Gateway;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.client.FilesClient;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -53,7 +54,7 @@ final class FilesCommandsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        SupernodeServer names = SupernodeServer.startInMemory("127.0.0.1:0");
+        SupernodeServer names = MemorySupernode.start("127.0.0.1:0");
         SYSTEM.add(0, names);
         supernode = names.address();
         SYSTEM.add(0, MemoryCluster.start("local", 3, List.of(supernode)));

@@ -19,6 +19,7 @@ import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.ContentsOutcome;
 import io.dbfs.proto.SetContentsOperation;
 import io.dbfs.rpc.Channels;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,7 +46,7 @@ final class SystemChecksTest {
 
     @BeforeAll
     static void start() throws IOException {
-        SupernodeServer names = SupernodeServer.startInMemory("127.0.0.1:0");
+        SupernodeServer names = MemorySupernode.start("127.0.0.1:0");
         SYSTEM.add(0, names);
         supernode = names.address();
         MemoryCluster nodes = MemoryCluster.start("local", 3, List.of(supernode));

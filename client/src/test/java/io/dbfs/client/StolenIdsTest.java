@@ -68,6 +68,7 @@ import io.dbfs.rpc.capability.CapabilityKey;
 import io.dbfs.rpc.capability.CapabilityKeys;
 import io.dbfs.rpc.capability.CapabilitySubject;
 import io.dbfs.rpc.capability.SignedCapability;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.testing.Await;
 import java.io.IOException;
@@ -115,7 +116,7 @@ final class StolenIdsTest {
     @BeforeAll
     static void start() throws IOException {
         TestCertificates certificates = new TestCertificates(directory);
-        supernode = SupernodeServer.startInMemory(
+        supernode = MemorySupernode.start(
                 "127.0.0.1:0",
                 certificates.of(TestCertificates.identity(Role.SUPERNODE, "one")),
                 Optional.of(directory));

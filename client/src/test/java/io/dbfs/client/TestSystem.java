@@ -31,6 +31,7 @@ import io.dbfs.proto.SecurityGrpc.SecurityBlockingStub;
 import io.dbfs.proto.StatRequest;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.RpcCounter;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.testing.Await;
 import io.grpc.Channel;
@@ -89,7 +90,7 @@ public final class TestSystem implements AutoCloseable {
     private TestSystem(Duration lockLease, @Nullable TestCertificates certificates, Optional<Path> authority)
             throws IOException {
         this.certificates = certificates;
-        supernode = SupernodeServer.startInMemory(
+        supernode = MemorySupernode.start(
                 "127.0.0.1:0", security(TestCertificates.identity(Role.SUPERNODE, "one")), authority);
         settings = LeaderSettings.of(2, 2, CHUNK_SIZE_BYTES).withLockLease(lockLease);
         cluster = startCluster("local");

@@ -17,6 +17,7 @@ import io.dbfs.services.file.Upload;
 import io.dbfs.services.file.Uploads;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ final class DownloadCacheTest {
     @SuppressWarnings("try") // The cluster serves until the end.
     void aFileIsReadFromNodesOnce() throws IOException {
         RpcCounter counter = new RpcCounter();
-        try (SupernodeServer supernode = SupernodeServer.startInMemory("127.0.0.1:0");
+        try (SupernodeServer supernode = MemorySupernode.start("127.0.0.1:0");
                 MemoryCluster cluster = MemoryCluster.start("local", 3, List.of(supernode.address()));
                 DbfsFileSystem fileSystem = DbfsFileSystem.connect(
                         MountConfig.of(List.of(supernode.address()), "test", "elsewhere", "test"),
@@ -66,7 +67,7 @@ final class DownloadCacheTest {
     void manyDownloadsAtOnceShareTheCache() throws IOException {
         int cacheBytes = 4 * BYTES;
         DownloadCache cache = new DownloadCache(cacheBytes);
-        try (SupernodeServer supernode = SupernodeServer.startInMemory("127.0.0.1:0");
+        try (SupernodeServer supernode = MemorySupernode.start("127.0.0.1:0");
                 MemoryCluster cluster = MemoryCluster.start("local", 3, List.of(supernode.address()));
                 DbfsFileSystem fileSystem = DbfsFileSystem.connect(
                         MountConfig.of(List.of(supernode.address()), "test", "elsewhere", "test"),

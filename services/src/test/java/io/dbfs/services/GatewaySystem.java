@@ -23,6 +23,7 @@ import io.dbfs.files.UploadHeader;
 import io.dbfs.files.UploadMessage;
 import io.dbfs.rpc.RefusedCalls;
 import io.dbfs.services.file.Digests;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -62,7 +63,7 @@ abstract class GatewaySystem {
 
     @BeforeEach
     void start() throws IOException {
-        SupernodeServer server = SupernodeServer.startInMemory("127.0.0.1:0");
+        SupernodeServer server = MemorySupernode.start("127.0.0.1:0");
         closed.add(0, server);
         supernode = server.address();
         closed.add(0, MemoryCluster.start("local", 3, List.of(supernode)));

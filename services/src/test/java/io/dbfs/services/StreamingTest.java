@@ -19,6 +19,7 @@ import io.dbfs.services.file.Upload;
 import io.dbfs.services.file.Uploads;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -53,7 +54,7 @@ final class StreamingTest {
 
     @BeforeEach
     void start() throws IOException {
-        supernode = SupernodeServer.startInMemory("127.0.0.1:0");
+        supernode = MemorySupernode.start("127.0.0.1:0");
         cluster = MemoryCluster.start("local", NODES, List.of(supernode.address()));
     }
 

@@ -7,8 +7,6 @@ import io.dbfs.common.TimeSource;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.machine.ReplicatedGroup;
-import io.dbfs.machine.memory.LocalGroup;
-import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.names.NamesMachine;
 import io.dbfs.raft.GroupNames;
 import io.dbfs.raft.StateScrub;
@@ -47,12 +45,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.lucene.store.ByteBuffersDirectory;
 import org.apache.lucene.store.FSDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,9 +68,9 @@ public final class SupernodeServer implements AutoCloseable {
     private final CompletableFuture<String> failed;
     private final Resources resources;
 
-    private record Serving(int port, Supplier<List<String>> members) {}
+    record Serving(int port, Supplier<List<String>> members) {}
 
-    private SupernodeServer(String address, Serving serving, CompletableFuture<String> failed, Resources resources) {
+    SupernodeServer(String address, Serving serving, CompletableFuture<String> failed, Resources resources) {
         this.address = address;
         this.members = serving.members();
         this.failed = failed;
@@ -278,52 +274,8 @@ public final class SupernodeServer implements AutoCloseable {
         };
     }
 
-    /**
-     * Starts a single supernode process without persistent state, for tests and trials.
-     *
-     * @param apiBind host:port; port 0 picks a free one
-     * @throws IOException if the address cannot be bound
-     */
-    public static SupernodeServer startInMemory(String apiBind) throws IOException {
-        return startInMemory(apiBind, TransportSecurity.off(), Optional.empty());
-    }
-
-    /** As {@link #startInMemory(String)}, with the security of {@link #start(SupernodeConfig, TransportSecurity, Optional)}. */
-    public static SupernodeServer startInMemory(String apiBind, TransportSecurity security, Optional<Path> authority)
-            throws IOException {
-        Resources resources = new Resources();
-        try {
-            ReplicatedGroup group =
-                    resources.add(new LocalGroup(new NamesMachine(), new MemoryKvStore(), InstantSource.system()));
-            WireServer wire = resources.add(
-                    WireServer.start(HostPort.parse(apiBind).withPort(0).resolve(), List.of(), security));
-            AtomicReference<SupernodeMember> self = new AtomicReference<>();
-            CompletableFuture<String> failed = new CompletableFuture<>();
-            Serving serving = serve(
-                    group,
-                    self::get,
-                    () -> List.of(self.get()),
-                    false,
-                    new DiskReserve(0, () -> Long.MAX_VALUE),
-                    Optional.empty(),
-                    apiBind,
-                    wire,
-                    new Patience(SupernodeConfig.DEFAULT_SESSION_LEASE, Optional.empty()),
-                    Caller.ROOT,
-                    ByteBuffersDirectory::new,
-                    authority,
-                    failed::complete,
-                    resources);
-            String address = new HostPort(HostPort.parse(apiBind).host(), serving.port()).toString();
-            self.set(new SupernodeMember(address, group.leadership().leaderRaftAddress()));
-            return new SupernodeServer(address, serving, failed, resources);
-        } catch (IOException | RuntimeException failure) {
-            resources.close();
-            throw failure;
-        }
-    }
-
-    private static Serving serve(
+    /** Serves a group's namespace. Tests pass a group that is kept in memory. */
+    static Serving serve(
             ReplicatedGroup group,
             Supplier<SupernodeMember> self,
             Supplier<List<SupernodeMember>> members,

@@ -72,7 +72,7 @@ class JoiningTest {
     @BeforeEach
     void start() throws IOException {
         new AuthorityFiles(directory).found(authority, List.of());
-        server = SupernodeServer.startInMemory("127.0.0.1:0", TransportSecurity.off(), Optional.of(directory));
+        server = MemorySupernode.start("127.0.0.1:0", TransportSecurity.off(), Optional.of(directory));
     }
 
     @AfterEach
@@ -159,7 +159,7 @@ class JoiningTest {
 
     @Test
     void withoutAnAuthorityEachCallIsRefusedInOneClearLine() throws IOException {
-        try (SupernodeServer plain = SupernodeServer.startInMemory("127.0.0.1:0")) {
+        try (SupernodeServer plain = MemorySupernode.start("127.0.0.1:0")) {
             SecurityBlockingStub calls = SecurityGrpc.newBlockingStub(channels.control(plain.address()))
                     .withDeadlineAfter(30, TimeUnit.SECONDS);
             List<Refusal> refusals = List.of(

@@ -23,7 +23,7 @@ class SupernodeServerTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = SupernodeServer.startInMemory("127.0.0.1:0");
+        server = MemorySupernode.start("127.0.0.1:0");
         client = new SupernodeClient(List.of(server.address()));
     }
 

@@ -21,6 +21,7 @@ import io.dbfs.console.PageQuery;
 import io.dbfs.services.Gateway;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.client.ClientAccess;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,7 +45,7 @@ final class FilesAccountTest {
 
     @BeforeAll
     static void start() throws IOException {
-        supernode = SupernodeServer.startInMemory("127.0.0.1:0");
+        supernode = MemorySupernode.start("127.0.0.1:0");
         List<String> supernodes = List.of(supernode.address());
         cluster = MemoryCluster.start("local", 3, supernodes);
         gateway = Gateway.start(GatewayConfig.of("127.0.0.1:0", supernodes, "localhost"));

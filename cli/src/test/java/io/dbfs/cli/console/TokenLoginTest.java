@@ -27,6 +27,7 @@ import io.dbfs.proto.CreateTokenRequest;
 import io.dbfs.proto.ListCertificatesRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,8 +58,7 @@ final class TokenLoginTest {
     @BeforeEach
     void start() throws IOException {
         authority = new TestCertification(directory);
-        supernode =
-                SupernodeServer.startInMemory("127.0.0.1:0", certified(Role.SUPERNODE, "one"), Optional.of(directory));
+        supernode = MemorySupernode.start("127.0.0.1:0", certified(Role.SUPERNODE, "one"), Optional.of(directory));
         root = new SystemAccess(List.of(supernode.address()), PATIENCE, certified(Role.ADMIN, "root"));
         login = new TokenLogin(
                 List.of(supernode.address()), certified(Role.SUPERNODE, "one"), directory.resolve(AuditLog.FILE));

@@ -14,6 +14,7 @@ import io.dbfs.proto.GetTrustRequest;
 import io.dbfs.proto.RevokeCertificateRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.rpc.Channels;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.supernode.authority.NewSystem;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class LocalCertificatesTest {
     @BeforeEach
     void start() throws IOException {
         directory = new SecurityDirectory(scratch.resolve("security"));
-        supernode = SupernodeServer.startInMemory(
+        supernode = MemorySupernode.start(
                 "127.0.0.1:0",
                 TransportSecurity.local(this::currentTls, peers),
                 Optional.of(directory.of(Role.SUPERNODE)));

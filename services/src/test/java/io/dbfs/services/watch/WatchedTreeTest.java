@@ -18,6 +18,7 @@ import io.dbfs.proto.FollowRequest;
 import io.dbfs.rpc.Channels;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;
 import java.util.List;
@@ -35,7 +36,7 @@ final class WatchedTreeTest {
     @SuppressWarnings("try") // The cluster only has to run.
     void aChangeInARemovedDirectoryIsAGapIfItsPermissionsOrItsHistoryAreMissing() throws IOException {
         Channels channels = new Channels(TransportSecurity.off());
-        try (SupernodeServer server = SupernodeServer.startInMemory("127.0.0.1:0");
+        try (SupernodeServer server = MemorySupernode.start("127.0.0.1:0");
                 MemoryCluster cluster = MemoryCluster.start("local", 3, List.of(server.address()));
                 DbfsFileSystem mount =
                         DbfsFileSystem.connect(MountConfig.of(List.of(server.address()), "test", "localhost", "test"));

@@ -3,6 +3,7 @@ package io.dbfs.test.history;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +19,7 @@ final class MemorySystem implements AutoCloseable {
     private int histories;
 
     MemorySystem() throws IOException {
-        supernode = SupernodeServer.startInMemory("127.0.0.1:0");
+        supernode = MemorySupernode.start("127.0.0.1:0");
         try {
             cluster = MemoryCluster.start(
                     "main",

@@ -21,6 +21,7 @@ import io.dbfs.services.Gateway;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.client.ClientAccess;
 import io.dbfs.services.client.FilesClient;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.test.harness.TestSecurity;
 import io.grpc.Channel;
@@ -53,7 +54,7 @@ final class ProbedSystem implements AutoCloseable {
 
     ProbedSystem(Path directory) throws IOException {
         SecurityDirectory security = TestSecurity.create(directory, Instant.now());
-        supernode = SupernodeServer.startInMemory(
+        supernode = MemorySupernode.start(
                 "127.0.0.1:0", security.open(Role.SUPERNODE), Optional.of(security.of(Role.SUPERNODE)));
         closer.register(supernode::close);
         List<String> supernodes = List.of(supernode.address());

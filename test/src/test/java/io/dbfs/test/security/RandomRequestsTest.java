@@ -25,6 +25,7 @@ import io.dbfs.proto.UsersGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.services.Gateway;
 import io.dbfs.services.GatewayConfig;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.testing.Seeds;
 import io.grpc.CallOptions;
@@ -80,7 +81,7 @@ final class RandomRequestsTest {
     @Test
     void everyRequestIsAnsweredWithoutAnInternalError() throws IOException {
         System.out.println("seed " + seed);
-        SupernodeServer supernode = add(SupernodeServer.startInMemory("127.0.0.1:0"));
+        SupernodeServer supernode = add(MemorySupernode.start("127.0.0.1:0"));
         String node = add(MemoryCluster.start("local", 1, List.of(supernode.address())))
                 .leaderAddress();
         Gateway gateway =

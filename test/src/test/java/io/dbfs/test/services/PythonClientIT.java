@@ -8,6 +8,7 @@ import io.dbfs.files.UpdateRequest;
 import io.dbfs.services.Gateway;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.client.FilesClient;
+import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -44,7 +45,7 @@ final class PythonClientIT {
     @Test
     @Timeout(300)
     void thePythonClientPassesItsTests() throws Exception {
-        SupernodeServer supernode = SupernodeServer.startInMemory("127.0.0.1:0");
+        SupernodeServer supernode = MemorySupernode.start("127.0.0.1:0");
         system.add(0, supernode);
         system.add(0, MemoryCluster.start("local", 3, List.of(supernode.address())));
         Gateway first = startGateway(supernode);

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/** An in-memory fake of {@link FileChunkStore}, for tests and for nodes without a disk. */
+/** An in-memory fake of {@link FileChunkStore}. */
 public final class MemoryChunkStore implements ChunkStore {
     /** Few, so that tests see more than one part. */
     private static final int FOLLOWING_MAX = 16;

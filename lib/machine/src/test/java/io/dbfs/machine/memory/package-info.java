@@ -1,4 +1,4 @@
-/** In-memory fakes of a store and of a group, for tests and for a group of one that needs no disk. */
+/** In-memory fakes of a store and of a group. */
 @NullMarked
 package io.dbfs.machine.memory;
 
