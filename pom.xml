@@ -63,6 +63,8 @@
     <!-- Counting coverage costs every test processor time: mvn verify -Djacoco.skip=false. -->
     <jacoco.skip>true</jacoco.skip>
     <argLine/>
+    <!-- False in the modules whose fakes other modules use. -->
+    <testJar.skip>true</testJar.skip>
     <!-- Where each module is built, relative to it. -->
     <output>target</output>
     <!-- Direct memory: a test has the buffers of several hosts, and those of the test before until they are collected. -->
@@ -187,8 +189,8 @@
           <execution>
             <goals><goal>test-jar</goal></goals>
             <configuration>
-              <!-- With maven.test.skip, Maven still resolves test dependencies, so it needs the jar even if it is empty. -->
-              <skip>false</skip>
+              <!-- Not maven.test.skip: Maven resolves test dependencies even then, so it needs the jar although it is empty. -->
+              <skip>${testJar.skip}</skip>
               <includes>
                 <include>**/Memory*.class</include>
                 <include>io/dbfs/machine/memory/*.class</include>

@@ -7,6 +7,7 @@
   <artifactId>dbfs-cluster</artifactId>
   <name>DBFS cluster</name>
   <description>Contents, chunk store, chain replication.</description>
+  <properties><testJar.skip>false</testJar.skip></properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-raft</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId></dependency>

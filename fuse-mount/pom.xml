@@ -7,6 +7,7 @@
   <artifactId>dbfs-fuse-mount</artifactId>
   <name>DBFS fuse-mount</name>
   <description>The FileSystem port and its adapters to the kernel.</description>
+  <properties><testJar.skip>false</testJar.skip></properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId></dependency>
     <dependency><groupId>com.github.serceman</groupId><artifactId>jnr-fuse</artifactId></dependency>

@@ -7,6 +7,7 @@
   <artifactId>dbfs-supernode</artifactId>
   <name>DBFS supernode</name>
   <description>The server of names: cluster registry, sessions, release of contents.</description>
+  <properties><testJar.skip>false</testJar.skip></properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-names</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-raft</artifactId></dependency>

@@ -7,6 +7,7 @@
   <artifactId>dbfs-machine</artifactId>
   <name>DBFS machine</name>
   <description>What a replicated state machine is made of: ports, log entries, remembered outcomes, in-memory fakes.</description>
+  <properties><testJar.skip>false</testJar.skip></properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>

@@ -7,6 +7,7 @@
   <artifactId>dbfs-rpc</artifactId>
   <name>DBFS rpc</name>
   <description>gRPC, the framed protocol, TLS, capabilities, audit, and the metrics and host statistics of a process.</description>
+  <properties><testJar.skip>false</testJar.skip></properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
