@@ -114,7 +114,7 @@ public record MountOptions(
         return withFlags(all);
     }
 
-    /** Returns these options for a mount point that contains files, which libfuse refuses by default. */
+    /** Returns these options for a mount point that contains files, which libfuse 2 refuses by default. */
     public MountOptions overFiles() {
         List<String> all = new ArrayList<>(flags);
         all.add("nonempty");

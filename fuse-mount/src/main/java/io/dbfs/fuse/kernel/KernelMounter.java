@@ -27,21 +27,17 @@ import io.dbfs.fuse.kernel.protocol.Dispatcher;
 import io.dbfs.fuse.kernel.protocol.Negotiation;
 import io.dbfs.fuse.kernel.protocol.NodeIds;
 import io.dbfs.fuse.kernel.protocol.Requests;
-import io.dbfs.fuse.libfuse.Arguments;
 import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.fuse.libfuse.LibC;
-import io.dbfs.fuse.libfuse.LibFuse;
+import io.dbfs.fuse.libfuse.LibFuse3;
 import io.dbfs.fuse.libfuse.PrintedErrors;
 import io.dbfs.fuse.libfuse.SessionMount;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import jnr.ffi.Pointer;
-import jnr.ffi.Runtime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,9 +56,7 @@ public final class KernelMounter {
      * @throws MountException with libfuse's message if it refuses, or if the kernel is too old
      */
     public static Mount mount(FileSystem fileSystem, Path directory, MountOptions options, CallTimes operations) {
-        LibFuse libfuse = LibFuse.instance();
-        Pointer channel = connect(libfuse, directory, options, fileSystem.checksPermissions());
-        int descriptor = libfuse.chanFd(channel);
+        int descriptor = connect(directory, options, fileSystem.checksPermissions());
         Device device = new Device(descriptor);
         TakenRequests taken = new TakenRequests(new ProcThreadStates(), descriptor, System::nanoTime);
         NodeIds nodes = new NodeIds(fileSystem.root());
@@ -79,8 +73,7 @@ public final class KernelMounter {
         Workers workers = new Workers(
                 device, taken, dispatcher(fileSystem, cache, options, beginning, requests), nodes, MAX_THREADS);
         Mount mount = new SessionMount(
-                directory,
-                new KernelSession(libfuse, channel, workers, cache, requests, KilledDaemons.mark(directory)));
+                directory, new KernelSession(descriptor, workers, cache, requests, KilledDaemons.mark(directory)));
         workers.start();
         try {
             Negotiation agreed = beginning.negotiated().get(INIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -99,16 +92,15 @@ public final class KernelMounter {
         }
     }
 
-    private static Pointer connect(LibFuse libfuse, Path directory, MountOptions options, boolean checksPermissions) {
+    private static int connect(Path directory, MountOptions options, boolean checksPermissions) {
+        LibFuse3.Functions libfuse = LibFuse3.load();
         String words = String.join(",", options.forLibfuse(LibC.isRoot(), checksPermissions));
-        PrintedErrors.Attempt<Pointer> attempt =
-                PrintedErrors.of(() -> Arguments.of(Runtime.getSystemRuntime(), List.of("dbfs", "-o", words))
-                        .lendTo(arguments -> libfuse.mount(directory.toString(), arguments.fuseArgs())));
-        Pointer channel = attempt.result();
-        if (channel == null || channel.address() == 0) {
+        PrintedErrors.Attempt<Integer> attempt =
+                PrintedErrors.of(() -> libfuse.fuse_open_channel(directory.toString(), words));
+        if (attempt.result() < 0) {
             throw MountException.refused(directory, attempt.words(), words);
         }
-        return channel;
+        return attempt.result();
     }
 
     private static Dispatcher dispatcher(

@@ -4,29 +4,21 @@ import io.dbfs.fuse.kernel.device.Workers;
 import io.dbfs.fuse.kernel.protocol.Requests;
 import io.dbfs.fuse.libfuse.KernelConnection;
 import io.dbfs.fuse.libfuse.KilledDaemons;
-import io.dbfs.fuse.libfuse.LibFuse;
+import io.dbfs.fuse.libfuse.LibC;
 import java.time.Duration;
-import jnr.ffi.Pointer;
 
 /** A kernel connection opened by libfuse and served by our threads. */
 final class KernelSession implements KernelConnection {
-    private final LibFuse libfuse;
-    private final Pointer channel;
+    private final int descriptor;
     private final Workers workers;
     private final DeviceKernelCache cache;
     private final Requests requests;
     private final KilledDaemons.Mark mark;
 
     KernelSession(
-            LibFuse libfuse,
-            Pointer channel,
-            Workers workers,
-            DeviceKernelCache cache,
-            Requests requests,
-            KilledDaemons.Mark mark) {
+            int descriptor, Workers workers, DeviceKernelCache cache, Requests requests, KilledDaemons.Mark mark) {
         this.mark = mark;
-        this.libfuse = libfuse;
-        this.channel = channel;
+        this.descriptor = descriptor;
         this.workers = workers;
         this.cache = cache;
         this.requests = requests;
@@ -42,12 +34,11 @@ final class KernelSession implements KernelConnection {
         return workers.awaitDisconnected(timeout);
     }
 
-    /** Closes the descriptor, from which libfuse detects that the mount has ended. */
     @Override
     public void dispose() {
         cache.close();
         requests.close();
-        libfuse.unmount("", channel);
+        LibC.close(descriptor);
         mark.close();
     }
 }

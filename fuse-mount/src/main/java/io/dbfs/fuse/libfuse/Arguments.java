@@ -10,12 +10,10 @@ import jnr.ffi.Runtime;
 
 /** An argument vector for C functions, with the memory that it points to. */
 public final class Arguments {
-    /** {@code struct fuse_args}: int argc, char **argv, int allocated. */
-    private static final int FUSE_ARGS_BYTES = 24;
 
     private final int count;
     private final Pointer vector;
-    private final Pointer fuseArgs;
+
     private final List<Pointer> texts;
 
     private Arguments(Runtime runtime, List<String> words) {
@@ -25,9 +23,6 @@ public final class Arguments {
         for (int i = 0; i < count; i++) {
             vector.putPointer((long) i * runtime.addressSize(), texts.get(i));
         }
-        fuseArgs = Memory.allocateDirect(runtime, FUSE_ARGS_BYTES, true);
-        fuseArgs.putInt(0, count);
-        fuseArgs.putPointer(8, vector);
     }
 
     /** A vector of these arguments. */
@@ -63,10 +58,5 @@ public final class Arguments {
     /** {@code char **argv}, valid within {@link #lendTo}. */
     public Pointer vector() {
         return vector;
-    }
-
-    /** {@code struct fuse_args *}, valid within {@link #lendTo}. */
-    public Pointer fuseArgs() {
-        return fuseArgs;
     }
 }

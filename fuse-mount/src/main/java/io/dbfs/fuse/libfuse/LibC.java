@@ -60,7 +60,7 @@ public final class LibC {
     }
 
     /** close(2). */
-    static void close(int descriptor) {
+    public static void close(int descriptor) {
         FUNCTIONS.close(descriptor);
     }
 

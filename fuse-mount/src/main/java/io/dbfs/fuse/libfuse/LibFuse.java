@@ -5,6 +5,7 @@ import java.util.Locale;
 import jnr.ffi.LibraryLoader;
 import jnr.ffi.Pointer;
 import jnr.ffi.annotations.IgnoreError;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Functions of libfuse 2.9, named without the prefix {@code fuse_} and in camel case. Only symbols whose default version is the
@@ -13,7 +14,7 @@ import jnr.ffi.annotations.IgnoreError;
 public interface LibFuse {
     /** The library, loaded once. */
     static LibFuse instance() {
-        return Holder.INSTANCE;
+        return Holder.get();
     }
 
     /** fuse_setup: mounts and creates a path-API session; null on failure, with a message on stderr. */
@@ -26,10 +27,6 @@ public interface LibFuse {
             Pointer mountPointCell,
             Pointer multithreadedCell,
             Pointer userData);
-
-    /** fuse_mount: mounts; the channel to the kernel, or null on failure, with a message on stderr. */
-    @IgnoreError
-    Pointer mount(String mountPoint, Pointer arguments);
 
     /** fuse_unmount: closes the channel, and unmounts if still mounted. */
     @IgnoreError
@@ -44,9 +41,6 @@ public interface LibFuse {
 
     @IgnoreError
     Pointer sessionNextChan(Pointer session, Pointer previous);
-
-    @IgnoreError
-    int chanFd(Pointer channel);
 
     @IgnoreError
     long chanBufsize(Pointer channel);
@@ -64,9 +58,17 @@ public interface LibFuse {
 
     /** Loads the library on first use. */
     final class Holder {
-        private static final LibFuse INSTANCE = load();
+        private static @Nullable LibFuse loaded;
 
         private Holder() {}
+
+        /** Not a static initializer, which would wrap the message about a missing library in an error. */
+        private static synchronized LibFuse get() {
+            if (loaded == null) {
+                loaded = load();
+            }
+            return loaded;
+        }
 
         private static LibFuse load() {
             try {
@@ -75,7 +77,9 @@ public interface LibFuse {
                         .failImmediately()
                         .load("libfuse.so.2");
             } catch (UnsatisfiedLinkError e) {
-                throw new MountException("libfuse.so.2 cannot be loaded (install the package libfuse2)", e);
+                throw new MountException(
+                        "mount option fuse=jnr: libfuse.so.2 cannot be loaded (install the package libfuse2, or remove the option)",
+                        e);
             }
         }
 

@@ -2,6 +2,7 @@ package io.dbfs.fuse.mount;
 
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.metrics.CallTimes;
+import io.dbfs.fuse.Adapter;
 import io.dbfs.fuse.Mount;
 import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.MountOptions;
@@ -9,6 +10,7 @@ import io.dbfs.fuse.MountTable;
 import io.dbfs.fuse.jnr.JnrMounter;
 import io.dbfs.fuse.kernel.KernelMounter;
 import io.dbfs.fuse.libfuse.LibFuse;
+import io.dbfs.fuse.libfuse.LibFuse3;
 import io.dbfs.fuse.libfuse.Unmounter;
 import java.nio.file.Path;
 import org.slf4j.Logger;
@@ -45,7 +47,7 @@ public final class Mounts {
     public static Mount mountPersistently(
             FileSystem fileSystem, Path mountPoint, MountOptions options, CallTimes operations) {
         // Loaded first, to keep the time between a dead mount and its replacement short.
-        LibFuse unused = LibFuse.instance();
+        Object unused = options.adapter() == Adapter.JNR ? LibFuse.instance() : LibFuse3.load();
         Path directory = MountPoints.locate(mountPoint);
         MountPoints.clearDeadMount(directory);
         boolean empty = MountPoints.isEmptyDirectory(directory);
@@ -58,7 +60,11 @@ public final class Mounts {
                             + " unmount it and move the files away",
                     directory);
         }
-        return mountOn(fileSystem, directory, empty ? options : options.overFiles(), operations);
+        return mountOn(
+                fileSystem,
+                directory,
+                empty || options.adapter() != Adapter.JNR ? options : options.overFiles(),
+                operations);
     }
 
     private static Mount mountOn(FileSystem fileSystem, Path directory, MountOptions options, CallTimes operations) {
