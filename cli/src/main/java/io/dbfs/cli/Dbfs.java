@@ -9,6 +9,7 @@ import io.dbfs.cli.explain.InfoCommand;
 import io.dbfs.cli.explain.WhatIfCommand;
 import io.dbfs.cli.explain.WhyCommand;
 import io.dbfs.cli.export.ExportCommand;
+import io.dbfs.cli.files.ConnectionCommand;
 import io.dbfs.cli.files.FilesCommand;
 import io.dbfs.cli.files.FindCommand;
 import io.dbfs.cli.files.ListCommand;
@@ -118,6 +119,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             UpdateCommand.class,
             TagCommand.class,
             TransfersCommand.class,
+            ConnectionCommand.class,
             FindCommand.class,
             WatchCommand.class,
             UpgradeCommand.class,

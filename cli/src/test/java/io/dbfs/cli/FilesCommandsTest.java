@@ -89,6 +89,16 @@ final class FilesCommandsTest {
     }
 
     @Test
+    void connectionShowsTheGatewaysAndCredentials() {
+        assertEquals(
+                "gateways     " + gateway + "\ncredentials  none (no TLS)",
+                run("connection").strip());
+        assertEquals(
+                "{\"gateways\":[\"" + gateway + "\"],\"token\":false}",
+                run("connection", "--json").strip());
+    }
+
+    @Test
     void aTreeComesBackAsItWasSent() throws IOException {
         Path tree = Files.createDirectory(directory.resolve("tree"));
         SplittableRandom random = new SplittableRandom(1);

@@ -77,7 +77,8 @@ public final class FilePrinter {
         object(new DeletedView(path, names));
     }
 
-    private void object(Record view) {
+    /** Prints a record as JSON; nothing without {@code --json}. */
+    void object(Record view) {
         if (json) {
             out.println(Quoting.json(GSON.toJson(view)));
         }

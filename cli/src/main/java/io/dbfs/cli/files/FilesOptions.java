@@ -83,11 +83,11 @@ final class FilesOptions {
         return token().isPresent() ? Optional.empty() : certificate().explainUnreachable();
     }
 
-    private static HostCertificate certificate() {
+    static HostCertificate certificate() {
         return HostCertificate.select(HostSettings.current().supernodes());
     }
 
-    private Optional<String> token() throws IOException {
+    Optional<String> token() throws IOException {
         Path own = Path.of(System.getProperty("user.home"), ".config/dbfs/token");
         return TokenSource.find(tokenFile, System.getenv(TokenSource.VARIABLE), own);
     }

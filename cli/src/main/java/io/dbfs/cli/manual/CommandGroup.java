@@ -5,7 +5,7 @@ import java.util.List;
 /** The groups in which {@code dbfs --help} and the command reference list the top-level commands. */
 public enum CommandGroup {
     GETTING_STARTED("Getting started", "up down init join leave mount umount doctor version completion help"),
-    FILES("Files", "ls stat find du info put get update rm tag watch transfers warmup"),
+    FILES("Files", "ls stat find du info put get update rm tag watch transfers warmup connection"),
     MONITORING("Monitoring", "status health top slow profile tasks bench support-bundle"),
     STORAGE("Storage", "cluster policy why whatif scrub fsck gc backup"),
     SECURITY("Security", "token cert user export security"),

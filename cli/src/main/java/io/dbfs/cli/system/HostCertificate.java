@@ -12,6 +12,7 @@ import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.daemon.process.CommandFailure;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -116,6 +117,11 @@ public final class HostCertificate {
         } catch (IOException e) {
             throw CommandFailure.failed(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** The directory with the certificate and its key; empty if the user has none. */
+    public Optional<Path> directory() {
+        return role.map(host::of);
     }
 
     /** Returns why the supernode seems unreachable, if certificates are the cause. Blocks for some seconds. */
