@@ -47,7 +47,7 @@ use_java() {
 
 has_libfuse2() { [[ -n $(compgen -G '/lib/*/libfuse.so.2' || compgen -G '/usr/lib/*/libfuse.so.2' || compgen -G '/usr/lib*/libfuse.so.2') ]]; }
 
-# missing_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|rpm|browser|containers|kubernetes|search|clocks|lint]...: prints the names of missing packages, one per line.
+# missing_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: prints the names of missing packages, one per line.
 missing_packages() {
   local need
   for need in "$@"; do
@@ -58,10 +58,10 @@ missing_packages() {
         ;;
       run)
         find_java || echo default-jre-headless
-        has_libfuse2 || echo libfuse2
         command -v fusermount3 >/dev/null || command -v fusermount >/dev/null || echo fuse3
         ;;
       test)
+        has_libfuse2 || echo libfuse2
         command -v git >/dev/null || echo git
         command -v sqlite3 >/dev/null || echo sqlite3
         command -v setfattr >/dev/null || echo attr
@@ -127,7 +127,19 @@ missing_packages() {
       search)
         command -v plocate >/dev/null || echo plocate
         ;;
+      wheel)
+        [[ -d /usr/lib/python3/dist-packages/pip ]] || echo python3-pip
+        [[ -d /usr/lib/python3/dist-packages/setuptools ]] || echo python3-setuptools
+        [[ -d /usr/lib/python3/dist-packages/wheel ]] || echo python3-wheel
+        command -v protoc >/dev/null || echo protobuf-compiler
+        command -v grpc_python_plugin >/dev/null || echo protobuf-compiler-grpc
+        ;;
+      zip)
+        command -v zip >/dev/null || echo zip
+        command -v unzip >/dev/null || echo unzip
+        ;;
       bench)
+        has_libfuse2 || echo libfuse2
         find_java javac || echo default-jdk-headless
         command -v gcc >/dev/null || echo gcc libc6-dev | tr ' ' '\n'
         command -v pkg-config >/dev/null || echo pkg-config
@@ -149,7 +161,7 @@ missing_programs() {
   compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || echo postgresql
 }
 
-# require_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|rpm|browser|containers|kubernetes|search|clocks|lint]...: installs missing packages, or prints what to install.
+# require_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: installs missing packages, or prints what to install.
 # Sets JAVA_HOME, with a compiler if something is to be built.
 require_packages() {
   local missing compiler=''

@@ -7,8 +7,11 @@
         for file in files.list("/reports"):
             print(file.path, file.size)
 
-Needs the Debian packages python3-grpcio, python3-protobuf, protobuf-compiler and protobuf-compiler-grpc, and files.proto beside this file
-or in the repository. gRPC's modules are generated from it on first use, below ~/.cache/dbfs or $DBFS_STUBS.
+New programs should use the package dbfs, which is built on this module.
+
+The wheel and the Debian package include gRPC's generated modules. A copy of this file needs the Debian packages python3-grpcio,
+python3-protobuf, protobuf-compiler and protobuf-compiler-grpc, and files.proto beside it or in the repository. gRPC's modules are then
+generated on first use, below ~/.cache/dbfs or $DBFS_STUBS.
 
 Paths are str or bytes, and begin with "/". Descriptions of files and transfers are the messages FileInfo and Transfer of files.proto. What
 is refused raises DbfsError, whose reason is that of POSIX, such as "ENOENT".
@@ -17,6 +20,7 @@ is refused raises DbfsError, whose reason is that of POSIX, such as "ENOENT".
 import collections
 import hashlib
 import importlib
+import importlib.util
 import io
 import os
 import pathlib
@@ -78,11 +82,12 @@ class Change(collections.namedtuple("Change", "type path old_path inode file_typ
 class Client:
     """Calls the gateway that answered last, and the others when it fails. Threads may share a client."""
 
-    def __init__(self, gateways, user=None, timeout=10, token=None, authority=None):
+    def __init__(self, gateways, user=None, timeout=10, token=None, authority=None, *, credentials=None):
         """`gateways` are "host:port", in order of preference; `timeout` is how many seconds to look for a gateway that answers.
 
         In a system with certificates, `token` is that of a user, by default $DBFS_TOKEN, and `authority` the system's ca.crt, by default
-        $DBFS_AUTHORITY. Without a token nothing is encrypted, and `user` is "uid:gid[,gid...]", by default this process's."""
+        $DBFS_AUTHORITY. Without a token nothing is encrypted, and `user` is "uid:gid[,gid...]", by default this process's.
+        `credentials`, from grpc.ssl_channel_credentials, take the place of `authority` and enable TLS even without a token."""
         if not gateways:
             raise ValueError("gateways: none (expected: at least one host:port)")
         token = token or os.environ.get("DBFS_TOKEN")
@@ -91,7 +96,8 @@ class Client:
         else:
             self._metadata = (("dbfs-user", user or _process_user()),)
         self._timeout = timeout
-        credentials = _credentials(authority or os.environ.get("DBFS_AUTHORITY")) if token else None
+        if token and credentials is None:
+            credentials = _credentials(authority or os.environ.get("DBFS_AUTHORITY"))
         self._channels = [_channel(gateway, credentials) for gateway in gateways]
         self._stubs = [_grpc.FilesStub(channel) for channel in self._channels]
         self._current = 0
@@ -514,6 +520,8 @@ def _load():
     here = pathlib.Path(__file__).resolve().parent
     candidates = [here / "files.proto", here.parent.parent / "proto/src/main/proto/dbfs/files.proto"]
     proto = next((path for path in candidates if path.exists()), None)
+    if proto is None and importlib.util.find_spec("dbfs_stubs"):
+        return importlib.import_module("dbfs_stubs.files_pb2"), importlib.import_module("dbfs_stubs.files_pb2_grpc")
     if proto is None:
         raise ImportError(f"files.proto: not found (expected: {' or '.join(map(str, candidates))})")
     cache = pathlib.Path(os.environ.get("DBFS_STUBS") or pathlib.Path.home() / ".cache/dbfs")

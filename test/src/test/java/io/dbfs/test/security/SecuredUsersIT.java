@@ -199,6 +199,19 @@ final class SecuredUsersIT {
     }
 
     @Test
+    void thePythonPackageVerifiesTheGatewayWithTheTokenAlone() throws IOException {
+        user("add", "pia", "--uid", "1014", "--gid", "1014");
+        Path token = Files.writeString(directory.resolve("token"), user("token", "pia"));
+        Path sdk = Path.of("../sdk/python").toAbsolutePath().normalize();
+        Files.writeString(directory.resolve("program.py"), """
+                import dbfs
+                with dbfs.Client("%s", timeout=60, token=open("%s").read()) as files:
+                    assert files.upload("/pias", b"text").uid == 1014
+                """.formatted(gateway, token));
+        Shell.run(directory, "PYTHONPATH=" + sdk + " DBFS_STUBS=" + directory + " /usr/bin/python3 -B program.py");
+    }
+
+    @Test
     void theAuditLogHasAdministratorsAndRefusedCallsOnce() throws IOException {
         for (int i = 0; i < 3; i++) {
             assertEquals(0, finalizeUpgrade(Role.ADMIN));
