@@ -4,14 +4,16 @@ Version: %{version}
 Release: 1
 Summary: Distributed filesystem that mounts as an ordinary directory
 License: Apache-2.0 AND MIT AND BSD-3-Clause AND LGPL-2.1-only
-BuildArch: noarch
-# Jars contain native code for several processors, none of which is a dependency.
+# The native code in the jars adds no dependencies.
 AutoReqProv: no
-Requires: java-headless >= 1:17
+# On EL9, only the default Java, which is version 11, provides java-headless.
+Requires: (java-headless >= 1:17 or java-17-headless or java-21-headless or java-25-headless)
 Requires: fuse3
-Requires: libfuse.so.2()(64bit)
+Requires: fuse3-libs
 Requires: shadow-utils
 Recommends: bash-completion
+# For the mount option fuse=jnr.
+Suggests: fuse-libs
 
 # The files are ready: jars are not to be packed again, nor anything to be compiled.
 %global __os_install_post %{nil}
@@ -39,9 +41,10 @@ getent passwd dbfs >/dev/null || useradd --system --home-dir /var/lib/dbfs --she
 
 %post
 [ ! -d /run/systemd/system ] || { systemctl daemon-reload && systemctl start dbfs-certificates.timer; }
-# Of the version before. Processes only start more slowly without the new ones.
+# Of the version before.
 rm -f /var/cache/dbfs/*.jsa
-/usr/share/dbfs/scripts/lib/archive-classes >/dev/null 2>&1 || :
+/usr/share/dbfs/scripts/lib/archive-classes ||
+  echo "dbfs: the class archives could not be built; DBFS works, but starts more slowly" >&2
 
 %preun
 # An upgrade stops nothing: administrators restart processes one by one, so that programs go on.

@@ -2,6 +2,7 @@
 # shellcheck shell=bash
 
 . "$root/scripts/lib/package-tree.sh"
+. "$root/scripts/lib/wheel.sh"
 
 # make_deb VERSION FILE: packs the build in $build. For tests of upgrades, that may be of an earlier release, with its units in $units.
 make_deb() (
@@ -9,7 +10,9 @@ make_deb() (
   tree=$(mktemp -d "$root/target/deb.XXXXXX")
   trap 'rm -rf "$tree"' EXIT
   chmod 755 "$tree"
+  select_architecture "${architecture:-}"
   lay_out_package "$tree"
+  [[ -n ${release_scripts:-} ]] || add_python "$tree"
   debian_changelog "$1" | gzip -9n >"$tree/usr/share/doc/dbfs/changelog.gz"
   install -D -m 644 "$root/deploy/debian/lintian-overrides" "$tree/usr/share/lintian/overrides/dbfs"
   add_control "$1" "$tree"
@@ -17,6 +20,16 @@ make_deb() (
   dpkg-deb --root-owner-group -Zgzip -z1 --build "$tree" "$2.new" >/dev/null
   mv "$2.new" "$2"
 )
+
+# add_python TREE: installs the Python client for the system's interpreter, and keeps its wheel for virtual environments.
+add_python() {
+  make_wheel "$1/usr/share/dbfs/python"
+  mkdir -p "$1/usr/lib/python3/dist-packages"
+  unzip -q "$1"/usr/share/dbfs/python/*.whl -d "$1/usr/lib/python3/dist-packages"
+  # Without this list, pip leaves the files to the package manager.
+  rm "$1"/usr/lib/python3/dist-packages/*.dist-info/RECORD
+  chmod -R u=rwX,go=rX "$1/usr/lib/python3" "$1/usr/share/dbfs/python"
+}
 
 # debian_changelog VERSION: CHANGELOG.md from this release on, in Debian's format.
 debian_changelog() {
@@ -46,7 +59,9 @@ add_control() {
   local script size
   mkdir "$2/DEBIAN"
   size=$(du -sk --apparent-size "$2" | cut -f 1)
-  sed "s/@VERSION@/$1/; s/@SIZE@/$size/" "$root/deploy/debian/control" >"$2/DEBIAN/control"
+  sed "s/@VERSION@/$1/; s/@SIZE@/$size/; s/@ARCHITECTURE@/$architecture/" "$root/deploy/debian/control" >"$2/DEBIAN/control"
+  # Earlier releases mount with libfuse 2.
+  [[ -z ${release_scripts:-} ]] || sed -i 's/^Depends: .*/&, libfuse2/' "$2/DEBIAN/control"
   for script in preinst postinst prerm postrm; do
     install -m 755 "$root/deploy/debian/$script" "$2/DEBIAN/"
   done

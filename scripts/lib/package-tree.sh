@@ -1,11 +1,15 @@
 # The files of a package, the same for each package manager. Sourced, not run; needs $root, packages.sh and layout.sh.
 # shellcheck shell=bash
 
+. "$root/scripts/lib/architecture.sh"
+
 # lay_out_package TREE: fills an empty directory with what the build in $build has on an installed system. For tests of upgrades, that may be
 # of an earlier release, with its units in $units and its scripts in $release_scripts.
 lay_out_package() {
   local unit example
+  require_packages zip
   lay_out_program "$1/usr/share/dbfs"
+  remove_foreign_libraries "$1/usr/share/dbfs/lib"
   if [[ -n ${release_scripts:-} ]]; then
     cp "$release_scripts"/{dbfs,mount.dbfs} "$1/usr/share/dbfs/scripts/"
     cp "$release_scripts"/lib/{packages,jvm}.sh "$1/usr/share/dbfs/scripts/lib/"

@@ -31,6 +31,7 @@ require_previous_release() {
 make_previous_deb() (
   home=$root/target/releases/$previous_release
   build=$(readlink -f "$home/target/dbfs/current")
+  architecture=all
   units=$home/systemd
   release_scripts=$home/scripts
   make_deb "$previous_release" "$1"
