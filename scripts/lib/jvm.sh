@@ -73,7 +73,7 @@ is_noexec() {
 size_memory() {
   local output
   output=$(LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" -Xms8m -Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
-    -Xlog:disable -XX:+DisplayVMOutputToStderr -cp "$build/dbfs.jar" io.dbfs.cli.memory.JvmMemory "$@") ||
+    -Xlog:disable -XX:+DisplayVMOutputToStderr -cp "$build/dbfs.jar" io.dbfs.host.memory.JvmMemory "$@") ||
     die "${output:-the memory limits could not be computed; see the error of Java above}"
   mapfile -t -O "${#jvm[@]}" jvm < <(grep '^-' <<<"$output")
 }

@@ -1,10 +1,10 @@
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <!-- The operation that a line belongs to. -->
-  <conversionRule conversionWord="operation" class="io.dbfs.cli.options.OperationWord"/>
+  <conversionRule conversionWord="operation" class="io.dbfs.cli.log.OperationWord"/>
   <!-- Control characters in file names are escaped. -->
-  <conversionRule conversionWord="msg" class="io.dbfs.cli.options.EscapedMessage"/>
-  <conversionRule conversionWord="ex" class="io.dbfs.cli.options.EscapedTrace"/>
+  <conversionRule conversionWord="msg" class="io.dbfs.cli.log.EscapedMessage"/>
+  <conversionRule conversionWord="ex" class="io.dbfs.cli.log.EscapedTrace"/>
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder><pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{20} - %operation%msg%n%ex</pattern></encoder>

@@ -1,39 +1,25 @@
-package io.dbfs.cli;
+package io.dbfs.cli.server;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.JsonText;
-import io.dbfs.cli.options.Logs;
-import io.dbfs.common.config.Schema;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Output;
+import io.dbfs.host.local.Servers;
+import io.dbfs.host.service.ServerUnit;
+import io.dbfs.host.setup.DataPreparation;
+import io.dbfs.host.setup.Roles;
+import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs config}. */
 @Command(
         name = "config",
         description = "Checks configuration files, prepares data directories and lists keys.",
         footer = "dbfs config check /etc/dbfs/disk1.yaml",
-        synopsisSubcommandLabel = "COMMAND",
-        subcommands = {ConfigCommand.CheckCommand.class, ConfigPrepareCommand.class, ConfigCommand.KeysCommand.class})
-final class ConfigCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
-
-    @Override
-    public void run() {
-        Logs.ofTool(common);
-        throw new ParameterException(spec.commandLine(), "a command is missing: check, prepare or keys");
-    }
-
-    /** {@code dbfs config check FILE}. */
+        synopsisSubcommandLabel = "COMMAND")
+public final class ConfigCommand extends BaseCommand {
     @Command(
             name = "check",
             description = {
@@ -41,49 +27,42 @@ final class ConfigCommand implements Runnable {
                 "Checks the keys, their values and their consistency for any role, without starting anything."
             },
             footer = "dbfs config check /etc/dbfs/disk1.yaml")
-    static final class CheckCommand implements Runnable {
-        @Spec
-        private CommandSpec spec;
-
-        @Mixin
-        private CommonOptions common;
-
-        @Parameters(paramLabel = "FILE", description = "The file to check.")
-        private Path file;
-
-        @Override
-        public void run() {
-            Logs.ofTool(common);
-            Schema schema = Roles.check(file);
-            spec.commandLine().getOut().println(file + ": valid (role " + schema.role() + ")");
-        }
+    void check(@Parameters(paramLabel = "FILE", description = "The file to check.") Path file) {
+        out().println(file + ": valid (role " + Roles.check(file).role() + ")");
     }
 
-    /** {@code dbfs config keys}. */
+    @Command(
+            name = "prepare",
+            description = {
+                "Prepares the data directory of a server for its systemd unit.",
+                "Creates the directory, makes the user dbfs its owner, and allows the unit to write to it."
+                        + " This is required for data directories outside /var/lib/dbfs. The `backup_directory` of a supernode"
+                        + " is prepared in the same way."
+            },
+            footer = "dbfs config prepare /etc/dbfs/disk2.yaml")
+    void prepare(
+            @Parameters(
+                            paramLabel = "FILE",
+                            description =
+                                    "The configuration file of a supernode or node, such as /etc/dbfs/disk2.yaml.")
+                    Path file,
+            @Option(
+                            names = "--replace-lost",
+                            description =
+                                    "Replace a supernode process that has lost its data. It copies the state from the other"
+                                            + " processes before it votes.")
+                    boolean replaceLost)
+            throws IOException {
+        ServerUnit unit = DataPreparation.prepare(file, replaceLost);
+        out().println(Servers.data(Roles.check(file).role(), file) + " is ready; start with: systemctl enable --now "
+                + unit.name());
+    }
+
     @Command(
             name = "keys",
             description = "Lists all configuration keys with their defaults.",
             footer = "dbfs config keys")
-    static final class KeysCommand implements Runnable {
-        @Spec
-        private CommandSpec spec;
-
-        @Mixin
-        private CommonOptions common;
-
-        @Option(names = "--json", description = "Print the output as JSON.")
-        private boolean json;
-
-        @Override
-        public void run() {
-            Logs.ofTool(common);
-            spec.commandLine()
-                    .getOut()
-                    .print(
-                            json
-                                    ? JsonText.of(KeyTable.keys(Roles.schemas())) + "\n"
-                                    : KeyTable.markdown(Roles.schemas()));
-            spec.commandLine().getOut().flush();
-        }
+    void keys(@Mixin Output.Document output) {
+        output.print(KeyTable.keys(Roles.schemas()), KeyTable.markdown(Roles.schemas()));
     }
 }

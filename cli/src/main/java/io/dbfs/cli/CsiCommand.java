@@ -1,26 +1,23 @@
-package io.dbfs.cli;
+package io.dbfs.cli.server;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.system.Addresses;
-import io.dbfs.cli.system.HostSettings;
+import io.dbfs.admin.connection.Addresses;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.log.Logs;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.log.LogFormat;
 import io.dbfs.daemon.csi.CsiDriver;
 import io.dbfs.daemon.csi.CsiDriver.MountedHost;
 import io.dbfs.daemon.csi.CsiDriver.SystemContact;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.ShutdownSequence;
 import io.dbfs.daemon.process.SystemdNotifier;
+import io.dbfs.host.access.HostSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs csi}. */
 @Command(
@@ -34,14 +31,8 @@ import picocli.CommandLine.Spec;
             "dbfs csi --endpoint unix:///csi/csi.sock --supernodes host1:7400",
             "dbfs csi --endpoint unix:///csi/csi.sock --mount /mnt/dbfs --node-id host2"
         })
-final class CsiCommand implements Runnable {
+public final class CsiCommand extends BaseCommand {
     private static final String SCHEME = "unix://";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
 
     @Option(
             names = "--endpoint",
@@ -85,15 +76,15 @@ final class CsiCommand implements Runnable {
     private @Nullable Path plugins;
 
     @Override
-    public void run() {
+    protected void run() {
         CsiDriver.Config config = new CsiDriver.Config(socket(), directory, system(), host());
         if (config.system().isEmpty() && config.host().isEmpty()) {
             throw CommandFailure.usage("csi: --supernodes or --mount is missing");
         }
-        Logs.ofServer(common, LogFormat.TEXT);
+        Logs.ofServer(verbose(), LogFormat.TEXT);
         try (ShutdownSequence lifetime = ShutdownSequence.begin()) {
             lifetime.add("driver", CsiDriver.start(config));
-            spec.commandLine().getOut().println("csi: serving " + endpoint);
+            out().println("csi: serving " + endpoint);
             SystemdNotifier.ready("serving " + endpoint);
             lifetime.awaitEnd();
             SystemdNotifier.stopping();

@@ -1,73 +1,32 @@
 package io.dbfs.cli;
 
-import io.dbfs.cli.backup.BackupCommand;
-import io.dbfs.cli.check.FsckCommand;
-import io.dbfs.cli.check.GcCommand;
-import io.dbfs.cli.cluster.ClusterCommand;
-import io.dbfs.cli.doctor.DoctorCommand;
-import io.dbfs.cli.explain.InfoCommand;
-import io.dbfs.cli.explain.WhatIfCommand;
-import io.dbfs.cli.explain.WhyCommand;
-import io.dbfs.cli.export.ExportCommand;
-import io.dbfs.cli.files.ConnectionCommand;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.CommandFactory;
+import io.dbfs.cli.base.CommonOptions;
+import io.dbfs.cli.base.SystemChoice;
 import io.dbfs.cli.files.FilesCommand;
-import io.dbfs.cli.files.FindCommand;
-import io.dbfs.cli.files.ListCommand;
-import io.dbfs.cli.files.RemoveCommand;
-import io.dbfs.cli.files.StatCommand;
-import io.dbfs.cli.files.TagCommand;
-import io.dbfs.cli.files.TransfersCommand;
-import io.dbfs.cli.files.UpdateCommand;
-import io.dbfs.cli.files.WatchCommand;
-import io.dbfs.cli.files.copy.GetCommand;
-import io.dbfs.cli.files.copy.PutCommand;
-import io.dbfs.cli.health.HealthCommand;
-import io.dbfs.cli.health.ProfileCommand;
-import io.dbfs.cli.health.SlowCommand;
-import io.dbfs.cli.health.TopCommand;
-import io.dbfs.cli.host.CertCommand;
-import io.dbfs.cli.host.InitCommand;
-import io.dbfs.cli.host.JoinCommand;
-import io.dbfs.cli.host.TokenCommand;
-import io.dbfs.cli.io.BenchCommand;
-import io.dbfs.cli.io.WarmupCommand;
-import io.dbfs.cli.leave.LeaveCommand;
-import io.dbfs.cli.manual.CommandReferenceCommand;
-import io.dbfs.cli.manual.CompletionCommand;
+import io.dbfs.cli.log.JournalLines;
+import io.dbfs.cli.log.Logs;
+import io.dbfs.cli.manual.CommandGroup;
 import io.dbfs.cli.manual.HelpLayout;
-import io.dbfs.cli.manual.ManPagesCommand;
 import io.dbfs.cli.manual.Suggestions;
-import io.dbfs.cli.options.ByteArguments;
-import io.dbfs.cli.options.ByteTextWriter;
-import io.dbfs.cli.options.CliError;
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.JournalLines;
-import io.dbfs.cli.options.JsonText;
-import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.policy.PolicyCommand;
-import io.dbfs.cli.scrub.ScrubCommand;
-import io.dbfs.cli.security.SecurityCommand;
-import io.dbfs.cli.support.SupportBundleCommand;
-import io.dbfs.cli.task.TasksCommand;
-import io.dbfs.cli.upgrade.UpgradeCommand;
-import io.dbfs.cli.user.UserCommand;
-import io.dbfs.cli.walk.DuCommand;
-import io.dbfs.common.Version;
+import io.dbfs.cli.output.ByteTextWriter;
+import io.dbfs.cli.start.VersionCommand;
+import io.dbfs.common.ExitCode;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.daemon.process.ExitCode;
+import io.dbfs.host.error.CommandError;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The command {@code dbfs}. */
@@ -75,62 +34,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "dbfs",
         description = "DBFS is a distributed filesystem that mounts as an ordinary directory.",
         footer = {"dbfs up /mnt/dbfs --daemon", "dbfs status", "dbfs node drain --help"},
-        subcommands = {
-            InitCommand.class,
-            JoinCommand.class,
-            LeaveCommand.class,
-            TokenCommand.class,
-            CertCommand.class,
-            UserCommand.class,
-            SecurityCommand.class,
-            ExportCommand.class,
-            UpCommand.class,
-            DownCommand.class,
-            SupernodeCommand.class,
-            NodeCommand.class,
-            ClusterCommand.class,
-            PolicyCommand.class,
-            GatewayCommand.class,
-            MountCommand.class,
-            UmountCommand.class,
-            CsiCommand.class,
-            StatusCommand.class,
-            HealthCommand.class,
-            SlowCommand.class,
-            TopCommand.class,
-            ProfileCommand.class,
-            DoctorCommand.class,
-            WhyCommand.class,
-            InfoCommand.class,
-            DuCommand.class,
-            ScrubCommand.class,
-            FsckCommand.class,
-            GcCommand.class,
-            WhatIfCommand.class,
-            TasksCommand.class,
-            WarmupCommand.class,
-            BenchCommand.class,
-            SupportBundleCommand.class,
-            PutCommand.class,
-            GetCommand.class,
-            ListCommand.class,
-            StatCommand.class,
-            RemoveCommand.class,
-            UpdateCommand.class,
-            TagCommand.class,
-            TransfersCommand.class,
-            ConnectionCommand.class,
-            FindCommand.class,
-            WatchCommand.class,
-            UpgradeCommand.class,
-            BackupCommand.class,
-            ConfigCommand.class,
-            CompletionCommand.class,
-            ManPagesCommand.class,
-            CommandReferenceCommand.class,
-            Dbfs.VersionCommand.class,
-            HelpCommand.class
-        },
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit status (except for `dbfs health`):%n",
         exitCodeList = {
@@ -141,12 +44,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "4:`dbfs status` found a Raft replica that is not running, or `dbfs whatif` predicts data loss or an"
                     + " outage."
         })
-public final class Dbfs implements Runnable {
-    @Spec
-    private CommandSpec spec;
+public final class Dbfs extends BaseCommand implements CommandFactory, CommandGroup.Members {
 
-    @Mixin
-    private CommonOptions common;
+    private static final Set<String> NEVER_LOG = Set.of("dbfs completion", "dbfs config keys", "dbfs version");
 
     @Option(
             names = {"-V", "--version"},
@@ -157,36 +57,83 @@ public final class Dbfs implements Runnable {
 
     /** Runs the command and exits with its status. */
     public static void main(String[] arguments) throws IOException {
-        CommandLine line = commandLine();
-        CommandLine command =
-                arguments.length == 0 ? null : line.getSubcommands().get(arguments[0]);
+        String first = arguments.length == 0 ? "" : arguments[0];
+        CommandLine line = commandLine(Commands.neededFor(first));
+        CommandLine command = line.getSubcommands().get(first);
         // For these commands, @NAME is a file name and not a file of arguments.
-        line.setExpandAtFiles(command == null || !(command.getCommandSpec().userObject() instanceof FilesCommand));
+        line.setExpandAtFiles(command == null || !FilesCommand.class.isInstance(command.getCommand()));
         System.exit(line.execute(ByteArguments.restore(arguments)));
     }
 
-    /** The picocli command with our error handling. */
+    /** Returns the parser of all commands, with our error handling. */
     public static CommandLine commandLine() {
+        return commandLine(Commands.ALL);
+    }
+
+    private static CommandLine commandLine(List<Commands.Entry> commands) {
         Logs.quietLibraries();
         CommandLine line = new CommandLine(new Dbfs());
-        line.getCommandSpec().version(version());
+        commands.forEach(command -> line.addSubcommand(command.name(), command.type()));
+        addCommonOptions(line);
+        line.getCommandSpec().version(VersionCommand.text());
         HelpLayout.apply(line);
         line.setOut(new PrintWriter(new ByteTextWriter(System.out), true));
         line.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
         line.setCaseInsensitiveEnumValuesAllowed(true);
+        line.setExecutionStrategy(Dbfs::execute);
         line.setParameterExceptionHandler(Dbfs::wrongArguments);
         line.setExecutionExceptionHandler((failure, failed, parsed) -> complain(failed, failure));
         return line;
     }
 
-    @Override
-    public void run() {
-        Logs.ofTool(common);
-        throw new ParameterException(spec.commandLine(), "a command is missing");
+    private static void addCommonOptions(CommandLine line) {
+        CommandSpec command = line.getCommandSpec();
+        if (!command.helpCommand()) {
+            CommonOptions.addTo(command, logs(command));
+            line.getSubcommands().values().forEach(Dbfs::addCommonOptions);
+        }
     }
 
-    private static String version() {
-        return "dbfs " + Version.current() + " (java " + Runtime.version() + ")";
+    /** A command that only selects a subcommand has no options of its own. */
+    private static boolean logs(CommandSpec command) {
+        boolean onlySelects =
+                !command.subcommands().isEmpty() && command.options().isEmpty();
+        return command.parent() != null && !onlySelects && !NEVER_LOG.contains(command.qualifiedName());
+    }
+
+    /** Runs the last command on the line, and then closes the client that it has opened. */
+    private static int execute(ParseResult parsed) {
+        List<CommandLine> commands = parsed.asCommandLineList();
+        CommandLine last = commands.get(commands.size() - 1);
+        Logs.ofTool(CommonOptions.isVerbose(last.getCommandSpec()));
+        try {
+            return new CommandLine.RunLast().execute(parsed);
+        } finally {
+            last.getOut().flush();
+            for (Object mixin : last.getMixins().values()) {
+                if (mixin instanceof SystemChoice system) {
+                    system.close();
+                }
+            }
+        }
+    }
+
+    @Override
+    protected void run() {
+        throw invalid("a command is missing");
+    }
+
+    @Override
+    public CommandLine parserFor(String name) {
+        return commandLine(Commands.neededFor(name));
+    }
+
+    @Override
+    public List<String> commandsOf(CommandGroup group) {
+        return Commands.ALL.stream()
+                .filter(command -> command.group() == group)
+                .map(Commands.Entry::name)
+                .toList();
     }
 
     private static int wrongArguments(ParameterException wrong, String[] arguments) {
@@ -216,7 +163,7 @@ public final class Dbfs implements Runnable {
     }
 
     private static int complain(CommandLine command, Exception failure) {
-        CliError error = CliError.about(failure);
+        CommandError error = CommandError.about(failure);
         command.getErr().println(JournalLines.errorPrefix() + "dbfs: " + error.line());
         if (error.expected()) {
             LoggerFactory.getLogger(Dbfs.class).debug("{}", error.line(), failure);
@@ -224,28 +171,5 @@ public final class Dbfs implements Runnable {
             LoggerFactory.getLogger(Dbfs.class).error("{}", error.line(), failure);
         }
         return error.exitCode();
-    }
-
-    /** {@code dbfs version}. */
-    @Command(name = "version", description = "Shows the version.", footer = "dbfs version")
-    static final class VersionCommand implements Runnable {
-        @Spec
-        private CommandSpec spec;
-
-        @Mixin
-        private CommonOptions common;
-
-        @Option(names = "--json", description = "Print the output as JSON.")
-        private boolean json;
-
-        @Override
-        public void run() {
-            Logs.ofTool(common);
-            Release release = new Release(Version.current(), Runtime.version().toString());
-            spec.commandLine().getOut().println(json ? JsonText.of(release) : version());
-        }
-
-        /** The JSON format. */
-        private record Release(String version, String java) {}
     }
 }

@@ -1,4 +1,4 @@
-package io.dbfs.cli;
+package io.dbfs.cli.start;
 
 import io.dbfs.daemon.process.Run;
 import picocli.CommandLine.Command;
@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
             "Flushes pending writes, unmounts the filesystem and stops the servers. The data is kept."
         },
         footer = "dbfs down /mnt/dbfs")
-final class DownCommand extends StopCommand {
+public final class DownCommand extends StopCommand {
     DownCommand() {
         super(Run.UP);
     }

@@ -1,11 +1,10 @@
-package io.dbfs.cli;
+package io.dbfs.cli.server;
 
-import io.dbfs.cli.local.Servers;
-import io.dbfs.cli.options.CommonOptions;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.host.local.Servers;
+import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs gateway}. */
 @Command(
@@ -16,18 +15,12 @@ import picocli.CommandLine.Spec;
                     + " a gateway."
         },
         footer = "dbfs gateway -c /etc/dbfs/gateway.yaml")
-final class GatewayCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
+public final class GatewayCommand extends BaseCommand {
     @Mixin
-    private CommonOptions common;
-
-    @Mixin
-    private ServerCommand server;
+    private ServerOptions server;
 
     @Override
-    public void run() {
-        server.serve(Servers::gateway, common, spec.commandLine());
+    protected void run() throws IOException {
+        server.serve(Servers::gateway, verbose(), spec().commandLine());
     }
 }

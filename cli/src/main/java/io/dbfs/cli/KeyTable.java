@@ -1,4 +1,4 @@
-package io.dbfs.cli;
+package io.dbfs.cli.server;
 
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.Setting;

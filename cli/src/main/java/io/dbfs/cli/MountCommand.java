@@ -1,11 +1,9 @@
-package io.dbfs.cli;
+package io.dbfs.cli.start;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.persistent.PersistentMountSetup;
-import io.dbfs.cli.system.Addresses;
-import io.dbfs.cli.system.Background;
-import io.dbfs.cli.system.HostSettings;
+import io.dbfs.admin.connection.Addresses;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.log.Logs;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.SecurityDirectory;
@@ -13,15 +11,16 @@ import io.dbfs.daemon.MountPlan;
 import io.dbfs.daemon.MountService;
 import io.dbfs.daemon.WaitingMount;
 import io.dbfs.daemon.process.ClientFile;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.ShutdownSequence;
 import io.dbfs.daemon.process.SystemdNotifier;
 import io.dbfs.daemon.process.User;
 import io.dbfs.fuse.mount.MountPoints;
+import io.dbfs.host.access.HostSettings;
+import io.dbfs.host.persistent.PersistentMountSetup;
+import io.dbfs.host.service.Background;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,10 +29,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs mount}. */
 @Command(
@@ -52,18 +49,12 @@ import picocli.CommandLine.Spec;
             "       dbfs mount [SUPERNODES] DIR --persistent [-o OPTION[,...]]",
             "       dbfs mount -c FILE [--daemon] [--wait] [-o OPTION[,...]]"
         })
-final class MountCommand implements Runnable {
+public final class MountCommand extends BaseCommand {
     private static final String ANY_SOURCE = "dbfs";
     /** Set by scripts/lib/supervisor.sh for a daemon that replaces one that has died. */
     private static final String SUCCESSOR_VARIABLE = "DBFS_SUCCESSOR";
     /** With --wait, the mount is reported as waiting if it has not connected after this time. */
     private static final Duration CONNECT_GRACE = Duration.ofSeconds(3);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
 
     @Parameters(
             index = "0",
@@ -103,8 +94,8 @@ final class MountCommand implements Runnable {
     private MountFlags flags;
 
     @Override
-    public void run() {
-        PrintWriter out = spec.commandLine().getOut();
+    protected void run() throws IOException {
+        PrintWriter out = out();
         if (persistent) {
             setUp(out);
             return;
@@ -113,7 +104,7 @@ final class MountCommand implements Runnable {
         try {
             if (flags.daemon()) {
                 prepare(plan, out);
-                long unused = Background.start(arguments(), errors(plan), out);
+                long unused = Background.start(MountFlags.foregroundArguments(spec()), errors(plan), out);
             } else if (!isNeedlessSuccessor(plan)) {
                 serve(plan, out);
             }
@@ -124,27 +115,19 @@ final class MountCommand implements Runnable {
         }
     }
 
-    private void setUp(PrintWriter out) {
+    private void setUp(PrintWriter out) throws IOException {
         if (file != null || supernodes == null) {
             throw CommandFailure.usage("mount --persistent: specify DIR, and not -c FILE (see: dbfs mount --help)");
         }
-        Logs.ofTool(common);
         Path mountPoint = directory == null ? Path.of(supernodes) : directory;
-        try {
-            new PersistentMountSetup(mountPoint, out)
-                    .run(
-                            Optional.ofNullable(directory == null ? null : supernodes),
-                            flags.options(),
-                            (source, options) -> {
-                                if (source.equals(ANY_SOURCE)
-                                        && HostSettings.current().supernodes().isEmpty()) {
-                                    throw missingArguments();
-                                }
-                                return plan(source, mountPoint, options);
-                            });
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        new PersistentMountSetup(mountPoint, out)
+                .run(Optional.ofNullable(directory == null ? null : supernodes), flags.options(), (source, options) -> {
+                    if (source.equals(ANY_SOURCE)
+                            && HostSettings.current().supernodes().isEmpty()) {
+                        throw missingArguments();
+                    }
+                    return plan(source, mountPoint, options);
+                });
     }
 
     private MountPlan plan() {
@@ -200,7 +183,7 @@ final class MountCommand implements Runnable {
         boolean background = Background.isBackground();
         Path log = background ? log(plan) : Path.of("");
         if (background) {
-            Logs.toFile(log, common, plan.logs());
+            Logs.toFile(log, verbose(), plan.logs());
         }
         prepare(plan, out);
         Run run = Run.ofThisProcess(Run.MOUNT, plan.mountPoint(), plan.config().supernodes(), "", log.toString());
@@ -216,7 +199,7 @@ final class MountCommand implements Runnable {
             }
             if (!background) {
                 // Not earlier: the command itself reports why a mount failed.
-                Logs.ofServer(common, plan.logs());
+                Logs.ofServer(verbose(), plan.logs());
             }
             out.println(plan.mountPoint() + ": " + status);
             SystemdNotifier.ready(waits ? status : "serving " + plan.mountPoint());
@@ -231,13 +214,6 @@ final class MountCommand implements Runnable {
         if (User.isRoot() && host.isPresent() && host.equals(plan.security())) {
             ClientFile.keep(HostSettings.FILE, supernode);
         }
-    }
-
-    private List<String> arguments() {
-        List<String> arguments =
-                new ArrayList<>(spec.commandLine().getParent().getParseResult().originalArgs());
-        arguments.removeIf(MountFlags::isDaemonFlag);
-        return arguments;
     }
 
     private static Path errors(MountPlan plan) {

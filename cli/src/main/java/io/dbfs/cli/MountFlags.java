@@ -1,7 +1,8 @@
-package io.dbfs.cli;
+package io.dbfs.cli.start;
 
 import java.util.List;
 import java.util.Set;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** Options of both {@code up} and {@code mount}. */
@@ -30,7 +31,10 @@ final class MountFlags {
         return options;
     }
 
-    static boolean isDaemonFlag(String argument) {
-        return DAEMON.contains(argument);
+    /** Returns the arguments with which a command restarts itself in the background. */
+    static List<String> foregroundArguments(CommandSpec command) {
+        return command.root().commandLine().getParseResult().originalArgs().stream()
+                .filter(argument -> !DAEMON.contains(argument))
+                .toList();
     }
 }

@@ -1,16 +1,31 @@
-package io.dbfs.cli;
+package io.dbfs.cli.server;
 
-import io.dbfs.cli.local.Servers;
-import io.dbfs.cli.node.NodeDrainCommand;
-import io.dbfs.cli.node.NodeListCommand;
-import io.dbfs.cli.node.NodeMaintenanceCommand;
-import io.dbfs.cli.node.NodeRemoveCommand;
-import io.dbfs.cli.node.NodeUndrainCommand;
-import io.dbfs.cli.options.CommonOptions;
+import io.dbfs.admin.node.ClusterNode;
+import io.dbfs.admin.node.NodeAdmin;
+import io.dbfs.admin.node.NodeJson;
+import io.dbfs.admin.node.NodeText;
+import io.dbfs.cli.base.ArgumentChecks;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.ClusterOptions;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.cli.output.Colours;
+import io.dbfs.cli.output.Terminal;
+import io.dbfs.cli.output.TerminalLine;
+import io.dbfs.cli.storage.LossText;
+import io.dbfs.common.TimeSource;
+import io.dbfs.common.config.Quantities;
+import io.dbfs.host.local.Servers;
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.ListedNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code dbfs node}. */
 @Command(
@@ -19,26 +34,152 @@ import picocli.CommandLine.Spec;
             "Runs a storage node, or lists, drains and removes nodes.",
             "With -c, runs a storage node in the foreground."
         },
-        footer = {"dbfs node -c /etc/dbfs/disk1.yaml", "dbfs node list"},
-        subcommands = {
-            NodeListCommand.class,
-            NodeDrainCommand.class,
-            NodeUndrainCommand.class,
-            NodeMaintenanceCommand.class,
-            NodeRemoveCommand.class
-        })
-final class NodeCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
+        footer = {"dbfs node -c /etc/dbfs/disk1.yaml", "dbfs node list"})
+public final class NodeCommand extends BaseCommand {
     @Mixin
-    private CommonOptions common;
-
-    @Mixin
-    private ServerCommand server;
+    private ServerOptions server;
 
     @Override
-    public void run() {
-        server.serve(Servers::node, common, spec.commandLine());
+    protected void run() throws IOException {
+        server.serve(Servers::node, verbose(), spec().commandLine());
+    }
+
+    @Command(
+            name = "list",
+            description = "Lists nodes with their host, state, Raft role and stored data.",
+            footer = "dbfs node list")
+    void list(@Mixin ClusterOptions system, @Mixin Output.Lines output) {
+        for (ClusterStatus cluster : system.admin().clusters()) {
+            List<ListedNode> nodes = system.admin().nodes().in(cluster);
+            output.print(
+                    nodes.stream().map(node -> NodeJson.of(cluster, node)).toList(),
+                    "Cluster " + cluster.getName() + "\n" + table(nodes));
+        }
+    }
+
+    private static AlignedTable table(List<ListedNode> nodes) {
+        AlignedTable table = new AlignedTable("NODE", "NAME", "ADDRESS", "HOST", "STATE", "ROLE", "FREE", "STORED");
+        for (ListedNode node : nodes) {
+            table.row(
+                    node.getRecord().getNodeId(),
+                    node.getRecord().getName(),
+                    node.getRecord().getAddress(),
+                    NodeText.place(node),
+                    Colours.paint(NodeText.verdict(node), NodeText.state(node), Terminal.colours()),
+                    NodeText.role(node),
+                    Quantities.describeBytes(node.getUsableFreeBytes()),
+                    Quantities.describeBytes(node.getChunkBytes()));
+        }
+        return table;
+    }
+
+    @Command(
+            name = "drain",
+            description = {
+                "Moves all chunks of a node to the other nodes.",
+                "The node remains in the cluster, empty, so that you can work on its disk or host. The"
+                        + " command returns immediately unless you use --wait, and `dbfs node undrain` cancels the"
+                        + " drain at any time.",
+                "Fails if the other nodes cannot hold the chunks or would not have a quorum."
+            },
+            footer = "dbfs node drain host2 --wait")
+    void drain(
+            @Mixin ClusterOptions system,
+            @Parameters(index = "0", paramLabel = "NAME", description = "The node name, as shown by `dbfs node list`.")
+                    String name,
+            @Option(
+                            names = "--wait",
+                            description =
+                                    "Wait until the drain is complete, and show its progress. The drain continues if you"
+                                            + " interrupt the command.")
+                    boolean wait) {
+        NodeAdmin nodes = system.admin().nodes();
+        ClusterNode node = nodes.named(name);
+        nodes.drain(node, false);
+        if (wait) {
+            new DrainProgress(TerminalLine.onStandardError(err()), TimeSource.SYSTEM).follow(nodes, node);
+        }
+        out().println("node " + name + " is " + NodeText.state(nodes.current(node))
+                + (wait ? "" : " (to follow it: dbfs node list; to undo it: dbfs node undrain " + name + ")"));
+    }
+
+    @Command(
+            name = "undrain",
+            description = "Cancels a drain or removal, so that the node stores chunks again.",
+            footer = "dbfs node undrain host2")
+    void undrain(
+            @Mixin ClusterOptions system,
+            @Parameters(index = "0", paramLabel = "NAME", description = "The node name, as shown by `dbfs node list`.")
+                    String name) {
+        NodeAdmin nodes = system.admin().nodes();
+        nodes.drain(nodes.named(name), true);
+        out().println("node " + name + " stores chunks again");
+    }
+
+    @Command(
+            name = "maintenance",
+            description = {
+                "Starts or ends a maintenance window for a node.",
+                "During the window, the chunks of the node are not re-replicated if it is unreachable. Use"
+                        + " this for short work on its host, such as a reboot.",
+                "While the node is down, its chunks have one replica fewer. To see which files depend on it,"
+                        + " run `dbfs whatif --lose NAME` first."
+            },
+            footer = {"dbfs node maintenance host2 --for 2h", "dbfs node maintenance host2 --end"})
+    void maintenance(
+            @Mixin ClusterOptions system,
+            @Parameters(index = "0", paramLabel = "NAME", description = "The node name, as shown by `dbfs node list`.")
+                    String name,
+            @ArgGroup(multiplicity = "1") Window period) {
+        Duration duration =
+                period.end ? Duration.ZERO : ArgumentChecks.duration("--for", period.length, "a time, such as 1h");
+        NodeAdmin nodes = system.admin().nodes();
+        ClusterNode node = nodes.named(name);
+        nodes.maintain(node, duration);
+        out().println("node " + name + " is " + NodeText.state(nodes.current(node)));
+    }
+
+    /** One of the two is given. */
+    static final class Window {
+        @Option(
+                names = "--for",
+                paramLabel = "TIME",
+                description = "The length of the window, starting now, such as 30m or 2h. The maximum is 30d.")
+        private String length;
+
+        @Option(names = "--end", description = "End the maintenance window now.")
+        private boolean end;
+    }
+
+    @Command(
+            name = "remove",
+            description = {
+                "Removes a drained or dead node from its cluster.",
+                "Drain a running node first. A dead node does not need to be drained, because its chunks are"
+                        + " re-replicated from the remaining replicas. The command returns immediately.",
+                "Fails if the node holds the last replica of a chunk or the other nodes would not have a quorum."
+            },
+            footer = "dbfs node remove host2")
+    void remove(
+            @Mixin ClusterOptions system,
+            @Parameters(index = "0", paramLabel = "NAME", description = "The node name, as shown by `dbfs node list`.")
+                    String name,
+            @Option(
+                            names = {"-f", "--force"},
+                            description =
+                                    "Remove the node even if it holds the last replica of some chunks, and list the files that"
+                                            + " are lost.")
+                    boolean force) {
+        NodeAdmin nodes = system.admin().nodes();
+        ClusterNode node = nodes.named(name);
+        if (force) {
+            LossText.lostFiles(system.admin().replicas().forecastRemoval(node, progress()))
+                    .forEach(out()::println);
+            nodes.remove(node, true);
+        } else {
+            nodes.removeEmpty(node);
+        }
+        out().println("node " + name + " is being removed from cluster "
+                + node.cluster().getName() + ": stop it when it no longer appears in dbfs node list");
     }
 }

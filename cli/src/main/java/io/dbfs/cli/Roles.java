@@ -1,21 +1,21 @@
-package io.dbfs.cli;
+package io.dbfs.host.setup;
 
-import io.dbfs.cli.local.Servers;
 import io.dbfs.common.config.ConfigException;
 import io.dbfs.common.config.Schema;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.daemon.MountSettings;
+import io.dbfs.host.local.Servers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Roles with configuration files. */
-final class Roles {
+public final class Roles {
     private Roles() {}
 
     /** The schemas of all roles. */
-    static List<Schema> schemas() {
+    public static List<Schema> schemas() {
         return Stream.concat(Servers.schemas().stream(), Stream.of(MountSettings.SCHEMA))
                 .toList();
     }
@@ -25,7 +25,7 @@ final class Roles {
      *
      * @throws ConfigException naming the problem
      */
-    static Schema check(Path file) {
+    public static Schema check(Path file) {
         String role = Schema.roleOf(file)
                 .orElseThrow(() -> new ConfigException(
                         file + ": " + Schema.ROLE_KEY + ": missing (expected: one of " + names() + ")"));

@@ -1,27 +1,22 @@
-package io.dbfs.cli;
+package io.dbfs.cli.monitor;
 
-import io.dbfs.cli.lost.LostClient;
-import io.dbfs.cli.lost.LostReport;
-import io.dbfs.cli.lost.LostText;
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.progress.Terminal;
-import io.dbfs.cli.system.Replicas;
-import io.dbfs.cli.system.StatusJson;
-import io.dbfs.cli.system.StatusText;
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.system.SystemOptions;
-import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.daemon.process.ExitCode;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.connection.Replicas;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.replica.LostReport;
+import io.dbfs.admin.status.StatusJson;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.ClusterOptions;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.output.Terminal;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.ExitCode;
 import io.dbfs.proto.GetStatusReply;
-import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs status}. */
 @Command(
@@ -34,18 +29,13 @@ import picocli.CommandLine.Spec;
                     + " of a server is not running."
         },
         footer = {"dbfs status", "dbfs status --supernodes host1:7400 --json"})
-final class StatusCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
+public final class StatusCommand extends BaseCommand {
 
     @Mixin
-    private CommonOptions common;
+    private ClusterOptions system;
 
     @Mixin
-    private SystemOptions system;
-
-    @Option(names = "--json", description = "Print the output as JSON.")
-    private boolean json;
+    private Output.Document output;
 
     @Option(
             names = "--lost",
@@ -56,39 +46,25 @@ final class StatusCommand implements Runnable {
     private boolean lost;
 
     @Override
-    public void run() {
-        Logs.ofTool(common);
-        try (SystemAccess access = new SystemAccess(system)) {
-            if (lost) {
-                print(LostClient.ask(
-                        access,
-                        access.ledStatus().getClustersList(),
-                        spec.commandLine().getErr()));
-            } else {
-                print(access.status());
-            }
+    protected void run() {
+        AdminClient admin = system.admin();
+        if (lost) {
+            LostReport report = admin.replicas().lost(admin.clusters(), progress());
+            output.println(LostText.view(report), LostText.render(report).stripTrailing());
+            LostText.requireNone(report);
+            return;
         }
-    }
-
-    private void print(GetStatusReply status) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(
-                json
-                        ? StatusJson.render(status, Instant.now())
-                        : new StatusText(Terminal.colours()).render(status).stripTrailing());
-        out.flush();
+        GetStatusReply status = admin.status();
+        out().println(
+                        output.isJson()
+                                ? StatusJson.render(status, Instant.now())
+                                : new StatusText(Terminal.colours())
+                                        .render(status)
+                                        .stripTrailing());
         SystemAccess.requireLeader(status);
         List<String> idle = Replicas.notRunning(status);
         if (!idle.isEmpty()) {
             throw CommandFailure.of(ExitCode.DEGRADED, "replicas are not running: " + String.join("; ", idle));
-        }
-    }
-
-    private void print(LostReport report) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? LostText.json(report) : LostText.render(report).stripTrailing());
-        if (!report.chunks().isEmpty()) {
-            throw CommandFailure.failed(LostText.summary(report));
         }
     }
 }

@@ -1,28 +1,18 @@
-package io.dbfs.cli;
+package io.dbfs.cli.start;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.system.Stopper;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.process.Run;
+import io.dbfs.host.service.Stopper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shared by {@code dbfs down} and {@code dbfs umount}, which stop different kinds of daemons. */
-abstract class StopCommand implements Runnable {
+abstract class StopCommand extends BaseCommand {
     private final String kind;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
 
     @Parameters(paramLabel = "DIR", description = "The mount point.")
     private Path directory;
@@ -39,10 +29,9 @@ abstract class StopCommand implements Runnable {
     }
 
     @Override
-    public void run() {
-        Logs.ofTool(common);
+    protected void run() {
         try {
-            stop(directory, force, spec.commandLine().getOut());
+            stop(directory, force, out());
         } catch (IOException e) {
             throw CommandFailure.failed(directory + ": " + e.getMessage());
         }

@@ -1,7 +1,7 @@
-package io.dbfs.cli;
+package io.dbfs.cli.start;
 
-import io.dbfs.cli.persistent.PersistentMountRemoval;
 import io.dbfs.daemon.process.Run;
+import io.dbfs.host.persistent.PersistentMountRemoval;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
         name = "umount",
         description = "Flushes pending writes and unmounts a mount made with `dbfs mount`.",
         footer = {"dbfs umount /mnt/dbfs", "dbfs umount /mnt/dbfs --persistent"})
-final class UmountCommand extends StopCommand {
+public final class UmountCommand extends StopCommand {
     @Option(
             names = "--persistent",
             description =

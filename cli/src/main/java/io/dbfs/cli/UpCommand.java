@@ -1,11 +1,7 @@
-package io.dbfs.cli;
+package io.dbfs.cli.start;
 
-import io.dbfs.cli.local.DefaultData;
-import io.dbfs.cli.local.LocalSystem;
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.system.Background;
-import io.dbfs.cli.system.Launcher;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.log.Logs;
 import io.dbfs.common.PrivateDirectory;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.metrics.Metrics;
@@ -14,24 +10,24 @@ import io.dbfs.daemon.MountService;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.ShutdownSequence;
 import io.dbfs.daemon.process.SystemdNotifier;
+import io.dbfs.host.local.DefaultData;
+import io.dbfs.host.local.LocalSystem;
+import io.dbfs.host.service.Background;
+import io.dbfs.host.service.Launcher;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs up DIR}. */
 @Command(
@@ -42,17 +38,11 @@ import picocli.CommandLine.Spec;
                     + " with two replicas of all data. The data directory is reused by the next `dbfs up`."
         },
         footer = {"dbfs up /mnt/dbfs --daemon", "dbfs up /mnt/dbfs --data /srv/dbfs"})
-final class UpCommand implements Runnable {
+public final class UpCommand extends BaseCommand {
     private static final String LOG = "log/dbfs.log";
     private static final String ERRORS = "log/start.err";
     /** Placeholder for the supernode's address while the rest of a plan is checked. */
     private static final String NOT_YET_KNOWN = "127.0.0.1:1";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
 
     @Parameters(paramLabel = "DIR", description = "The mount point, which must be an empty directory.")
     private Path directory;
@@ -72,20 +62,19 @@ final class UpCommand implements Runnable {
     private MountFlags flags;
 
     @Override
-    public void run() {
+    protected void run() throws IOException {
         Path data = dataOption == null
                 ? DefaultData.directory()
                 : dataOption.toAbsolutePath().normalize();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         try {
             if (flags.daemon()) {
                 MountService.prepare(plan(NOT_YET_KNOWN), out);
-                long unused = Background.start(arguments(), data.resolve(ERRORS), out);
+                long unused = Background.start(MountFlags.foregroundArguments(spec()), data.resolve(ERRORS), out);
             } else {
                 serve(data, out);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -98,7 +87,7 @@ final class UpCommand implements Runnable {
         MountService.prepare(checked, out);
         Path log = data.resolve(LOG);
         PrivateDirectory.prepareFor(log);
-        Logs.toFile(log, common, checked.logs());
+        Logs.toFile(log, verbose(), checked.logs());
         try (ShutdownSequence lifetime = ShutdownSequence.begin()) {
             LocalSystem system = lifetime.add("servers", LocalSystem.start(data));
             MountPlan plan = plan(system.supernode());
@@ -136,12 +125,5 @@ final class UpCommand implements Runnable {
     /** Start-up time includes that of the JVM. */
     private Instant processStart() {
         return ProcessHandle.current().info().startInstant().orElseGet(clock::instant);
-    }
-
-    private List<String> arguments() {
-        List<String> arguments =
-                new ArrayList<>(spec.commandLine().getParent().getParseResult().originalArgs());
-        arguments.removeIf(MountFlags::isDaemonFlag);
-        return arguments;
     }
 }

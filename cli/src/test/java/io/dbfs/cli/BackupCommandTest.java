@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.local.Servers;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.Polling;
 import io.dbfs.common.file.FileTrees;
 import io.dbfs.files.UpdateRequest;
+import io.dbfs.host.local.Servers;
 import io.dbfs.services.Gateway;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.client.FilesClient;
@@ -151,7 +151,7 @@ final class BackupCommandTest {
         assertEquals(
                 Set.of("/d/e", "/d/large", "/d/lost", "/d/new"),
                 Set.of(run("ls", "/d", "--at", gateway).split("\n")));
-        assertTrue(SystemAccess.await(() -> isLost("/d/lost"), Duration.ofMinutes(2)), "the lost file is named");
+        assertTrue(Polling.await(() -> isLost("/d/lost"), Duration.ofMinutes(2)), "the lost file is named");
         assertTrue(chunks().containsAll(later), "chunks written after the backup are kept");
     }
 

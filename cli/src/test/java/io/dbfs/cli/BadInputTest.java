@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.DataDirectory;
-import io.dbfs.daemon.process.ExitCode;
+import io.dbfs.common.ExitCode;
 import io.dbfs.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,7 +36,7 @@ class BadInputTest {
         refused(ExitCode.USAGE, "unknown command lsit; did you mean list?", "node", "lsit");
         refused(ExitCode.USAGE, "unknown option --deamon; did you mean --daemon?", "up", "--deamon", "/mnt");
         refused(ExitCode.USAGE, "unexpected argument: /b", "up", "/a", "/b");
-        refused(ExitCode.USAGE, "check, prepare or keys", "config");
+        refused(ExitCode.USAGE, "check, keys or prepare", "config");
         refused(ExitCode.USAGE, "DIR", "up");
         refused(ExitCode.USAGE, "SUPERNODES and DIR", "mount");
         refused(ExitCode.USAGE, "a file is missing", "scrub");
@@ -170,7 +170,7 @@ class BadInputTest {
                 "2");
         refused(ExitCode.USAGE, "--lifetime: 0s (", "token", "create", "--role", "mount", "--lifetime", "0s");
         refused(ExitCode.USAGE, "invalid token ID", "token", "revoke", "DBFS1-secret");
-        refused(ExitCode.USAGE, "list, revoke, renew or rotate-ca", "cert");
+        refused(ExitCode.USAGE, "list, renew, revoke or rotate-ca", "cert");
         refused(ExitCode.USAGE, "laptop: not a valid certificate holder", "cert", "revoke", "laptop");
         refused(ExitCode.USAGE, "expected: one of the roles supernode, ", "cert", "revoke", "computer/laptop");
     }

@@ -10,9 +10,9 @@ import picocli.CommandLine;
  *
  * @param err the lines on standard error
  */
-record CommandRun(int status, String out, List<String> err) {
+public record CommandRun(int status, String out, List<String> err) {
 
-    static CommandRun of(String... arguments) {
+    public static CommandRun of(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine command = Dbfs.commandLine();

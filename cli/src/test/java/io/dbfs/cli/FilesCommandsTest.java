@@ -9,7 +9,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
 import io.dbfs.cluster.node.MemoryCluster;
-import io.dbfs.daemon.process.ExitCode;
+import io.dbfs.common.ExitCode;
 import io.dbfs.files.Destination;
 import io.dbfs.files.Transfer;
 import io.dbfs.files.UpdateRequest;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
-import io.dbfs.daemon.process.ExitCode;
+import io.dbfs.common.ExitCode;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileType;
 import io.dbfs.files.FilesGrpc;

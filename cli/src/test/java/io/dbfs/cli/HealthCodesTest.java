@@ -2,8 +2,8 @@ package io.dbfs.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.dbfs.common.health.HealthCode;
 import io.dbfs.proto.Severity;
-import io.dbfs.supernode.health.HealthCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

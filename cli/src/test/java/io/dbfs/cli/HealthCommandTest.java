@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.Polling;
 import io.dbfs.proto.ChunkControlGrpc;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeReport;
@@ -60,7 +60,7 @@ class HealthCommandTest {
     /** The node that reports is silent itself soon, on a busy host. */
     private CommandRun healthWith(String text) {
         CommandRun[] last = new CommandRun[1];
-        boolean shown = SystemAccess.await(
+        boolean shown = Polling.await(
                 () -> {
                     report();
                     last[0] = supernode.run("health");
@@ -119,7 +119,7 @@ class HealthCommandTest {
             String row = " s +node disk1 +ChunkControl/SyncChunks +127.0.0.1:\\d+ +its disk";
             CommandRun[] last = new CommandRun[1];
             assertTrue(
-                    SystemAccess.await(
+                    Polling.await(
                             () -> {
                                 report(address);
                                 last[0] = supernode.run("slow");

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cli.manual.CommandGroup;
-import io.dbfs.daemon.process.ExitCode;
+import io.dbfs.common.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,10 +52,10 @@ final class HelpTest {
                         .sorted()
                         .toList(),
                 Arrays.stream(CommandGroup.values())
-                        .flatMap(group -> group.commands().stream())
+                        .flatMap(group -> group.commands(Dbfs.commandLine().getCommandSpec()).stream())
                         .sorted()
                         .toList(),
-                "add new commands to CommandGroup");
+                "the names in Commands must match the annotations");
     }
 
     @Test
@@ -68,7 +68,7 @@ final class HelpTest {
                     .takeWhile(line -> !line.isEmpty())
                     .map(line -> line.strip().split(" ", 2)[0])
                     .toList();
-            assertEquals(group.commands(), listed);
+            assertEquals(group.commands(Dbfs.commandLine().getCommandSpec()), listed);
         }
     }
 

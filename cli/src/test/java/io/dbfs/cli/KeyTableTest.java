@@ -1,7 +1,8 @@
-package io.dbfs.cli;
+package io.dbfs.cli.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.dbfs.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

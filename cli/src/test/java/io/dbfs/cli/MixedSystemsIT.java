@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.local.LocalSystem;
-import io.dbfs.cli.local.Servers;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.Polling;
 import io.dbfs.cluster.node.NodeServer;
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.DirectoryLabel;
 import io.dbfs.common.file.FileTrees;
 import io.dbfs.files.UpdateRequest;
+import io.dbfs.host.local.LocalSystem;
+import io.dbfs.host.local.Servers;
 import io.dbfs.services.Gateway;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.client.FilesClient;
@@ -439,7 +439,7 @@ final class MixedSystemsIT {
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        assertTrue(SystemAccess.await(condition, PATIENCE), what);
+        assertTrue(Polling.await(condition, PATIENCE), what);
     }
 
     private static void assertRefused(String reason, Executable start) {

@@ -3,7 +3,7 @@ package io.dbfs.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.Polling;
 import io.dbfs.proto.KeepAliveReply;
 import io.dbfs.proto.KeepAliveRequest;
 import io.dbfs.proto.OpenSessionRequest;
@@ -37,7 +37,7 @@ class ProfileCommandTest {
         CompletableFuture<CommandRun> command =
                 CompletableFuture.supplyAsync(() -> supernode.run("profile", "/mnt", "--for", "100ms"));
         AtomicReference<ProfileReport> report = new AtomicReference<>(ProfileReport.getDefaultInstance());
-        boolean ended = SystemAccess.await(
+        boolean ended = Polling.await(
                 () -> {
                     KeepAliveReply reply = supernode
                             .sessions()

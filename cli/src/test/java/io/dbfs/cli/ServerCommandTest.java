@@ -1,15 +1,15 @@
-package io.dbfs.cli;
+package io.dbfs.cli.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.dbfs.cli.local.Servers.Server;
-import io.dbfs.cli.options.CliError;
-import io.dbfs.cli.options.CommonOptions;
+import io.dbfs.host.error.CommandError;
+import io.dbfs.host.local.Servers.Server;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -50,22 +50,19 @@ class ServerCommandTest {
         CommandLine line = new CommandLine(new Fake(status));
         line.setOut(new PrintWriter(out, true));
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
-            said[0] = CliError.about(failure).line();
-            return CliError.about(failure).exitCode();
+            said[0] = CommandError.about(failure).line();
+            return CommandError.about(failure).exitCode();
         });
         return line.execute("-c", file.toString()) + " " + said[0];
     }
 
     @Command
-    private final class Fake implements Runnable {
+    private final class Fake implements Callable<Integer> {
         @Spec
         private CommandSpec spec;
 
         @Mixin
-        private CommonOptions common;
-
-        @Mixin
-        private ServerCommand server;
+        private ServerOptions server;
 
         private final Consumer<Consumer<String>> status;
 
@@ -74,8 +71,9 @@ class ServerCommandTest {
         }
 
         @Override
-        public void run() {
-            server.serve(file -> new Server("node n", status, failed, () -> {}), common, spec.commandLine());
+        public Integer call() throws IOException {
+            server.serve(file -> new Server("node n", status, failed, () -> {}), false, spec.commandLine());
+            return 0;
         }
     }
 }

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.dbfs.cli.system.Replicas;
-import io.dbfs.cli.system.StatusJson;
-import io.dbfs.cli.system.StatusMerge;
-import io.dbfs.cli.system.StatusText;
+import io.dbfs.admin.connection.Replicas;
+import io.dbfs.admin.connection.StatusMerge;
+import io.dbfs.admin.status.StatusJson;
+import io.dbfs.cli.monitor.StatusText;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;

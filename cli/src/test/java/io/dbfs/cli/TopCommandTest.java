@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.Polling;
 import io.dbfs.proto.Activity;
 import io.dbfs.proto.ActivitySample;
 import io.dbfs.proto.KeepAliveReply;
@@ -65,7 +65,7 @@ class TopCommandTest {
     /** On a busy host, a report may be too old before it is shown. */
     private CommandRun runUntil(String text, String... command) {
         CommandRun[] last = new CommandRun[1];
-        boolean shown = SystemAccess.await(
+        boolean shown = Polling.await(
                 () -> {
                     mounts.forEach(this::report);
                     last[0] = supernode.run(command);

@@ -1,5 +1,6 @@
 package io.dbfs.client;
 
+import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
@@ -39,7 +40,7 @@ final class TestCertificates {
 
     /** Connections of the holder of this identity. */
     TransportSecurity of(PeerIdentity identity) throws IOException {
-        KeyPair keys = CertificateAuthority.newKeys();
+        KeyPair keys = Certificates.newKeys();
         X509Certificate certificate =
                 authority.issue(keys.getPublic(), identity, serials.incrementAndGet(), Instant.now());
         Credentials credentials = new Credentials(

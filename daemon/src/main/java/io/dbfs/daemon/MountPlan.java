@@ -1,11 +1,11 @@
 package io.dbfs.daemon;
 
 import io.dbfs.client.MountConfig;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.Settings;
 import io.dbfs.common.log.LogFormat;
 import io.dbfs.common.security.SecurityDirectory;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.MountOptions;
 import io.dbfs.fuse.mount.MountPoints;

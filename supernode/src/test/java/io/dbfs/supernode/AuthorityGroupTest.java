@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
+import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.proto.CreateTokenReply;
 import io.dbfs.proto.CreateTokenRequest;
@@ -47,8 +48,8 @@ class AuthorityGroupTest {
             }
             JoinToken token = JoinToken.parse(createToken(client).getToken());
             assertEquals(Set.copyOf(group.addresses()), Set.copyOf(token.servers()));
-            ByteString key = ByteString.copyFrom(
-                    CertificateAuthority.newKeys().getPublic().getEncoded());
+            ByteString key =
+                    ByteString.copyFrom(Certificates.newKeys().getPublic().getEncoded());
             JoinSystemReply first = join(client, token, key);
             assertEquals(0, first.getRefusal().getErrno(), first::toString);
             assertEquals(32, first.getGroupKey().size());
@@ -63,9 +64,8 @@ class AuthorityGroupTest {
                     join(
                                     client,
                                     token,
-                                    ByteString.copyFrom(CertificateAuthority.newKeys()
-                                            .getPublic()
-                                            .getEncoded()))
+                                    ByteString.copyFrom(
+                                            Certificates.newKeys().getPublic().getEncoded()))
                             .getRefusal()
                             .getErrno(),
                     "a second use");

@@ -107,7 +107,7 @@ class JoiningTest {
                 .createToken(CreateTokenRequest.newBuilder().addRoles("node").build());
         JoinToken token = JoinToken.parse(created.getToken());
         assertEquals(List.of(server.address()), token.servers());
-        KeyPair keys = CertificateAuthority.newKeys();
+        KeyPair keys = Certificates.newKeys();
         JoinSystemReply joined = join(token, keys, "a");
         assertEquals(0, joined.getRefusal().getErrno(), joined::toString);
         List<X509Certificate> chain = certificates(joined.getChainList());
@@ -138,7 +138,7 @@ class JoiningTest {
             List<Callable<Integer>> joins = new ArrayList<>();
             for (int i = 0; i < JOINERS; i++) {
                 String name = "node-" + i;
-                KeyPair keys = CertificateAuthority.newKeys();
+                KeyPair keys = Certificates.newKeys();
                 joins.add(() -> join(token, keys, name).getRefusal().getErrno());
             }
             List<Integer> outcomes = new ArrayList<>();

@@ -1,12 +1,17 @@
-package io.dbfs.cli.backup;
+package io.dbfs.cli.storage;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.Logs;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.host.backup.BackupSummary;
+import io.dbfs.host.backup.HostBackups;
+import io.dbfs.proto.SupernodeStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.Parameters;
 
 /** {@code dbfs backup}. */
 @Command(
@@ -16,23 +21,87 @@ import picocli.CommandLine.Spec;
             "A backup contains the namespace and the locations of file data. It does not contain the"
                     + " file data itself."
         },
-        footer = "dbfs backup create /backup/monday",
-        subcommands = {
-            BackupCreateCommand.class,
-            BackupListCommand.class,
-            BackupVerifyCommand.class,
-            BackupRestoreCommand.class
-        })
-public final class BackupCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
+        footer = "dbfs backup create /backup/monday")
+public final class BackupCommand extends BaseCommand {
+    @Command(
+            name = "create",
+            description = {
+                "Backs up all metadata of a running system.",
+                "Writes the backup to a new directory and verifies it. For every file in the backed-up"
+                        + " namespace, the backup records the location of its data as of the same time or slightly later.",
+                "Keep the backup secret: it contains token hashes and encrypted keys."
+            },
+            footer = "dbfs backup create /backup/monday")
+    void create(
+            @Mixin SystemOptions system,
+            @Parameters(index = "0", paramLabel = "BACKUP", description = "The directory to create.") Path backup)
+            throws IOException {
+        out().println(backup + ": "
+                + HostBackups.create(backup, system::admin, progress()).text());
+    }
 
-    @Mixin
-    private CommonOptions common;
+    @Command(
+            name = "list",
+            description = {
+                "Lists the scheduled backups on the supernode hosts.",
+                "Asks each running supernode process for its own backups, and works without a leader."
+            },
+            footer = "dbfs backup list")
+    void list(@Mixin SystemOptions system, @Mixin Output.Lines output) {
+        List<SupernodeStatus> supernodes = system.admin().status().getSupernodesList();
+        output.print(
+                supernodes.stream().map(ScheduledBackupText::json).toList(),
+                (unused, out) -> ScheduledBackupText.print(supernodes, out));
+    }
 
-    @Override
-    public void run() {
-        Logs.ofTool(common);
-        throw new ParameterException(spec.commandLine(), "a command is missing: create, list, verify or restore");
+    @Command(
+            name = "verify",
+            description = {
+                "Checks that a backup is complete and undamaged.",
+                "Reads the whole backup, and shows when it was created and what it contains."
+            },
+            footer = "dbfs backup verify /backup/monday")
+    void verify(
+            @Mixin Output.Lines output,
+            @Parameters(
+                            paramLabel = "BACKUP",
+                            description = "A scheduled backup, or a directory written by `dbfs backup create`.")
+                    Path backup)
+            throws IOException {
+        BackupSummary summary = BackupSummary.of(backup, progress());
+        output.println(summary.json(), backup + ": " + summary.text());
+    }
+
+    @Command(
+            name = "restore",
+            description = {
+                "Restores the metadata of stopped servers on this host.",
+                "Use this command when the whole supernode or a whole cluster has lost its metadata."
+                        + " Existing chunks are kept and reused.",
+                "Run it with the same backup on every host before you start any of the affected servers."
+                        + " Their names and addresses must not have changed."
+            },
+            footer = "dbfs backup restore /backup/monday /etc/dbfs/supernode.yaml /etc/dbfs/disk1.yaml")
+    void restore(
+            @Parameters(
+                            index = "0",
+                            paramLabel = "BACKUP",
+                            description = "A scheduled backup, or a directory written by `dbfs backup create`.")
+                    Path backup,
+            @Parameters(
+                            index = "1..*",
+                            arity = "1..*",
+                            paramLabel = "FILE",
+                            description =
+                                    "The configuration file of a supernode or node, such as /etc/dbfs/disk1.yaml.")
+                    List<Path> files)
+            throws IOException {
+        files.forEach(HostBackups::restorableRole);
+        for (Path file : files) {
+            out().println(file + ": "
+                    + (HostBackups.restore(backup, file, progress())
+                            ? "metadata restored"
+                            : "will receive its metadata from the other servers when it starts"));
+        }
     }
 }

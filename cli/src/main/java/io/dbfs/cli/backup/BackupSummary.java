@@ -1,8 +1,8 @@
-package io.dbfs.cli.backup;
+package io.dbfs.host.backup;
 
 import com.google.gson.JsonObject;
-import io.dbfs.cli.progress.ItemProgress;
 import io.dbfs.cluster.contents.state.ContentsTables;
+import io.dbfs.common.Progress;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.names.state.NamesTables;
 import io.dbfs.proto.BackupHeader;
@@ -10,7 +10,6 @@ import io.dbfs.proto.InodeType;
 import io.dbfs.raft.backup.BackupReader;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -21,14 +20,13 @@ import java.time.temporal.ChronoUnit;
  * @param files with a name, or open without one; directories are not among them
  * @param bytes in all files, as their sizes say
  */
-record BackupSummary(Instant time, long files, long directories, long bytes) {
+public record BackupSummary(Instant time, long files, long directories, long bytes) {
     /**
      * Reads and checks a whole backup.
      *
-     * @param err gets the progress, if it is a terminal
      * @throws IOException if it is damaged or incomplete; the message is one line
      */
-    static BackupSummary of(Path directory, PrintWriter err) throws IOException {
+    public static BackupSummary of(Path directory, Progress progress) throws IOException {
         BackupHeader names;
         try (BackupReader reader = BackupReader.open(directory, SupernodeServer.GROUP_ID, bytes -> {})) {
             names = reader.header();
@@ -36,15 +34,15 @@ record BackupSummary(Instant time, long files, long directories, long bytes) {
         long size = names.getGroupsList().stream()
                 .mapToLong(group -> BackupReader.file(directory, group).toFile().length())
                 .sum();
-        try (ItemProgress progress = ItemProgress.ofBytes(size, err)) {
-            return of(directory, names, progress);
+        try (Progress.Step step = progress.start(Progress.BYTES, size)) {
+            return of(directory, names, step);
         }
     }
 
-    private static BackupSummary of(Path directory, BackupHeader names, ItemProgress progress) throws IOException {
+    private static BackupSummary of(Path directory, BackupHeader names, Progress.Step step) throws IOException {
         long[] files = new long[1];
         long[] directories = new long[1];
-        try (BackupReader reader = BackupReader.open(directory, names.getGroup(), progress::add)) {
+        try (BackupReader reader = BackupReader.open(directory, names.getGroup(), step::add)) {
             reader.forEach((key, value) -> NamesTables.INODES
                     .valueOf(key, value)
                     .ifPresent(inode -> (inode.getType() == InodeType.DIRECTORY ? directories : files)[0]++));
@@ -52,17 +50,16 @@ record BackupSummary(Instant time, long files, long directories, long bytes) {
         long bytes = 0;
         for (String group : names.getGroupsList()) {
             if (!group.equals(names.getGroup())) {
-                bytes += bytes(directory, group, names, progress);
+                bytes += bytes(directory, group, names, step);
             }
         }
         Instant time = Instant.ofEpochSecond(0, names.getTimeNanos());
         return new BackupSummary(time.truncatedTo(ChronoUnit.SECONDS), files[0], directories[0], bytes);
     }
 
-    private static long bytes(Path directory, String group, BackupHeader names, ItemProgress progress)
-            throws IOException {
+    private static long bytes(Path directory, String group, BackupHeader names, Progress.Step step) throws IOException {
         long[] bytes = new long[1];
-        try (BackupReader reader = BackupReader.open(directory, group, progress::add)) {
+        try (BackupReader reader = BackupReader.open(directory, group, step::add)) {
             if (reader.header().getTimeNanos() != names.getTimeNanos()
                     || !reader.header().getSystemId().equals(names.getSystemId())) {
                 throw new IOException(BackupReader.file(directory, group)
@@ -75,12 +72,12 @@ record BackupSummary(Instant time, long files, long directories, long bytes) {
         return bytes[0];
     }
 
-    String text() {
+    public String text() {
         return "complete, created " + time + ": files: " + files + ", directories: " + directories + ", size: "
                 + Quantities.describeBytes(bytes);
     }
 
-    JsonObject json() {
+    public JsonObject json() {
         JsonObject object = new JsonObject();
         object.addProperty("time", time.toString());
         object.addProperty("files", files);

@@ -1,6 +1,6 @@
-package io.dbfs.cli.backup;
+package io.dbfs.host.backup;
 
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.raft.GroupNames;
 import io.dbfs.raft.backup.BackupSource;
@@ -14,7 +14,7 @@ record CommandBackupSource(SystemAccess access) implements BackupSource {
         return new Group(GroupNames.SUPERNODE, new Leader() {
             @Override
             public <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
-                return access.supernode(calls -> calls.call(method, request));
+                return access.supernode(method, request);
             }
         });
     }
@@ -35,6 +35,6 @@ record CommandBackupSource(SystemAccess access) implements BackupSource {
 
     @Override
     public String systemId() {
-        return access.ledStatus().getSystemId();
+        return access.statusFromLeader().getSystemId();
     }
 }

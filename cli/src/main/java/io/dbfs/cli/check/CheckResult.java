@@ -1,4 +1,4 @@
-package io.dbfs.cli.check;
+package io.dbfs.admin.check;
 
 import java.util.List;
 
@@ -7,4 +7,4 @@ import java.util.List;
  *
  * @param found all inconsistencies; not all of them need to be listed
  */
-record CheckResult(long names, long files, long found, List<Inconsistency> inconsistencies) {}
+public record CheckResult(long names, long files, long found, List<Inconsistency> inconsistencies) {}

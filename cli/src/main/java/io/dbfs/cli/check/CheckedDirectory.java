@@ -1,4 +1,4 @@
-package io.dbfs.cli.check;
+package io.dbfs.admin.check;
 
 import io.dbfs.proto.DirectoryPart;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
-package io.dbfs.cli.check;
+package io.dbfs.admin.check;
 
-import io.dbfs.cli.paths.PathFinder;
-import io.dbfs.cli.progress.ItemProgress;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.tree.PathFinder;
+import io.dbfs.common.Progress;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.CheckFilesReply;
 import io.dbfs.proto.CheckFilesRequest;
@@ -17,7 +17,6 @@ import io.dbfs.proto.StatRequest;
 import io.dbfs.proto.StrayReply;
 import io.dbfs.proto.StrayRequest;
 import io.grpc.MethodDescriptor;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +30,7 @@ final class ContentsCheck {
 
     private final SystemAccess system;
     private final Inconsistencies found;
-    private final ItemProgress progress;
+    private final Progress.Step step;
     private final boolean repairs;
     private final Map<Damage, Extents> damages = new LinkedHashMap<>();
     private long files;
@@ -45,10 +44,10 @@ final class ContentsCheck {
     }
 
     /** @param repairs whether contents without an inode are deleted */
-    ContentsCheck(SystemAccess system, Inconsistencies found, ItemProgress progress, boolean repairs) {
+    ContentsCheck(SystemAccess system, Inconsistencies found, Progress.Step step, boolean repairs) {
         this.system = system;
         this.found = found;
-        this.progress = progress;
+        this.step = step;
         this.repairs = repairs;
     }
 
@@ -56,16 +55,12 @@ final class ContentsCheck {
         return files;
     }
 
-    /**
-     * Checks the files of these clusters, which are the homes of files.
-     *
-     * @param err gets the progress of the search for the paths of damaged files, if it is a terminal
-     */
-    void run(List<ClusterStatus> homes, PrintWriter err) {
+    /** Checks the files of these clusters, which are the homes of files. */
+    void run(List<ClusterStatus> homes, Progress progress) {
         homes.forEach(this::check);
         List<Long> inodes =
                 damages.keySet().stream().map(Damage::inode).distinct().toList();
-        Map<Long, List<String>> paths = PathFinder.find(system, inodes, err);
+        Map<Long, List<String>> paths = PathFinder.find(system, inodes, progress);
         damages.forEach((damage, extents) -> found.add(
                 paths.getOrDefault(damage.inode(), List.of(name(damage.inode())))
                         .get(0),
@@ -85,7 +80,7 @@ final class ContentsCheck {
             }
             reply.getFaultsList().forEach(this::remember);
             files += inodes.size();
-            progress.add(inodes.size());
+            step.add(inodes.size());
             isMore = reply.hasNext();
             request = CheckFilesRequest.newBuilder().setFrom(reply.getNext()).build();
         }
@@ -132,7 +127,7 @@ final class ContentsCheck {
                 .setCluster(home.getClusterId())
                 .addAllInodes(inodes)
                 .build();
-        return system.supernode(calls -> calls.call(method, request)).getInodesList();
+        return system.supernode(method, request).getInodesList();
     }
 
     private static String name(long inode) {

@@ -1,17 +1,10 @@
-package io.dbfs.cli.check;
+package io.dbfs.cli.storage;
 
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.system.SystemQuery;
+import io.dbfs.admin.check.GarbageReport;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.ClusterOptions;
+import io.dbfs.cli.base.Output;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.proto.ClusterStatus;
-import io.dbfs.proto.CollectChunksReply;
-import io.dbfs.proto.CollectChunksRequest;
-import io.dbfs.proto.ContentsChecksGrpc;
-import io.dbfs.proto.GetStatusReply;
-import io.dbfs.proto.ListHeldReply;
-import io.dbfs.proto.ListHeldRequest;
-import io.dbfs.proto.NamespaceChecksGrpc;
-import io.dbfs.proto.NodeStatus;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,50 +19,19 @@ import picocli.CommandLine.Option;
                     + " overwritten chunks and packs small files without waiting for them to stop changing."
         },
         footer = "dbfs gc --dry-run")
-public final class GcCommand implements Runnable {
+public final class GcCommand extends BaseCommand {
     @Mixin
-    private SystemQuery query;
+    private ClusterOptions system;
+
+    @Mixin
+    private Output.Document output;
 
     @Option(names = "--dry-run", description = "Only show what is waiting to be deleted.")
     private boolean dryRun;
 
     @Override
-    public void run() {
-        try (SystemAccess access = query.open()) {
-            query.print(collect(access), GcCommand::print);
-        }
-    }
-
-    private GarbageReport collect(SystemAccess access) {
-        GetStatusReply status = access.ledStatus();
-        ListHeldReply held = access.supernode(
-                calls -> calls.call(NamespaceChecksGrpc.getListHeldMethod(), ListHeldRequest.getDefaultInstance()));
-        return new GarbageReport(
-                status.getOrphans(),
-                held.getMountsList().stream()
-                        .map(mount ->
-                                new GarbageReport.Holder(mount.getHost(), mount.getMountPoint(), mount.getFiles()))
-                        .toList(),
-                status.getReleasesPending(),
-                status.getClustersList().stream()
-                        .map(cluster -> collect(access, cluster))
-                        .toList());
-    }
-
-    private GarbageReport.Cluster collect(SystemAccess access, ClusterStatus cluster) {
-        CollectChunksReply reply = access.cluster(
-                cluster,
-                ContentsChecksGrpc.getCollectChunksMethod(),
-                CollectChunksRequest.newBuilder().setStart(!dryRun).build());
-        long stored = cluster.getNodesList().stream()
-                .mapToLong(NodeStatus::getChunkBytes)
-                .sum();
-        return new GarbageReport.Cluster(
-                cluster.getName(),
-                reply.getFiles(),
-                reply.getCopies(),
-                Math.max(0, stored - cluster.getFigures().getReferencedBytes()),
-                !dryRun);
+    protected void run() {
+        output.print(system.admin().checks().collectGarbage(dryRun), GcCommand::print);
     }
 
     private static void print(GarbageReport report, PrintWriter out) {

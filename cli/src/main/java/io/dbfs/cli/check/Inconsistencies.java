@@ -1,10 +1,10 @@
-package io.dbfs.cli.check;
+package io.dbfs.admin.check;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /** What a check has found. Beyond a bound it is only counted. Not thread-safe. */
-final class Inconsistencies {
+public final class Inconsistencies {
     private static final int LISTED_MAX = 100_000;
 
     private final List<Inconsistency> listed = new ArrayList<>();
@@ -31,7 +31,7 @@ final class Inconsistencies {
         return count;
     }
 
-    long left() {
+    public long left() {
         return count - repaired;
     }
 }

@@ -1,4 +1,4 @@
-package io.dbfs.cli.check;
+package io.dbfs.admin.check;
 
 /**
  * A contradiction in the metadata. The JSON format: fields may be added, but not changed or removed.
@@ -7,4 +7,4 @@ package io.dbfs.cli.check;
  * @param problem in one line
  * @param repaired by this run
  */
-record Inconsistency(String path, String problem, boolean repaired) {}
+public record Inconsistency(String path, String problem, boolean repaired) {}

@@ -1,12 +1,12 @@
-package io.dbfs.cli.check;
+package io.dbfs.admin.check;
 
-import io.dbfs.cli.check.NameCheck.LinkedFile;
-import io.dbfs.cli.paths.PathFinder;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.check.NameCheck.LinkedFile;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.tree.PathFinder;
+import io.dbfs.common.Progress;
 import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.NamesGrpc;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,13 +18,12 @@ final class LinkCheck {
 
     private final SystemAccess system;
     private final Inconsistencies found;
-    private final PrintWriter err;
+    private final Progress progress;
 
-    /** @param err gets the progress, if it is a terminal */
-    LinkCheck(SystemAccess system, Inconsistencies found, PrintWriter err) {
+    LinkCheck(SystemAccess system, Inconsistencies found, Progress progress) {
         this.system = system;
         this.found = found;
-        this.err = err;
+        this.progress = progress;
     }
 
     void run(Map<Long, LinkedFile> suspects) {
@@ -36,7 +35,7 @@ final class LinkCheck {
 
     private void check(List<Long> inodes, Map<Long, LinkedFile> suspects) {
         Map<Long, Inode> before = inodes(inodes);
-        Map<Long, List<String>> paths = PathFinder.find(system, inodes, err);
+        Map<Long, List<String>> paths = PathFinder.find(system, inodes, progress);
         inodes(inodes).forEach((id, inode) -> {
             Inode earlier = before.getOrDefault(id, Inode.getDefaultInstance());
             int names = paths.getOrDefault(id, List.of()).size();
@@ -53,7 +52,7 @@ final class LinkCheck {
     private Map<Long, Inode> inodes(List<Long> ids) {
         Map<Long, Inode> inodes = new HashMap<>();
         GetInodesRequest request = GetInodesRequest.newBuilder().addAllIds(ids).build();
-        system.supernode(calls -> calls.call(NamesGrpc.getGetInodesMethod(), request))
+        system.supernode(NamesGrpc.getGetInodesMethod(), request)
                 .getInodesList()
                 .forEach(inode -> inodes.put(inode.getId(), inode));
         return inodes;

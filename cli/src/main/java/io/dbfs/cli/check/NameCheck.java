@@ -1,9 +1,9 @@
-package io.dbfs.cli.check;
+package io.dbfs.admin.check;
 
-import io.dbfs.cli.files.FileText;
-import io.dbfs.cli.progress.ItemProgress;
-import io.dbfs.cli.walk.TreeServers;
-import io.dbfs.cli.walk.TreeWalk;
+import io.dbfs.admin.json.JsonText;
+import io.dbfs.admin.tree.TreeServers;
+import io.dbfs.admin.tree.TreeWalk;
+import io.dbfs.common.Progress;
 import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.DirectoryPart;
 import io.dbfs.proto.Inode;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
     private final Set<Integer> clusters;
     private final Inconsistencies found;
-    private final ItemProgress progress;
+    private final Progress.Step step;
     /** Files with several names, until all are found. */
     private final Map<Long, LinkedFile> linked = new HashMap<>();
 
@@ -28,10 +28,10 @@ final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
     record LinkedFile(Supplier<String> path, int names) {}
 
     /** @param clusters ids of those that exist */
-    NameCheck(Set<Integer> clusters, Inconsistencies found, ItemProgress progress) {
+    NameCheck(Set<Integer> clusters, Inconsistencies found, Progress.Step step) {
         this.clusters = clusters;
         this.found = found;
-        this.progress = progress;
+        this.step = step;
     }
 
     void run(TreeServers servers, Inode root) {
@@ -61,11 +61,11 @@ final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
                             + part.getDirectory().getSize());
         }
         names += part.getEntriesCount();
-        progress.add(part.getEntriesCount());
+        step.add(part.getEntriesCount());
     }
 
     private void check(CheckedDirectory directory, Inode parent, DirectoryEntry entry) {
-        Supplier<String> path = directory.entry(FileText.path(entry.getName()));
+        Supplier<String> path = directory.entry(JsonText.path(entry.getName()));
         if (!entry.hasInode()) {
             found.add(
                     path.get(),
@@ -108,6 +108,6 @@ final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
 
     @Override
     public CheckedDirectory enter(CheckedDirectory directory, DirectoryEntry subdirectory) {
-        return new CheckedDirectory(directory, FileText.path(subdirectory.getName()));
+        return new CheckedDirectory(directory, JsonText.path(subdirectory.getName()));
     }
 }

@@ -1,12 +1,28 @@
-package io.dbfs.cli.cluster;
+package io.dbfs.cli.storage;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.Logs;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.connection.Polling;
+import io.dbfs.admin.status.ClusterJson;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.ClusterOptions;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.base.SystemFlags;
+import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.cli.monitor.MirrorText;
+import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.config.Quantities;
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.MirrorLag;
+import io.dbfs.proto.PairStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code dbfs cluster}. */
 @Command(
@@ -16,24 +32,161 @@ import picocli.CommandLine.Spec;
             "A cluster is a group of storage nodes. A mirror is a second cluster that replicates its"
                     + " files and can take over from it."
         },
-        footer = "dbfs cluster list",
-        subcommands = {
-            ClusterListCommand.class,
-            ClusterMirrorCommand.class,
-            ClusterUnmirrorCommand.class,
-            ClusterFailCommand.class,
-            ClusterRecoverCommand.class
-        })
-public final class ClusterCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
+        footer = "dbfs cluster list")
+public final class ClusterCommand extends BaseCommand {
+    /** Longer than the lease of a cluster. */
+    private static final Duration FAILOVER_TIMEOUT = Duration.ofMinutes(2);
 
-    @Mixin
-    private CommonOptions common;
+    private static final Duration FAILBACK_TIMEOUT = Duration.ofMinutes(1);
 
-    @Override
-    public void run() {
-        Logs.ofTool(common);
-        throw new ParameterException(spec.commandLine(), "a command is missing");
+    /** When a change is acknowledged. */
+    enum Mode {
+        ASYNC,
+        SYNC
+    }
+
+    @Command(
+            name = "list",
+            description = "Lists clusters with their nodes, files, free space and mirror lag.",
+            footer = "dbfs cluster list")
+    void list(@Mixin ClusterOptions system, @Mixin Output.Lines output) {
+        List<ClusterStatus> clusters = system.admin().clusters();
+        AlignedTable table = new AlignedTable("CLUSTER", "LEADER", "NODES", "FILES", "FREE", "MIRROR");
+        clusters.forEach(cluster -> table.row(
+                cluster.getName(),
+                cluster.getLeader().isEmpty() ? "none" : cluster.getLeader(),
+                ClusterJson.healthy(cluster) + " of " + cluster.getNodesCount(),
+                cluster.getFigures().getFiles(),
+                Quantities.describeBytes(cluster.getFreeBytes()),
+                MirrorText.of(cluster)));
+        output.print(clusters.stream().map(ClusterJson::of).toList(), table);
+    }
+
+    @Command(
+            name = "mirror",
+            description = {
+                "Starts replicating a cluster to a mirror.",
+                "The mirror must be a new cluster. After this command, start its nodes with the key"
+                        + " `cluster` set to MIRROR."
+            },
+            footer = {"dbfs cluster mirror main standby", "dbfs cluster mirror main standby --mode sync"})
+    void mirror(
+            @Mixin SystemFlags system,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "CLUSTER",
+                            description = "The cluster name, as shown by `dbfs cluster list`.")
+                    String cluster,
+            @Parameters(index = "1", paramLabel = "MIRROR", description = "The name of the new mirror cluster.")
+                    String mirror,
+            @Option(
+                            names = "--mode",
+                            paramLabel = "MODE",
+                            description =
+                                    "With async (the default), changes are replicated after they are acknowledged. With sync,"
+                                            + " every write waits for the mirror, so synced data is not lost while the mirror is in sync.")
+                    @Nullable
+                    Mode mode) {
+        system.admin().mirrors().mirror(cluster, mirror, mode == Mode.SYNC);
+        out().println("the files of " + cluster + " will be replicated to the nodes with `cluster: " + mirror
+                + "`; dbfs cluster list shows the progress");
+    }
+
+    @Command(
+            name = "unmirror",
+            description = {
+                "Stops replicating a cluster to its mirror.",
+                "The nodes of the mirror can then be stopped. To resume replication, run `dbfs cluster"
+                        + " mirror` with the same names."
+            },
+            footer = "dbfs cluster unmirror main")
+    void unmirror(
+            @Mixin SystemOptions system,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "CLUSTER",
+                            description = "The cluster name, as shown by `dbfs cluster list`.")
+                    String cluster) {
+        system.admin().mirrors().unmirror(cluster);
+        out().println("cluster " + cluster + " is no longer mirrored");
+    }
+
+    @Command(
+            name = "fail",
+            description = {
+                "Fails over from a lost cluster to its mirror.",
+                "The mirror then serves all reads and writes for the files of the cluster. Failover takes up"
+                        + " to 20 seconds, because the old cluster must be fenced first. Files with changes that were"
+                        + " not replicated are listed."
+            },
+            footer = "dbfs cluster fail main")
+    void fail(
+            @Mixin SystemOptions system,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "CLUSTER",
+                            description = "The cluster name, as shown by `dbfs cluster list`.")
+                    String cluster,
+            @Option(
+                            names = "--force",
+                            description =
+                                    "Fail over even if the mirror has not copied all files yet. The missing files will be empty.")
+                    boolean force) {
+        AdminClient admin = system.admin();
+        PairStatus mirror = admin.clusters().stream()
+                .map(ClusterStatus::getPair)
+                .filter(pair -> pair.getPartner().equals(cluster))
+                .findFirst()
+                .orElse(PairStatus.getDefaultInstance());
+        if (!Polling.await(() -> admin.mirrors().fail(cluster, force), FAILOVER_TIMEOUT)) {
+            throw CommandFailure.unavailable("the mirror of cluster " + cluster
+                    + " has not taken over yet; check that a majority of its nodes is running, then run the"
+                    + " command again to keep waiting");
+        }
+        out().println("the mirror now serves the files of " + cluster);
+        if (mirror.getInSync()) {
+            out().println("nothing is missing: every change was replicated before it was acknowledged");
+        } else {
+            out().println("changes made in the last seconds before the failure may be missing");
+            printMissing(admin, mirror.getLag());
+        }
+    }
+
+    private void printMissing(AdminClient admin, MirrorLag lag) {
+        if (lag.getFiles() == 0) {
+            return;
+        }
+
+        Map<Long, List<String>> paths = admin.paths(lag.getInodesList(), progress());
+        out().println("changes to " + lag.getFiles()
+                + " files were not replicated; these files have their earlier contents:");
+        lag.getInodesList()
+                .forEach(inode -> out().println("  "
+                        + String.join(", ", paths.getOrDefault(inode, List.of("deleted file, inode " + inode)))));
+        if (lag.getInodesCount() < lag.getFiles()) {
+            out().println("  and others");
+        }
+    }
+
+    @Command(
+            name = "recover",
+            description = {
+                "Fails back from a mirror to the original cluster.",
+                "The original cluster must be running again. It copies the latest changes from the mirror"
+                        + " first, so no data is lost. File operations pause for a few seconds during the switch."
+            },
+            footer = "dbfs cluster recover main")
+    void recover(
+            @Mixin SystemOptions system,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "CLUSTER",
+                            description = "The cluster name, as shown by `dbfs cluster list`.")
+                    String cluster) {
+        if (!Polling.await(() -> system.admin().mirrors().recover(cluster), FAILBACK_TIMEOUT)) {
+            throw CommandFailure.unavailable("cluster " + cluster
+                    + " did not catch up in time, so its mirror remains active; try again when there are fewer writes");
+        }
+        out().println("cluster " + cluster + " serves its files again");
     }
 }

@@ -1,14 +1,12 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.codec.SecurityCalls;
+import io.dbfs.admin.AdminClient;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.console.ConsoleAccount;
 import io.dbfs.console.FilePart;
 import io.dbfs.console.PageOrder;
 import io.dbfs.console.PageQuery;
-import io.dbfs.proto.LeaveSystemReply;
 import io.dbfs.services.client.ClientAccess;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +24,7 @@ final class AdministratorAccount implements ConsoleAccount {
     private static final String ROOT = "0:0";
 
     private final String name;
-    private final SystemAccess access;
+    private final AdminClient admin;
     private final SystemPages pages;
     private final SystemOrders orders;
     private final FilesAccount files;
@@ -47,10 +45,10 @@ final class AdministratorAccount implements ConsoleAccount {
         isRevoked = () -> own.isRevoked(credentials.chain().get(0));
         name = credentials.identity().name();
         TransportSecurity security = TransportSecurity.on(() -> credentials);
-        access = new SystemAccess(supernodes, TIMEOUT, security);
-        pages = new SystemPages(access, audit, statuses);
-        orders = new SystemOrders(access);
-        files = new FilesAccount(name, ClientAccess.of(ROOT, security), access::gateways);
+        admin = new AdminClient(supernodes, TIMEOUT, security);
+        pages = new SystemPages(admin, audit, statuses);
+        orders = new SystemOrders(admin);
+        files = new FilesAccount(name, ClientAccess.of(ROOT, security), admin::gateways);
     }
 
     @Override
@@ -98,8 +96,8 @@ final class AdministratorAccount implements ConsoleAccount {
     @Override
     public void close() {
         files.close();
-        try (access) {
-            LeaveSystemReply unused = access.supernode(calls -> calls.call(SecurityCalls.leave()));
+        try (admin) {
+            admin.certificates().leave();
         } catch (RuntimeException e) {
             LOG.warn(
                     "the certificate of admin/{} was not revoked, but its key has been discarded: {}",

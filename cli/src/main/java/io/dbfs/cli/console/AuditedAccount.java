@@ -1,4 +1,4 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.console.ConsoleAccount;

@@ -1,11 +1,10 @@
-package io.dbfs.cli.console;
+package io.dbfs.host.local;
 
-import io.dbfs.cli.local.Servers;
-import io.dbfs.cli.local.SupernodeSettings;
 import io.dbfs.common.config.Settings;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.console.ConsoleServer;
+import io.dbfs.console.backend.TokenLogin;
 import io.dbfs.rpc.audit.AuditLog;
 import java.io.IOException;
 import java.nio.file.Path;

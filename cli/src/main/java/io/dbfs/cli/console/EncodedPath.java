@@ -1,4 +1,4 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.console.ConsoleRefusal;

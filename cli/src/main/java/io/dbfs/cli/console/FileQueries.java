@@ -1,11 +1,11 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.files.ListedChange;
-import io.dbfs.cli.files.ListedFile;
-import io.dbfs.cli.files.ListedTransfer;
-import io.dbfs.cli.options.JsonText;
+import io.dbfs.admin.json.JsonText;
+import io.dbfs.admin.json.ListedChange;
+import io.dbfs.admin.json.ListedFile;
+import io.dbfs.admin.json.ListedTransfer;
 import io.dbfs.console.ConsoleRefusal;
 import io.dbfs.console.PageArguments;
 import io.dbfs.console.PageQuery;

@@ -1,11 +1,11 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.dbfs.cli.health.ActivityView;
-import io.dbfs.cli.options.JsonText;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.health.ActivityView;
+import io.dbfs.admin.json.JsonText;
 import io.dbfs.proto.ActivityGrouping;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
@@ -18,9 +18,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Who mounts the system, what mounts are busy with, and what they have locked. */
-record MountPage(SystemAccess access) {
+record MountPage(AdminClient admin) {
     String read(StatusCache.Entry status) {
-        Map<String, ActivityView> busy = ActivityView.ask(access, ActivityGrouping.BY_MOUNT).stream()
+        Map<String, ActivityView> busy = admin.health().activity(ActivityGrouping.BY_MOUNT).stream()
                 .collect(Collectors.toMap(ActivityView::subject, Function.identity()));
         JsonArray mounts = status.json().getAsJsonArray("mounts").deepCopy();
         for (JsonElement element : mounts) {
@@ -41,7 +41,8 @@ record MountPage(SystemAccess access) {
     private JsonArray locks(GetStatusReply status) {
         JsonArray locks = new JsonArray();
         for (ClusterStatus cluster : status.getClustersList()) {
-            access.cluster(cluster, LocksGrpc.getListLocksMethod(), ListLocksRequest.getDefaultInstance())
+            admin.access()
+                    .cluster(cluster, LocksGrpc.getListLocksMethod(), ListLocksRequest.getDefaultInstance())
                     .getLocksList()
                     .forEach(lock -> locks.add(describe(cluster.getName(), lock)));
         }

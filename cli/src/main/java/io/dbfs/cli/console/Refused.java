@@ -1,11 +1,11 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
-import io.dbfs.cli.files.FilesCommand;
+import io.dbfs.admin.connection.GatewayFailures;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
+import io.dbfs.common.ExitCode;
 import io.dbfs.common.FsException;
 import io.dbfs.console.ConsoleRefusal;
-import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.daemon.process.ExitCode;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.function.Supplier;
@@ -35,7 +35,7 @@ final class Refused {
         } catch (FsException failure) {
             throw new ConsoleRefusal(status(failure.errno()), String.valueOf(failure.getMessage()));
         } catch (StatusRuntimeException failure) {
-            throw FilesCommand.isUnreachable(failure)
+            throw GatewayFailures.isUnreachable(failure)
                     ? new ConsoleRefusal(UNAVAILABLE, "no gateway is responding")
                     : new ConsoleRefusal(
                             status(failure.getStatus().getCode()),

@@ -1,8 +1,9 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
 import com.google.gson.JsonObject;
-import io.dbfs.cli.system.StatusJson;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.status.StatusJson;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.GetStatusReply;
 import java.time.Duration;
@@ -27,8 +28,8 @@ final class StatusCache {
     }
 
     /** Asks the supernode, which checks the caller's certificate. */
-    Entry refresh(SystemAccess access) {
-        GetStatusReply reply = access.status();
+    Entry refresh(AdminClient admin) {
+        GetStatusReply reply = admin.status();
         Entry entry = new Entry(reply, StatusJson.tree(reply, Instant.now()), nanoTime.getAsLong());
         // Without clusters, some pages would make no call that checks the certificate.
         cached = Refusals.refused(reply.getRefusal()) || reply.getClustersCount() == 0 ? null : entry;
@@ -36,14 +37,14 @@ final class StatusCache {
     }
 
     /** Checks no rights: only for pages that go on to call a server with the caller's certificate. */
-    Entry recent(SystemAccess access) {
+    Entry recent(AdminClient admin) {
         Entry entry = cached;
-        return entry != null && nanoTime.getAsLong() - entry.readNanos < AGE_MAX.toNanos() ? entry : refresh(access);
+        return entry != null && nanoTime.getAsLong() - entry.readNanos < AGE_MAX.toNanos() ? entry : refresh(admin);
     }
 
     /** As {@link #recent}, but fails without a leading supernode. */
-    Entry fromLeader(SystemAccess access) {
-        Entry entry = recent(access);
+    Entry fromLeader(AdminClient admin) {
+        Entry entry = recent(admin);
         SystemAccess.requireLeader(entry.reply);
         return entry;
     }

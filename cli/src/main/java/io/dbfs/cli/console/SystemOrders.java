@@ -1,30 +1,20 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.health.MuteCalls;
-import io.dbfs.cli.host.CertRevokeCommand;
-import io.dbfs.cli.host.HostViews;
-import io.dbfs.cli.host.RoleNames;
-import io.dbfs.cli.host.TokenCalls;
-import io.dbfs.cli.member.ClusterNode;
-import io.dbfs.cli.node.NodeRemoveCommand;
-import io.dbfs.cli.options.JsonText;
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.user.UserCalls;
-import io.dbfs.cli.user.UserViews;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.json.JsonText;
+import io.dbfs.admin.node.ClusterNode;
+import io.dbfs.admin.security.RoleNames;
+import io.dbfs.admin.security.UserViews;
 import io.dbfs.common.security.Role;
 import io.dbfs.console.ConsoleRefusal;
 import io.dbfs.console.PageArguments;
 import io.dbfs.console.PageOrder;
-import io.dbfs.daemon.export.ExportCalls;
 import io.dbfs.proto.AddUserRequest;
 import io.dbfs.proto.CreateExportRequest;
-import io.dbfs.proto.CreateTokenReply;
 import io.dbfs.proto.CreateTokenRequest;
-import io.dbfs.proto.CreateUserTokenReply;
-import io.dbfs.proto.CreateUserTokenRequest;
 import io.dbfs.proto.ExportRules;
 import io.dbfs.proto.UserInfo;
 import java.time.Duration;
@@ -32,9 +22,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What an administrator changes, by the code of the commands. */
-record SystemOrders(SystemAccess access) {
-    private static final JsonElement DONE = new JsonObject();
+/** Carries out an administrator's actions. */
+record SystemOrders(AdminClient admin) {
+
     private static final int MINUTES_MAX = 365 * 24 * 60;
     private static final int HOURS_MAX = 365 * 24;
     private static final int USES_MAX = 1_000_000;
@@ -45,41 +35,31 @@ record SystemOrders(SystemAccess access) {
     String execute(PageOrder order) {
         PageArguments arguments = order.arguments();
         JsonElement done = switch (order.page().text() + " " + order.action()) {
-            case "status mute" -> {
-                MuteCalls.mute(
-                        access,
-                        arguments.text("code"),
-                        arguments.find("subject").orElse(""),
-                        minutes(arguments));
-                yield DONE;
-            }
-            case "nodes drain" -> atNode(arguments, node -> node.drain(access, false));
-            case "nodes undrain" -> atNode(arguments, node -> node.drain(access, true));
+            case "status mute" ->
+                done(() -> admin.health()
+                        .mute(arguments.text("code"), arguments.find("subject").orElse(""), minutes(arguments)));
+            case "nodes drain" -> done(() -> admin.nodes().drain(node(arguments), false));
+            case "nodes undrain" -> done(() -> admin.nodes().drain(node(arguments), true));
             case "nodes maintenance" -> {
                 Duration duration = minutes(arguments);
-                yield atNode(arguments, node -> node.maintain(access, duration));
+                yield done(() -> admin.nodes().maintain(node(arguments), duration));
             }
-            case "nodes remove" -> atNode(arguments, node -> NodeRemoveCommand.remove(access, node));
-            case "tokens create" -> createToken(arguments);
-            case "tokens revoke" ->
-                access.supernode(calls -> {
-                    new TokenCalls(calls).revoke(arguments.text("id"));
-                    return DONE;
-                });
-            case "certificates revoke" -> {
-                Role role = RoleNames.parse("role", arguments.text("role"));
-                int unused = CertRevokeCommand.revoke(access, role, arguments.text("name"));
-                yield DONE;
-            }
-            case "users add" -> addUser(arguments);
-            case "users remove" -> named(access.supernode(calls -> new UserCalls(calls).remove(name(arguments))));
-            case "users create_token" -> createUserToken(arguments);
+            case "nodes remove" -> done(() -> admin.nodes().removeEmpty(node(arguments)));
+            case "tokens create" -> JsonText.tree(admin.tokens().create(token(arguments)));
+            case "tokens revoke" -> done(() -> admin.tokens().revoke(arguments.text("id")));
+            case "certificates revoke" ->
+                done(() -> admin.certificates()
+                        .revoke(RoleNames.parse("role", arguments.text("role")), arguments.text("name")));
+            case "users add" ->
+                named(arguments.text("name"), name -> admin.users().add(user(arguments)));
+            case "users remove" -> named(arguments.text("name"), admin.users()::remove);
+            case "users create_token" ->
+                JsonText.tree(admin.users().createToken(arguments.text("name"), lifetime(arguments)));
             case "users revoke_token" ->
-                named(access.supernode(
-                        calls -> new UserCalls(calls).revokeToken(name(arguments), arguments.text("id"))));
-            case "exports create" -> named(access.supernode(calls -> new ExportCalls(calls).create(export(arguments))));
-            case "exports remove" ->
-                named(access.supernode(calls -> new ExportCalls(calls).remove(arguments.text("name"))));
+                named(arguments.text("id"), id -> admin.users().revokeToken(arguments.text("name"), id));
+            case "exports create" ->
+                named(arguments.text("name"), name -> admin.exports().create(export(arguments)));
+            case "exports remove" -> named(arguments.text("name"), admin.exports()::remove);
             default ->
                 throw new ConsoleRefusal(
                         Refused.BAD_REQUEST,
@@ -89,67 +69,55 @@ record SystemOrders(SystemAccess access) {
         return done.toString();
     }
 
-    private static Duration minutes(PageArguments arguments) {
-        return Duration.ofMinutes(arguments.number("minutes", 0, MINUTES_MAX));
+    private static JsonElement done(Runnable change) {
+        change.run();
+        return new JsonObject();
     }
 
-    private JsonElement atNode(PageArguments arguments, Consumer<ClusterNode> change) {
-        String cluster = arguments.text("cluster");
-        String name = arguments.text("node");
-        change.accept(ClusterNode.all(access).stream()
-                .filter(node ->
-                        node.name().equals(name) && node.cluster().getName().equals(cluster))
-                .findFirst()
-                .orElseThrow(() ->
-                        new ConsoleRefusal(Refused.NOT_FOUND, "cluster " + cluster + " has no node named " + name)));
-        return DONE;
-    }
-
-    private static JsonElement named(String name) {
+    private static JsonElement named(String name, Consumer<String> change) {
+        change.accept(name);
         JsonObject done = new JsonObject();
         done.addProperty("name", name);
         return done;
     }
 
-    private JsonElement createToken(PageArguments arguments) {
+    private static Duration minutes(PageArguments arguments) {
+        return Duration.ofMinutes(arguments.number("minutes", 0, MINUTES_MAX));
+    }
+
+    private static Duration lifetime(PageArguments arguments) {
+        return Duration.ofHours(arguments.number("hours", 1, HOURS_MAX));
+    }
+
+    private ClusterNode node(PageArguments arguments) {
+        String cluster = arguments.text("cluster");
+        String name = arguments.text("node");
+        return admin.nodes().list().stream()
+                .filter(node ->
+                        node.name().equals(name) && node.cluster().getName().equals(cluster))
+                .findFirst()
+                .orElseThrow(() ->
+                        new ConsoleRefusal(Refused.NOT_FOUND, "cluster " + cluster + " has no node named " + name));
+    }
+
+    private static CreateTokenRequest token(PageArguments arguments) {
         List<Role> roles = Arrays.stream(arguments.text("roles").split(","))
                 .map(role -> RoleNames.parse("roles", role))
                 .toList();
-        CreateTokenRequest request = CreateTokenRequest.newBuilder()
+        return CreateTokenRequest.newBuilder()
                 .addAllRoles(RoleNames.complete(roles).stream().map(Role::text).toList())
                 .setUses((int) arguments.number("uses", 1, USES_MAX))
-                .setLifetimeSeconds(lifetimeSeconds(arguments))
+                .setLifetimeSeconds(lifetime(arguments).toSeconds())
                 .build();
-        CreateTokenReply made = access.supernode(calls -> new TokenCalls(calls).create(request));
-        return JsonText.tree(HostViews.Token.of(made.getToken(), made.getInfo()));
     }
 
-    private static long lifetimeSeconds(PageArguments arguments) {
-        return Duration.ofHours(arguments.number("hours", 1, HOURS_MAX)).toSeconds();
-    }
-
-    private static String name(PageArguments arguments) {
-        return UserViews.requireName(arguments.text("name"));
-    }
-
-    private JsonElement addUser(PageArguments arguments) {
-        UserInfo user = UserInfo.newBuilder()
-                .setName(name(arguments))
-                .setUid((int) arguments.number("uid", 0, ID_MAX))
-                .setGid((int) arguments.number("gid", 0, ID_MAX))
+    private static AddUserRequest user(PageArguments arguments) {
+        return AddUserRequest.newBuilder()
+                .setUser(UserInfo.newBuilder()
+                        .setName(UserViews.requireName(arguments.text("name")))
+                        .setUid((int) arguments.number("uid", 0, ID_MAX))
+                        .setGid((int) arguments.number("gid", 0, ID_MAX)))
                 .build();
-        AddUserRequest request = AddUserRequest.newBuilder().setUser(user).build();
-        return named(
-                access.supernode(calls -> new UserCalls(calls).add(request)).getName());
-    }
-
-    private JsonElement createUserToken(PageArguments arguments) {
-        CreateUserTokenRequest request = CreateUserTokenRequest.newBuilder()
-                .setName(name(arguments))
-                .setLifetimeSeconds(lifetimeSeconds(arguments))
-                .build();
-        CreateUserTokenReply made = access.supernode(calls -> new UserCalls(calls).createToken(request));
-        return JsonText.tree(UserViews.Token.of(made.getToken(), made.getInfo()));
     }
 
     private static CreateExportRequest export(PageArguments arguments) {

@@ -1,32 +1,18 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.dbfs.cli.explain.FileCopyReport;
-import io.dbfs.cli.explain.FileLocator;
-import io.dbfs.cli.explain.WhyCommand;
-import io.dbfs.cli.export.ExportListCommand;
-import io.dbfs.cli.files.FileText;
-import io.dbfs.cli.health.ActivityView;
-import io.dbfs.cli.health.SlowCommand;
-import io.dbfs.cli.host.HostViews;
-import io.dbfs.cli.member.ClusterNode;
-import io.dbfs.cli.node.NodeJson;
-import io.dbfs.cli.options.JsonText;
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.task.TaskOverview;
-import io.dbfs.cli.user.UserViews;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.json.JsonText;
+import io.dbfs.admin.node.NodeJson;
+import io.dbfs.admin.replica.FileCopyReport;
 import io.dbfs.console.ConsoleRefusal;
 import io.dbfs.console.PageArguments;
 import io.dbfs.console.PageQuery;
 import io.dbfs.proto.ActivityGrouping;
 import io.dbfs.proto.ActivityPeriod;
 import io.dbfs.proto.GetActivityHistoryReply;
-import io.dbfs.proto.GetActivityHistoryRequest;
-import io.dbfs.proto.HealthChecksGrpc;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,15 +20,13 @@ import java.util.Map;
 /** What an administrator sees of the system, as the commands print it with {@code --json}. Thread-safe. */
 final class SystemPages {
     private static final long SECONDS_MAX = Instant.MAX.getEpochSecond();
-    /** Names of servers that do not answer: the status has them as well. */
-    private static final PrintWriter UNSEEN = new PrintWriter(Writer.nullWriter());
 
-    private final SystemAccess access;
+    private final AdminClient admin;
     private final AuditTail audit;
     private final StatusCache statuses;
 
-    SystemPages(SystemAccess access, AuditTail audit, StatusCache statuses) {
-        this.access = access;
+    SystemPages(AdminClient admin, AuditTail audit, StatusCache statuses) {
+        this.admin = admin;
         this.audit = audit;
         this.statuses = statuses;
     }
@@ -50,34 +34,35 @@ final class SystemPages {
     String read(PageQuery query) {
         PageArguments arguments = query.arguments();
         return switch (query.page()) {
-            case STATUS -> statuses.refresh(access).json().toString();
+            case STATUS -> statuses.refresh(admin).json().toString();
             case NODES -> nodes();
-            case ACTIVITY -> json(ActivityView.ask(access, grouping(arguments)));
+            case ACTIVITY -> json(admin.health().activity(grouping(arguments)));
             case HISTORY -> history(arguments);
-            case MOUNTS -> new MountPage(access).read(statuses.fromLeader(access));
+            case MOUNTS -> new MountPage(admin).read(statuses.fromLeader(admin));
             // Paths would take a scan of all names.
-            case TASKS ->
-                json(TaskOverview.ask(access, statuses.fromLeader(access).reply(), inodes -> Map.of()));
-            case SLOW -> json(SlowCommand.ask(access, statuses.recent(access).reply(), UNSEEN, inodes -> Map.of()));
-            case TOKENS -> json(HostViews.tokens(access));
-            case CERTIFICATES -> json(HostViews.certificates(access));
-            case USERS -> json(UserViews.accounts(access));
-            case EXPORTS -> json(ExportListCommand.exports(access));
+            case TASKS -> json(admin.nodes().tasks(statuses.fromLeader(admin).reply(), inodes -> Map.of()));
+            // The status page shows which servers do not respond.
+            case SLOW ->
+                json(admin.health().slow(statuses.recent(admin).reply(), unreachable -> {}, inodes -> Map.of()));
+            case TOKENS -> json(admin.tokens().list());
+            case CERTIFICATES -> json(admin.certificates().list(false));
+            case USERS -> json(admin.users().list());
+            case EXPORTS -> json(admin.exports().list());
             case AUDIT -> {
                 // No server is asked for the log, so this checks the rights.
-                List<HostViews.Token> unused = HostViews.tokens(access);
+                admin.tokens().list();
                 yield audit.read();
             }
-            case WHY -> why(FileText.path(FileQueries.path(arguments)));
+            case WHY -> why(JsonText.path(FileQueries.path(arguments)));
             case FILES, FILE, SEARCH, CHANGES, TRANSFERS ->
                 throw new IllegalArgumentException(query.page() + " is not a system page");
         };
     }
 
     private String why(String path) {
-        FileCopyReport report = new FileLocator(access).locate(path);
+        FileCopyReport report = admin.replicas().locate(path);
         JsonObject page = JsonText.tree(report).getAsJsonObject();
-        page.addProperty("verdict", WhyCommand.verdict(report));
+        page.addProperty("verdict", report.verdict());
         return page.toString();
     }
 
@@ -86,9 +71,9 @@ final class SystemPages {
     }
 
     private String nodes() {
-        StatusCache.Entry status = statuses.fromLeader(access);
+        StatusCache.Entry status = statuses.fromLeader(admin);
         JsonArray nodes = new JsonArray();
-        ClusterNode.all(access, status.reply()).forEach(node -> nodes.add(NodeJson.of(node.cluster(), node.listed())));
+        admin.nodes().list(status.reply()).forEach(node -> nodes.add(NodeJson.of(node.cluster(), node.listed())));
         JsonObject page = new JsonObject();
         JsonElement clusters = status.json().get("clusters").deepCopy();
         clusters.getAsJsonArray().forEach(cluster -> cluster.getAsJsonObject().remove("nodes"));
@@ -112,10 +97,7 @@ final class SystemPages {
 
     private String history(PageArguments arguments) {
         long after = arguments.find("after").isPresent() ? arguments.number("after", 0, SECONDS_MAX) : 0;
-        GetActivityHistoryRequest request =
-                GetActivityHistoryRequest.newBuilder().setAfterSeconds(after).build();
-        GetActivityHistoryReply reply =
-                access.supernode(calls -> calls.call(HealthChecksGrpc.getGetActivityHistoryMethod(), request));
+        GetActivityHistoryReply reply = admin.health().history(after);
         JsonObject page = new JsonObject();
         page.add("recent", periods(reply.getRecentList()));
         page.add("day", periods(reply.getDayList()));

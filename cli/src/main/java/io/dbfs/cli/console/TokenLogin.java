@@ -1,8 +1,8 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
-import io.dbfs.cli.host.Enrollment;
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.user.UserViews;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.security.TokenExchange;
+import io.dbfs.admin.security.UserViews;
 import io.dbfs.common.security.BearerToken;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.JoinToken;
@@ -28,7 +28,7 @@ import java.util.Optional;
  * Exchanges an administrator's token for a certificate that lives as long as the login: what somebody does at the console is checked and
  * audited as if it was done by command. A user's token is shown to gateways. Thread-safe.
  */
-final class TokenLogin implements ConsoleLogin, AutoCloseable {
+public final class TokenLogin implements ConsoleLogin, AutoCloseable {
     private static final String USER_TOKEN = "DBFSU";
     /** Within the time that a reply may take. */
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
@@ -37,7 +37,7 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
 
     private final List<String> supernodes;
     /** With this process's own certificate: users have none, and may not ask where gateways are. */
-    private final SystemAccess own;
+    private final AdminClient own;
 
     private final TransportSecurity security;
     private final AuditLog actions;
@@ -50,9 +50,9 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
      * @param own the certificate of this supernode process
      * @param auditLog of this process
      */
-    TokenLogin(List<String> supernodes, TransportSecurity own, Path auditLog) {
+    public TokenLogin(List<String> supernodes, TransportSecurity own, Path auditLog) {
         this.supernodes = List.copyOf(supernodes);
-        this.own = new SystemAccess(supernodes, TIMEOUT, own);
+        this.own = new AdminClient(supernodes, TIMEOUT, own);
         security = own;
         Path actionLog = auditLog.resolveSibling(AuditedAccount.FILE);
         actions = new AuditLog(Optional.of(actionLog), AuditLog.DEFAULT_BYTES_MAX, InstantSource.system());
@@ -93,7 +93,7 @@ final class TokenLogin implements ConsoleLogin, AutoCloseable {
         JoinToken here = new JoinToken(token.authority(), token.roles(), token.secret(), supernodes);
         return Refused.from(() -> {
             try {
-                Credentials credentials = Enrollment.certify(here, Role.ADMIN, newName(), TIMEOUT);
+                Credentials credentials = TokenExchange.certify(here, Role.ADMIN, newName(), TIMEOUT);
                 return new AuditedAccount(
                         new AdministratorAccount(credentials, supernodes, audit, statuses, security),
                         credentials.identity(),

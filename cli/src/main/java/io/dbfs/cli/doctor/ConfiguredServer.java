@@ -1,9 +1,9 @@
-package io.dbfs.cli.doctor;
+package io.dbfs.host.doctor;
 
-import io.dbfs.cli.local.Servers;
 import io.dbfs.common.config.ConfigException;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.ServerAddress;
+import io.dbfs.host.local.Servers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

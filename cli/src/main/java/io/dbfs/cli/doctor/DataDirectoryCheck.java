@@ -1,4 +1,4 @@
-package io.dbfs.cli.doctor;
+package io.dbfs.host.doctor;
 
 import io.dbfs.common.config.Quantities;
 import io.dbfs.rpc.host.DiskSpace;

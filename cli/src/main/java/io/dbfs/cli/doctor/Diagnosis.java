@@ -1,8 +1,6 @@
-package io.dbfs.cli.doctor;
+package io.dbfs.host.doctor;
 
-import io.dbfs.cli.progress.Verdict;
-import java.util.Locale;
-import picocli.CommandLine.Help.Ansi;
+import io.dbfs.admin.status.Verdict;
 
 /**
  * The result of one check. The JSON format: fields may be added, but not changed or removed.
@@ -11,7 +9,7 @@ import picocli.CommandLine.Help.Ansi;
  * @param detail what was found
  * @param remedy what to do; empty if nothing is
  */
-record Diagnosis(String subject, Verdict verdict, String detail, String remedy) {
+public record Diagnosis(String subject, Verdict verdict, String detail, String remedy) {
     static Diagnosis ok(String subject, String detail) {
         return new Diagnosis(subject, Verdict.OK, detail, "");
     }
@@ -22,11 +20,5 @@ record Diagnosis(String subject, Verdict verdict, String detail, String remedy) 
 
     static Diagnosis problem(String subject, String detail, String remedy) {
         return new Diagnosis(subject, Verdict.PROBLEM, detail, remedy);
-    }
-
-    /** One line. */
-    String text(Ansi colours) {
-        String mark = String.format(Locale.ROOT, "%-8s", verdict.name().toLowerCase(Locale.ROOT));
-        return verdict.paint(mark, colours) + subject + ": " + detail + (remedy.isEmpty() ? "" : "; " + remedy);
     }
 }

@@ -1,23 +1,20 @@
-package io.dbfs.cli.doctor;
+package io.dbfs.cli.monitor;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.JsonText;
-import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.progress.Terminal;
-import io.dbfs.cli.progress.Verdict;
-import io.dbfs.cli.system.HostSettings;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.admin.status.Verdict;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.output.Colours;
+import io.dbfs.cli.output.Terminal;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.host.doctor.Diagnosis;
+import io.dbfs.host.doctor.Doctor;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs doctor}. */
 @Command(
@@ -29,12 +26,7 @@ import picocli.CommandLine.Spec;
             "Exits with status 1 if a check fails."
         },
         footer = "dbfs doctor")
-public final class DoctorCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
+public final class DoctorCommand extends BaseCommand {
 
     @Option(
             names = "--config",
@@ -43,20 +35,13 @@ public final class DoctorCommand implements Runnable {
             description = "The directory of the configuration files (default: ${DEFAULT-VALUE}).")
     private Path config;
 
-    @Option(names = "--json", description = "Print the output as JSON.")
-    private boolean json;
+    @Mixin
+    private Output.Document output;
 
     @Override
-    public void run() {
-        Logs.ofTool(common);
-        List<Diagnosis> results = examine();
-        PrintWriter out = spec.commandLine().getOut();
-        if (json) {
-            out.println(JsonText.of(results));
-        } else {
-            results.forEach(result -> out.println(result.text(Terminal.colours())));
-        }
-        out.flush();
+    protected void run() throws IOException {
+        List<Diagnosis> results = Doctor.examine(config);
+        output.print(results, (all, out) -> all.forEach(result -> out.println(text(result))));
         long problems = results.stream()
                 .filter(result -> result.verdict() == Verdict.PROBLEM)
                 .count();
@@ -65,22 +50,9 @@ public final class DoctorCommand implements Runnable {
         }
     }
 
-    private List<Diagnosis> examine() {
-        List<Diagnosis> results = new ArrayList<>(new HostCheck(Path.of("/")).run());
-        List<ConfiguredServer> servers;
-        try {
-            servers = ConfiguredServer.in(config, results);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        PortCheck ports = new PortCheck(SystemCheck::answers);
-        DataDirectoryCheck directories = new DataDirectoryCheck(System::nanoTime);
-        for (ConfiguredServer server : servers.isEmpty() ? ConfiguredServer.USUAL : servers) {
-            results.addAll(ports.run(server));
-            results.addAll(directories.run(server.data()));
-        }
-        results.addAll(SystemCheck.run(
-                HostSettings.of(List.of(config.resolve("client.yaml"))).supernodes()));
-        return results;
+    private static String text(Diagnosis result) {
+        String mark = String.format(Locale.ROOT, "%-8s", result.verdict().name().toLowerCase(Locale.ROOT));
+        return Colours.paint(result.verdict(), mark, Terminal.colours()) + result.subject() + ": " + result.detail()
+                + (result.remedy().isEmpty() ? "" : "; " + result.remedy());
     }
 }

@@ -1,4 +1,4 @@
-package io.dbfs.cli.doctor;
+package io.dbfs.host.doctor;
 
 import io.dbfs.common.Version;
 import io.dbfs.common.config.Quantities;

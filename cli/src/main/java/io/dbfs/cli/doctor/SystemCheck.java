@@ -1,10 +1,10 @@
-package io.dbfs.cli.doctor;
+package io.dbfs.host.doctor;
 
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Version;
 import io.dbfs.common.refusal.Refusals;
-import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.proto.DescribeReply;
+import io.dbfs.host.access.HostCertificate;
 import io.dbfs.proto.DescribeRequest;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.NodeStatus;
@@ -25,8 +25,9 @@ final class SystemCheck {
 
     /** Whether a process of a system answers at this "host:port". */
     static boolean answers(String address) {
-        try (SystemAccess access = new SystemAccess(List.of(address), TIMEOUT)) {
-            return !access.each(List.of(address), WireGrpc.getDescribeMethod(), DescribeRequest.getDefaultInstance())
+        try (AdminClient admin = HostCertificate.select(List.of(address)).connect(TIMEOUT, null)) {
+            return !admin.access()
+                    .each(List.of(address), WireGrpc.getDescribeMethod(), DescribeRequest.getDefaultInstance())
                     .isEmpty();
         }
     }
@@ -37,9 +38,9 @@ final class SystemCheck {
             return List.of(Diagnosis.ok("system", "this host has not joined a system (see: dbfs init, dbfs join)"));
         }
         List<Diagnosis> found = new ArrayList<>();
-        try (SystemAccess access = new SystemAccess(supernodes, TIMEOUT)) {
-            Set<String> reached = access.<DescribeRequest, DescribeReply>each(
-                            supernodes, WireGrpc.getDescribeMethod(), DescribeRequest.getDefaultInstance())
+        try (AdminClient admin = HostCertificate.select(supernodes).connect(TIMEOUT, null)) {
+            Set<String> reached = admin.access()
+                    .each(supernodes, WireGrpc.getDescribeMethod(), DescribeRequest.getDefaultInstance())
                     .keySet();
             supernodes.forEach(
                     address -> found.add(
@@ -50,15 +51,15 @@ final class SystemCheck {
                                             "not responding",
                                             "start it, and open its API port and its Raft port (the next port) in the firewall")));
             if (!reached.isEmpty()) {
-                found.add(versions(access));
+                found.add(versions(admin));
             }
         }
         return found;
     }
 
-    private static Diagnosis versions(SystemAccess access) {
+    private static Diagnosis versions(AdminClient admin) {
         try {
-            return versions(access.status());
+            return versions(admin.status());
         } catch (CommandFailure failure) {
             return Diagnosis.problem("system", String.valueOf(failure.getMessage()), "see `dbfs status`");
         }

@@ -1,4 +1,4 @@
-package io.dbfs.cli.explain;
+package io.dbfs.admin.replica;
 
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param verified for each of {@code nodes} a time, in UTC, since which it has verified or written all of these copies;
  *     {@link #NOT_YET} if it has not come to one of them, or does not answer
  */
-record CopyGroup(
+public record CopyGroup(
         List<String> nodes,
         List<String> hosts,
         List<String> missing,
@@ -23,7 +23,7 @@ record CopyGroup(
         long chunks,
         long bytes) {
     /** Sorts before all times. */
-    static final String NOT_YET = "";
+    public static final String NOT_YET = "";
 
     /** These chunks and others that have their copies on the same nodes. */
     CopyGroup and(CopyGroup other) {

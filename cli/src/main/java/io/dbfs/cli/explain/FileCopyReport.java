@@ -1,4 +1,4 @@
-package io.dbfs.cli.explain;
+package io.dbfs.admin.replica;
 
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +30,8 @@ public record FileCopyReport(
         Map<String, String> zones,
         List<CopyGroup> groups,
         @Nullable MirroredCopy mirror) {
+    private static final int LOSSES_SHOWN = 5;
+
     public FileCopyReport {
         groups = groups.stream()
                 .sorted(Comparator.comparingInt(group -> group.hosts().size()))
@@ -41,7 +43,7 @@ public record FileCopyReport(
     }
 
     /** A node with its host, and the zone if that has a name. */
-    String located(String node) {
+    public String located(String node) {
         String host = nodes.getOrDefault(node, "unknown");
         String zone = zones.get(host);
         return node + " (host " + host + (zone == null ? "" : ", zone " + zone) + ")";
@@ -87,5 +89,31 @@ public record FileCopyReport(
     /** The hosts that must not be lost together: each list has all copies of some chunk. */
     List<List<String>> fatalLosses() {
         return groups.stream().map(CopyGroup::hosts).distinct().toList();
+    }
+
+    /** How many hosts or zones may be lost, in a line. */
+    public String verdict() {
+        int tolerated = toleratedHosts();
+        if (tolerated < 0) {
+            return "part of the file is unreadable: start the dead nodes, or restore the file from a backup";
+        }
+        String losses = fatalLosses().stream()
+                .filter(hosts -> hosts.size() == tolerated + 1)
+                .limit(LOSSES_SHOWN)
+                .map(hosts -> String.join(" and ", hosts))
+                .collect(Collectors.joining("; "));
+        return (tolerated == 0 ? "cannot tolerate a host failure" : "survives the loss of any " + hosts(tolerated))
+                + (losses.isEmpty() ? "" : "; unreadable if these hosts fail: " + losses)
+                + (zones().isEmpty() ? "" : "; " + zoneVerdict(fatalZones()));
+    }
+
+    private static String zoneVerdict(List<String> fatal) {
+        return fatal.isEmpty()
+                ? "survives the loss of any zone"
+                : "unreadable if zone " + String.join(" or ", fatal) + " fails";
+    }
+
+    private static String hosts(int count) {
+        return count == 1 ? "one host" : count + " hosts";
     }
 }

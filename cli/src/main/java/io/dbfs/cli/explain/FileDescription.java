@@ -1,8 +1,7 @@
-package io.dbfs.cli.explain;
+package io.dbfs.admin.replica;
 
-import io.dbfs.cli.files.FileText;
-import io.dbfs.cli.scrub.FileChunks;
-import io.dbfs.cli.walk.UsageRow;
+import io.dbfs.admin.json.JsonText;
+import io.dbfs.admin.tree.UsageRow;
 import io.dbfs.proto.Inode;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param contents of a regular file; null for others
  */
 // Not grouped: one component per JSON field.
-record FileDescription(
+public record FileDescription(
         String path,
         String inode,
         String type,
@@ -30,11 +29,13 @@ record FileDescription(
         @Nullable Contents contents) {
 
     /**
+     * The contents of a regular file.
+     *
      * @param chunks stored units of data
      * @param inlineBytes small pieces that are in the cluster's metadata
      * @param copies wanted of each chunk
      */
-    record Contents(
+    public record Contents(
             String cluster, long version, long bytes, long allocatedBytes, int chunks, long inlineBytes, int copies) {
 
         static Contents of(FileChunks file, UsageRow usage) {
@@ -54,14 +55,12 @@ record FileDescription(
                 path,
                 Long.toUnsignedString(inode.getId()),
                 inode.getType().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                String.format(Locale.ROOT, "%04o", inode.getMode()),
+                JsonText.mode(inode.getMode()),
                 Integer.toUnsignedLong(inode.getUid()),
                 Integer.toUnsignedLong(inode.getGid()),
                 inode.getLinkCount(),
-                inode.getBirthNanos() == 0
-                        ? null
-                        : FileText.instant(inode.getBirthNanos()).toString(),
-                FileText.instant(inode.getCtimeNanos()).toString(),
+                inode.getBirthNanos() == 0 ? null : JsonText.time(inode.getBirthNanos()),
+                JsonText.time(inode.getCtimeNanos()),
                 directory,
                 contents);
     }

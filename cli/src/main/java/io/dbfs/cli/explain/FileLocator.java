@@ -1,10 +1,8 @@
-package io.dbfs.cli.explain;
+package io.dbfs.admin.replica;
 
-import io.dbfs.cli.scrub.FileChunks;
-import io.dbfs.cli.scrub.NodeScrub;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.ChunkId;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;

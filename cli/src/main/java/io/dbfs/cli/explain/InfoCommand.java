@@ -1,15 +1,13 @@
-package io.dbfs.cli.explain;
+package io.dbfs.cli.files;
 
-import io.dbfs.cli.options.NameOutput;
-import io.dbfs.cli.scrub.FileChunks;
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.system.SystemPath;
-import io.dbfs.cli.system.SystemQuery;
-import io.dbfs.cli.walk.SystemTree;
-import io.dbfs.cli.walk.UsageRow;
-import io.dbfs.cli.walk.UsageWalk;
+import io.dbfs.admin.replica.FileDescription;
+import io.dbfs.admin.tree.UsageRow;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.base.PathArgument;
+import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.proto.Inode;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -21,29 +19,23 @@ import picocli.CommandLine.Parameters;
         name = "info",
         description = {"Shows the metadata of a file or the total size of a directory.", "No mount is required."},
         footer = "dbfs info /projects/plan.txt")
-public final class InfoCommand implements Runnable {
+public final class InfoCommand extends BaseCommand {
     @Mixin
-    private SystemQuery query;
+    private SystemOptions system;
 
-    @Parameters(index = "0", paramLabel = "PATH", converter = SystemPath.class, description = SystemPath.DESCRIPTION)
+    @Mixin
+    private Output.Document output;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "PATH",
+            converter = PathArgument.class,
+            description = PathArgument.DESCRIPTION)
     private String path;
 
     @Override
-    public void run() {
-        try (SystemAccess access = query.open()) {
-            query.print(describe(access), InfoCommand::print);
-        }
-    }
-
-    private FileDescription describe(SystemAccess access) {
-        Inode inode = SystemTree.find(access, path);
-        UsageRow usage = UsageWalk.run(access, inode, path, 0, query.err()).get(0);
-        return switch (inode.getType()) {
-            case DIRECTORY -> FileDescription.of(path, inode, usage, null);
-            case REGULAR ->
-                FileDescription.of(path, inode, null, FileDescription.Contents.of(FileChunks.of(access, path), usage));
-            default -> FileDescription.of(path, inode, null, null);
-        };
+    protected void run() {
+        output.print(system.admin().replicas().describe(path, progress()), InfoCommand::print);
     }
 
     private static void print(FileDescription file, PrintWriter out) {

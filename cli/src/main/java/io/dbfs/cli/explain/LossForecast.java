@@ -1,17 +1,17 @@
-package io.dbfs.cli.explain;
+package io.dbfs.admin.replica;
 
-import io.dbfs.cli.member.ClusterNode;
-import io.dbfs.cli.paths.PathFinder;
-import io.dbfs.cli.progress.ItemProgress;
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.node.ClusterNode;
+import io.dbfs.admin.node.NodeAdmin;
+import io.dbfs.admin.tree.PathFinder;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.Progress;
 import io.dbfs.proto.AssessLossReply;
 import io.dbfs.proto.AssessLossRequest;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.LostChunk;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -22,12 +22,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Asks clusters what the loss of some nodes would do.
- *
- * @param err gets the progress, if it is a terminal
- */
-public record LossForecast(SystemAccess system, PrintWriter err) {
+/** Asks clusters what the loss of some nodes would do. */
+public record LossForecast(SystemAccess system, Progress progress) {
     /**
      * One report for each cluster that would lose nodes.
      *
@@ -35,7 +31,7 @@ public record LossForecast(SystemAccess system, PrintWriter err) {
      * @throws CommandFailure if one of them is unknown
      */
     List<LossReport> of(List<String> names) {
-        List<ClusterNode> all = ClusterNode.all(system);
+        List<ClusterNode> all = new NodeAdmin(system).list();
         for (String name : names) {
             if (all.stream().noneMatch(node -> isNamed(node, name))) {
                 throw CommandFailure.failed("no node, host, zone or cluster is named " + name + " (available: "
@@ -65,9 +61,8 @@ public record LossForecast(SystemAccess system, PrintWriter err) {
         return report(
                 node.cluster(),
                 List.of(node),
-                ClusterNode.all(system).stream()
-                        .filter(other -> !isSame(other, node))
-                        .toList(),
+                new NodeAdmin(system)
+                        .list().stream().filter(other -> !isSame(other, node)).toList(),
                 true);
     }
 
@@ -104,13 +99,13 @@ public record LossForecast(SystemAccess system, PrintWriter err) {
         AssessLossReply page;
         long stored =
                 lost.stream().mapToLong(node -> node.listed().getChunkBytes()).sum();
-        try (ItemProgress progress = ItemProgress.ofBytes(stored, err)) {
+        try (Progress.Step step = progress.start(Progress.BYTES, stored)) {
             do {
                 page = system.cluster(cluster, ContentsGrpc.getAssessLossMethod(), request.build());
                 page.getLostList().stream().map(LostChunk::getInodesList).forEach(inodes::addAll);
                 lastCopies += page.getLastCopies();
                 bytesToCopy += page.getBytesToCopy();
-                progress.add(page.getSeenBytes());
+                step.add(page.getSeenBytes());
                 request.setAfter(page.getNext());
             } while (page.hasNext() && inodes.size() <= LossReport.FILES_MAX);
         }
@@ -144,7 +139,7 @@ public record LossForecast(SystemAccess system, PrintWriter err) {
 
     /** An unlinked file that is still open is shown by its number. */
     private List<String> paths(List<Long> inodes) {
-        Map<Long, List<String>> found = PathFinder.find(system, inodes, err);
+        Map<Long, List<String>> found = PathFinder.find(system, inodes, progress);
         return inodes.stream()
                 .map(inode -> found.getOrDefault(inode, List.of("inode " + Long.toUnsignedString(inode)))
                         .get(0))

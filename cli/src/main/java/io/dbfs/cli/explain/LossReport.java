@@ -1,6 +1,5 @@
-package io.dbfs.cli.explain;
+package io.dbfs.admin.replica;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,27 +31,9 @@ public record LossReport(
         long freeBytes,
         @Nullable String mirror) {
     static final int FILES_MAX = 1000;
-    private static final int FILES_SHOWN = 20;
-
-    /** Lines that name the first of the lost files. */
-    public List<String> lostFilesText() {
-        if (allFiles > 0) {
-            return List.of("  no nodes remain: all files of the cluster are lost (" + allFiles + ")");
-        }
-        if (lostFiles.isEmpty()) {
-            return List.of("  no file is lost");
-        }
-        List<String> lines = new ArrayList<>();
-        lines.add("  files lost: " + (moreFiles ? "more than " : "") + lostFiles.size());
-        lostFiles.stream().limit(FILES_SHOWN).forEach(file -> lines.add("    " + file));
-        if (lostFiles.size() > FILES_SHOWN) {
-            lines.add("    ... (for the full list: dbfs whatif --json)");
-        }
-        return lines;
-    }
 
     /** Whether a file would be lost, or the cluster would stand still. */
-    boolean isHarmful() {
+    public boolean isHarmful() {
         return !keepsMajority || allFiles > 0 || !lostFiles.isEmpty();
     }
 }

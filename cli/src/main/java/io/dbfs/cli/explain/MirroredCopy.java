@@ -1,4 +1,4 @@
-package io.dbfs.cli.explain;
+package io.dbfs.admin.replica;
 
 import org.jspecify.annotations.Nullable;
 
@@ -7,4 +7,4 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version of the file, as far as it is copied; null if there is no copy, or the mirror does not answer
  */
-record MirroredCopy(String cluster, @Nullable Long version) {}
+public record MirroredCopy(String cluster, @Nullable Long version) {}

@@ -1,10 +1,12 @@
-package io.dbfs.cli.explain;
+package io.dbfs.cli.storage;
 
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.system.SystemQuery;
+import io.dbfs.admin.replica.LossReport;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.ClusterOptions;
+import io.dbfs.cli.base.Output;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.ExitCode;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.daemon.process.ExitCode;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -21,9 +23,12 @@ import picocli.CommandLine.Option;
             "Exits with status 4 if a file would be lost or a cluster would become unavailable."
         },
         footer = "dbfs whatif --lose host2,host3")
-public final class WhatIfCommand implements Runnable {
+public final class WhatIfCommand extends BaseCommand {
     @Mixin
-    private SystemQuery query;
+    private ClusterOptions system;
+
+    @Mixin
+    private Output.Document output;
 
     @Option(
             names = "--lose",
@@ -34,14 +39,11 @@ public final class WhatIfCommand implements Runnable {
     private List<String> names;
 
     @Override
-    public void run() {
-        try (SystemAccess access = query.open()) {
-            List<LossReport> reports = new LossForecast(access, query.err()).of(names);
-            query.print(reports, (all, out) -> all.forEach(report -> print(report, out)));
-            if (reports.stream().anyMatch(LossReport::isHarmful)) {
-                throw CommandFailure.of(
-                        ExitCode.DEGRADED, "files would be lost, or a cluster would become unavailable");
-            }
+    protected void run() {
+        List<LossReport> reports = system.admin().replicas().forecast(names, progress());
+        output.print(reports, (all, out) -> all.forEach(report -> print(report, out)));
+        if (reports.stream().anyMatch(LossReport::isHarmful)) {
+            throw CommandFailure.of(ExitCode.DEGRADED, "files would be lost, or a cluster would become unavailable");
         }
     }
 
@@ -51,7 +53,7 @@ public final class WhatIfCommand implements Runnable {
                 report.keepsMajority()
                         ? "  available: the cluster keeps its quorum"
                         : "  unavailable: no file can be read until a majority of the voting nodes is back");
-        report.lostFilesText().forEach(out::println);
+        LossText.lostFiles(report).forEach(out::println);
         if (report.mirror() != null && report.isHarmful()) {
             out.println("  its mirror " + report.mirror()
                     + " has replicas of all files and can take over: dbfs cluster fail " + report.cluster());

@@ -1,12 +1,15 @@
-package io.dbfs.cli.explain;
+package io.dbfs.cli.storage;
 
-import io.dbfs.cli.options.NameOutput;
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.system.SystemPath;
-import io.dbfs.cli.system.SystemQuery;
+import io.dbfs.admin.replica.CopyGroup;
+import io.dbfs.admin.replica.FileCopyReport;
+import io.dbfs.admin.replica.MirroredCopy;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.base.PathArgument;
+import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.config.Quantities;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,20 +20,24 @@ import picocli.CommandLine.Parameters;
         name = "why",
         description = "Shows where a file's replicas are and which failures it survives.",
         footer = "dbfs why /projects/plan.txt")
-public final class WhyCommand implements Runnable {
-    private static final int LOSSES_SHOWN = 5;
+public final class WhyCommand extends BaseCommand {
 
     @Mixin
-    private SystemQuery query;
+    private SystemOptions system;
 
-    @Parameters(index = "0", paramLabel = "FILE", converter = SystemPath.class, description = SystemPath.DESCRIPTION)
+    @Mixin
+    private Output.Document output;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE",
+            converter = PathArgument.class,
+            description = PathArgument.DESCRIPTION)
     private String path;
 
     @Override
-    public void run() {
-        try (SystemAccess access = query.open()) {
-            query.print(new FileLocator(access).locate(path), WhyCommand::print);
-        }
+    protected void run() {
+        output.print(system.admin().replicas().locate(path), WhyCommand::print);
     }
 
     private static void print(FileCopyReport report, PrintWriter out) {
@@ -64,7 +71,7 @@ public final class WhyCommand implements Runnable {
                                     ? "has the current version"
                                     : "has version " + mirror.version()));
         }
-        out.println(verdict(report));
+        out.println(report.verdict());
     }
 
     private static String verified(CopyGroup group) {
@@ -72,31 +79,5 @@ public final class WhyCommand implements Runnable {
                 .map(entry -> entry.getKey() + " "
                         + (entry.getValue().equals(CopyGroup.NOT_YET) ? "not yet" : entry.getValue()))
                 .collect(Collectors.joining(", "));
-    }
-
-    /** How many hosts or zones may be lost, in a line. */
-    public static String verdict(FileCopyReport report) {
-        int tolerated = report.toleratedHosts();
-        if (tolerated < 0) {
-            return "part of the file is unreadable: start the dead nodes, or restore the file from a backup";
-        }
-        String losses = report.fatalLosses().stream()
-                .filter(hosts -> hosts.size() == tolerated + 1)
-                .limit(LOSSES_SHOWN)
-                .map(hosts -> String.join(" and ", hosts))
-                .collect(Collectors.joining("; "));
-        return (tolerated == 0 ? "cannot tolerate a host failure" : "survives the loss of any " + hosts(tolerated))
-                + (losses.isEmpty() ? "" : "; unreadable if these hosts fail: " + losses)
-                + (report.zones().isEmpty() ? "" : "; " + zones(report.fatalZones()));
-    }
-
-    private static String zones(List<String> fatal) {
-        return fatal.isEmpty()
-                ? "survives the loss of any zone"
-                : "unreadable if zone " + String.join(" or ", fatal) + " fails";
-    }
-
-    private static String hosts(int count) {
-        return count == 1 ? "one host" : count + " hosts";
     }
 }

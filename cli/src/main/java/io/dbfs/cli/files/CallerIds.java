@@ -1,4 +1,4 @@
-package io.dbfs.cli.files;
+package io.dbfs.host.access;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ public final class CallerIds {
     }
 
     /** The ids in the lines of a {@code /proc/PID/status}; see proc(5). */
-    static String of(List<String> status) throws IOException {
+    public static String of(List<String> status) throws IOException {
         Set<String> groups = new LinkedHashSet<>();
         groups.add(values(status, "Gid:").get(EFFECTIVE));
         groups.addAll(values(status, "Groups:"));

@@ -1,8 +1,7 @@
 package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.options.NameOutput;
-import io.dbfs.common.text.ByteText;
+import io.dbfs.cli.output.NameOutput;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileType;
 import java.time.Instant;
@@ -52,11 +51,6 @@ public final class FileText {
                         .toList();
     }
 
-    /** A path as text; bytes that are not UTF-8 are shown as {@code \xff}. */
-    public static String path(ByteString path) {
-        return ByteText.toUnicode(ByteText.decode(path));
-    }
-
     /** Type and permissions, such as {@code drwxr-xr-t}. */
     static String permissions(FileInfo file) {
         int mode = file.getMode();
@@ -78,18 +72,8 @@ public final class FileText {
         return ((bits & 4) != 0 ? "r" : "-") + ((bits & 2) != 0 ? "w" : "-") + last;
     }
 
-    /** Permission bits as four octal digits. */
-    static String octal(int mode) {
-        return String.format(Locale.ROOT, "%04o", mode);
-    }
-
     /** In the local time zone, to the minute. */
     static String time(long epochNanos) {
-        return TIME.format(instant(epochNanos));
-    }
-
-    /** The time of an attribute. */
-    public static Instant instant(long epochNanos) {
-        return Instant.EPOCH.plusNanos(epochNanos);
+        return TIME.format(Instant.EPOCH.plusNanos(epochNanos));
     }
 }

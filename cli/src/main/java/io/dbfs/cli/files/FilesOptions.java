@@ -1,11 +1,13 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.cli.system.Addresses;
-import io.dbfs.cli.system.HostCertificate;
-import io.dbfs.cli.system.HostSettings;
-import io.dbfs.cli.system.LocalGateways;
-import io.dbfs.common.config.Quantities;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.admin.connection.Addresses;
+import io.dbfs.cli.base.ArgumentChecks;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.host.access.CallerIds;
+import io.dbfs.host.access.HostCertificate;
+import io.dbfs.host.access.HostSettings;
+import io.dbfs.host.access.LocalGateways;
+import io.dbfs.host.access.TokenSource;
 import io.dbfs.services.client.ClientAccess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,9 +95,7 @@ final class FilesOptions {
     }
 
     Duration timeout() {
-        return Quantities.duration(timeout)
-                .filter(time -> !time.isZero())
-                .orElseThrow(() -> CommandFailure.usage("--timeout: " + timeout + " (expected: a time, such as 10s)"));
+        return ArgumentChecks.duration("--timeout", timeout, "a time, such as 10s");
     }
 
     boolean json() {

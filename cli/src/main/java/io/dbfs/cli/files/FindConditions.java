@@ -1,14 +1,15 @@
 package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.system.SystemPath;
+import io.dbfs.cli.base.PathArgument;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.ByteText;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.FileType;
 import io.dbfs.files.SearchOrder;
 import io.dbfs.files.SearchRequest;
 import io.dbfs.files.SearchedTag;
+import io.dbfs.host.access.UserIds;
 import io.dbfs.services.path.FilePath;
 import java.io.IOException;
 import java.time.Instant;
@@ -35,7 +36,7 @@ final class FindConditions {
 
     @Option(
             names = "--below",
-            converter = SystemPath.class,
+            converter = PathArgument.class,
             paramLabel = "DIR",
             defaultValue = "/",
             description = "Search under this directory (default: ${DEFAULT-VALUE}).")

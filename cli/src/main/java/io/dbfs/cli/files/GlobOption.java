@@ -1,6 +1,7 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.cli.system.SystemPath;
+import io.dbfs.host.files.NamePattern;
+import io.dbfs.host.path.SystemPath;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Option;
 

@@ -1,10 +1,15 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.cli.options.NameOutput;
-import io.dbfs.cli.system.SystemPath;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.cli.output.NameOutput;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileType;
+import io.dbfs.host.access.UserIds;
+import io.dbfs.host.files.Outcomes;
+import io.dbfs.host.files.RemotePaths;
+import io.dbfs.host.files.RemoteTree;
+import io.dbfs.host.files.TreePath;
+import io.dbfs.host.path.SystemPath;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.path.FilePath;
 import java.io.IOException;

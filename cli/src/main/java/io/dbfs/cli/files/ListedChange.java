@@ -1,4 +1,4 @@
-package io.dbfs.cli.files;
+package io.dbfs.admin.json;
 
 import io.dbfs.files.ChangeType;
 import io.dbfs.files.FileChange;
@@ -27,11 +27,11 @@ public record ListedChange(
     public static ListedChange of(FileChange change, @Nullable String cursor) {
         return new ListedChange(
                 change.getType().name().toLowerCase(Locale.ROOT),
-                FileText.path(change.getPath()),
-                change.getOldPath().isEmpty() ? null : FileText.path(change.getOldPath()),
+                JsonText.path(change.getPath()),
+                change.getOldPath().isEmpty() ? null : JsonText.path(change.getOldPath()),
                 change.getFileType().name().toLowerCase(Locale.ROOT),
                 change.getInode(),
-                FileText.instant(change.getTimeNanos()).toString(),
+                JsonText.time(change.getTimeNanos()),
                 change.getType() == ChangeType.WRITTEN ? change.getSize() : null,
                 cursor);
     }

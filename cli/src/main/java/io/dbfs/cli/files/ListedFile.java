@@ -1,4 +1,4 @@
-package io.dbfs.cli.files;
+package io.dbfs.admin.json;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.files.FileInfo;
@@ -32,17 +32,17 @@ public record ListedFile(
     /** As a gateway describes it. */
     public static ListedFile of(FileInfo file) {
         return new ListedFile(
-                FileText.path(file.getPath()),
+                JsonText.path(file.getPath()),
                 file.getType().name().toLowerCase(Locale.ROOT),
                 file.getInode(),
                 file.getSize(),
-                FileText.octal(file.getMode()),
+                JsonText.mode(file.getMode()),
                 Integer.toUnsignedLong(file.getUid()),
                 Integer.toUnsignedLong(file.getGid()),
                 file.getLinks(),
-                FileText.instant(file.getMtimeNanos()).toString(),
-                FileText.instant(file.getCtimeNanos()).toString(),
-                file.getTarget().isEmpty() ? null : FileText.path(file.getTarget()),
+                JsonText.time(file.getMtimeNanos()),
+                JsonText.time(file.getCtimeNanos()),
+                file.getTarget().isEmpty() ? null : JsonText.path(file.getTarget()),
                 tags(file));
     }
 

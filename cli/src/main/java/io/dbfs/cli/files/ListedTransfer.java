@@ -1,4 +1,4 @@
-package io.dbfs.cli.files;
+package io.dbfs.admin.json;
 
 import io.dbfs.files.Transfer;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +25,12 @@ public record ListedTransfer(
     public static ListedTransfer of(Transfer transfer) {
         return new ListedTransfer(
                 transfer.getId(),
-                FileText.path(transfer.getDestination().getPath()),
+                JsonText.path(transfer.getDestination().getPath()),
                 Integer.toUnsignedLong(transfer.getUid()),
                 transfer.getCommittedBytes(),
                 transfer.getDestination().hasSize() ? transfer.getDestination().getSize() : null,
-                FileText.instant(transfer.getBegunNanos()).toString(),
-                FileText.instant(transfer.getExpiresNanos()).toString(),
+                JsonText.time(transfer.getBegunNanos()),
+                JsonText.time(transfer.getExpiresNanos()),
                 transfer.hasWaiting() ? transfer.getWaiting().getAhead() : null);
     }
 }

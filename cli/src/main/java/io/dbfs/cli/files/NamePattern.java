@@ -1,7 +1,7 @@
-package io.dbfs.cli.files;
+package io.dbfs.host.files;
 
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.daemon.process.CommandFailure;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -9,12 +9,12 @@ import java.util.regex.PatternSyntaxException;
  * A pattern for names, as in a shell: {@code *}, {@code ?}, {@code [a-z]}, {@code [!a-z]}; a backslash takes away the meaning of the next
  * character. Names that begin with a dot match only patterns that begin with one.
  */
-final class NamePattern {
+public final class NamePattern {
     private final String text;
     private final Pattern expression;
     private boolean literal = true;
 
-    NamePattern(String text) {
+    public NamePattern(String text) {
         this.text = text;
         try {
             this.expression = Pattern.compile(translate(), Pattern.DOTALL);
@@ -25,21 +25,21 @@ final class NamePattern {
     }
 
     /** Returns the pattern that matches exactly this name or path. */
-    static String escape(String literal) {
+    public static String escape(String literal) {
         return literal.replaceAll("[\\\\*?\\[]", "\\\\$0");
     }
 
     /** Whether it matches one name alone, {@link #name}. */
-    boolean isLiteral() {
+    public boolean isLiteral() {
         return literal;
     }
 
     /** The name that a literal pattern matches. */
-    String name() {
+    public String name() {
         return text.replaceAll("(?s)\\\\(.)", "$1");
     }
 
-    boolean matches(String name) {
+    public boolean matches(String name) {
         return (!name.startsWith(".") || text.startsWith("."))
                 && expression.matcher(name).matches();
     }

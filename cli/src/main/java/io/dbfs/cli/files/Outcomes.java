@@ -1,8 +1,9 @@
-package io.dbfs.cli.files;
+package io.dbfs.host.files;
 
-import io.dbfs.cli.options.CliError;
+import io.dbfs.admin.connection.GatewayFailures;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.host.error.CommandError;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +17,7 @@ public final class Outcomes {
     private long failures;
     private int exitCode;
     /** The failure of the only item so far. If no other item follows, it is the last line of the command. */
-    private @Nullable CliError pending;
+    private @Nullable CommandError pending;
 
     /** Work on one item. */
     public interface Step {
@@ -45,18 +46,18 @@ public final class Outcomes {
             step.run();
             return true;
         } catch (IOException | UncheckedIOException | CommandFailure | FsException e) {
-            record(CliError.about(e));
+            record(CommandError.about(e));
         } catch (StatusRuntimeException e) {
-            if (FilesCommand.isUnreachable(e)) {
+            if (GatewayFailures.isUnreachable(e)) {
                 record(null);
                 throw e;
             }
-            record(CliError.about(e));
+            record(CommandError.about(e));
         }
         return false;
     }
 
-    private synchronized void record(@Nullable CliError error) {
+    private synchronized void record(@Nullable CommandError error) {
         if (pending != null) {
             errors.accept("dbfs: " + pending.line());
             pending = null;

@@ -1,14 +1,14 @@
-package io.dbfs.cli.files;
+package io.dbfs.host.files;
 
-import io.dbfs.cli.system.SystemPath;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.Name;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileType;
+import io.dbfs.host.path.SystemPath;
 import io.dbfs.services.client.FileLocation;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.path.FilePath;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.files;
+package io.dbfs.host.files;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.files.FileInfo;

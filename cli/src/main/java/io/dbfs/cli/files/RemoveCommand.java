@@ -1,11 +1,14 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.cli.system.SystemPath;
+import io.dbfs.admin.json.JsonText;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.FileType;
+import io.dbfs.host.files.Outcomes;
+import io.dbfs.host.files.RemotePaths;
+import io.dbfs.host.path.SystemPath;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.path.FilePath;
 import java.util.List;
@@ -63,6 +66,6 @@ public final class RemoveCommand extends FilesCommand {
         if (mustBeDirectory && client.stat(path.toBytes(), false).getType() != FileType.DIRECTORY) {
             throw new FsException(Errno.ENOTDIR, path + " is a symbolic link; omit the final slash to remove it");
         }
-        printer.deleted(FileText.path(path.toBytes()), client.delete(path.toBytes(), recursive));
+        printer.deleted(JsonText.path(path.toBytes()), client.delete(path.toBytes(), recursive));
     }
 }

@@ -1,6 +1,6 @@
-package io.dbfs.cli.files;
+package io.dbfs.host.files;
 
-import io.dbfs.cli.system.LocalPaths;
+import io.dbfs.host.path.LocalPaths;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +19,7 @@ public final class StandardStreams {
     }
 
     /** Opens a file, or standard input, which stays open when the stream is closed. */
-    static InputStream open(String file) throws IOException {
+    public static InputStream open(String file) throws IOException {
         return isMeant(file) ? input() : Files.newInputStream(LocalPaths.of(file));
     }
 

@@ -1,9 +1,13 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.cli.options.NameOutput;
-import io.dbfs.cli.system.SystemPath;
+import io.dbfs.admin.json.JsonText;
+import io.dbfs.cli.output.NameOutput;
 import io.dbfs.files.FileInfo;
+import io.dbfs.host.files.Outcomes;
+import io.dbfs.host.files.RemotePaths;
+import io.dbfs.host.path.SystemPath;
 import io.dbfs.services.client.FilesClient;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -60,14 +64,14 @@ public final class StatCommand extends FilesCommand {
                 FileText.name(file, names),
                 file.getType().name().toLowerCase(Locale.ROOT),
                 file.getSize(),
-                FileText.octal(file.getMode()),
+                JsonText.mode(file.getMode()),
                 FileText.permissions(file),
                 Integer.toUnsignedString(file.getUid()),
                 Integer.toUnsignedString(file.getGid()),
                 file.getLinks(),
                 file.getInode(),
-                FileText.instant(file.getMtimeNanos()),
-                FileText.instant(file.getCtimeNanos())));
+                Instant.EPOCH.plusNanos(file.getMtimeNanos()),
+                Instant.EPOCH.plusNanos(file.getCtimeNanos())));
         FileText.tags(file, names)
                 .forEach(tag -> text.append("  tag       ").append(tag).append('\n'));
         return text.toString();

@@ -1,10 +1,10 @@
 package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.options.NameOutput;
-import io.dbfs.cli.system.SystemPath;
+import io.dbfs.cli.base.PathArgument;
+import io.dbfs.cli.output.NameOutput;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.ByteText;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.TagChange;
 import io.dbfs.files.UpdateRequest;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = "Shows or changes the tags of a file or directory.",
         footer = "dbfs tag /reports/today.csv state=final")
 public final class TagCommand extends FilesCommand {
-    @Parameters(index = "0", paramLabel = "PATH", converter = SystemPath.class, description = "A file or directory.")
+    @Parameters(index = "0", paramLabel = "PATH", converter = PathArgument.class, description = "A file or directory.")
     private String path;
 
     @Parameters(

@@ -1,6 +1,6 @@
-package io.dbfs.cli.files;
+package io.dbfs.host.access;
 
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.common.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the user's token: in a file or the environment, but never among the arguments, which other users of the host can see. */
-final class TokenSource {
+public final class TokenSource {
     /** The environment variable with a token. */
-    static final String VARIABLE = "DBFS_TOKEN";
+    public static final String VARIABLE = "DBFS_TOKEN";
 
     private static final int BYTES_MAX = 4096;
 
@@ -25,7 +25,7 @@ final class TokenSource {
      * @param ownFile where a user's token is kept
      * @throws CommandFailure if the file cannot be read, or others can read it
      */
-    static Optional<String> find(@Nullable Path file, @Nullable String variable, Path ownFile) {
+    public static Optional<String> find(@Nullable Path file, @Nullable String variable, Path ownFile) {
         if (file != null) {
             return Optional.of(read(file));
         }

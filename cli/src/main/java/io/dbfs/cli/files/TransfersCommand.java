@@ -1,7 +1,7 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.cli.options.NameOutput;
-import io.dbfs.cli.system.AlignedTable;
+import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.files.Transfer;
 import io.dbfs.services.client.FilesClient;

@@ -2,13 +2,14 @@ package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.dbfs.cli.system.SystemPath;
+import io.dbfs.cli.base.PathArgument;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.ByteText;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.UpdateRequest;
 import io.dbfs.files.WriteRange;
+import io.dbfs.host.files.StandardStreams;
 import io.dbfs.services.client.FilesClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +35,7 @@ public final class UpdateCommand extends FilesCommand {
 
     @Parameters(
             paramLabel = "PATH",
-            converter = SystemPath.class,
+            converter = PathArgument.class,
             description = "The file to change. With --rename or --mode, it can also be a directory.")
     private String path;
 
@@ -72,7 +73,7 @@ public final class UpdateCommand extends FilesCommand {
         @Option(
                 names = "--rename",
                 paramLabel = "NEW",
-                converter = SystemPath.class,
+                converter = PathArgument.class,
                 description = "Move the file to this path, replacing any existing file.")
         private @Nullable String newPath;
 

@@ -1,11 +1,11 @@
-package io.dbfs.cli.files;
+package io.dbfs.host.access;
 
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.process.Programs;
 import java.io.IOException;
 
 /** Ids of users and groups by name. */
-final class UserIds {
+public final class UserIds {
     private UserIds() {}
 
     /**
@@ -13,13 +13,13 @@ final class UserIds {
      *
      * @param option for the message if there is none
      */
-    static int of(String option, String user) throws IOException {
+    public static int of(String option, String user) throws IOException {
         // Java does not tell ids, and users may come from elsewhere than /etc/passwd.
         return isNumber(user) ? parse(option, "user", user, user) : find(option, "user", user, "id", "-u", "--", user);
     }
 
     /** The same for a group. */
-    static int ofGroup(String option, String group) throws IOException {
+    public static int ofGroup(String option, String group) throws IOException {
         return isNumber(group)
                 ? parse(option, "group", group, group)
                 : find(option, "group", group, "getent", "--", "group", group);

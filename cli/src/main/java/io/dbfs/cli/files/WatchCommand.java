@@ -1,7 +1,7 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.cli.options.NameOutput;
-import io.dbfs.cli.system.SystemPath;
+import io.dbfs.cli.base.PathArgument;
+import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.files.ChangeType;
 import io.dbfs.files.FileChange;
@@ -34,7 +34,7 @@ public final class WatchCommand extends FilesCommand {
 
     @Parameters(
             paramLabel = "PATH",
-            converter = SystemPath.class,
+            converter = PathArgument.class,
             arity = "0..1",
             defaultValue = "/",
             description = "The directory to watch (default: ${DEFAULT-VALUE}).")
@@ -75,7 +75,7 @@ public final class WatchCommand extends FilesCommand {
             boolean isLast = i + 1 == reply.getChangesCount();
             printer.text(names.entry(String.format(
                     "%s  %-10s  %s%s",
-                    TIME.format(FileText.instant(change.getTimeNanos())),
+                    TIME.format(Instant.EPOCH.plusNanos(change.getTimeNanos())),
                     change.getType().name().toLowerCase(Locale.ROOT),
                     change.getType() == ChangeType.MOVED ? names.name(change.getOldPath()) + names.arrow() : "",
                     names.name(change.getPath()))));

@@ -1,6 +1,6 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.files.WatchRequest;
 import java.time.Instant;
 import java.util.regex.Pattern;

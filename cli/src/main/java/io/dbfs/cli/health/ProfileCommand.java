@@ -1,19 +1,17 @@
-package io.dbfs.cli.health;
+package io.dbfs.cli.monitor;
 
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.system.SystemQuery;
-import io.dbfs.common.config.Quantities;
-import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.proto.BeginProfileReply;
-import io.dbfs.proto.BeginProfileRequest;
-import io.dbfs.proto.GetProfileRequest;
-import io.dbfs.proto.HealthChecksGrpc;
+import io.dbfs.admin.health.ProfiledView;
+import io.dbfs.cli.base.ArgumentChecks;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.proto.MountStatus;
-import io.dbfs.proto.ProfileReport;
-import io.dbfs.proto.ProfileRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,13 +28,14 @@ import picocli.CommandLine.Parameters;
                     + " locks are not included; `dbfs slow` shows those."
         },
         footer = "dbfs profile /mnt/dbfs --for 30s")
-public final class ProfileCommand implements Runnable {
+public final class ProfileCommand extends BaseCommand {
     private static final Duration TIME_MAX = Duration.ofHours(1);
-    /** A mount learns of the profile, and reports it, when it renews its session: every 2 s if all is well. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Mixin
-    private SystemQuery query;
+    private SystemOptions system;
+
+    @Mixin
+    private Output.Document output;
 
     @Parameters(
             index = "0",
@@ -54,16 +53,12 @@ public final class ProfileCommand implements Runnable {
     private String time;
 
     @Override
-    public void run() {
-        Duration duration = Quantities.duration(time)
-                .filter(length -> length.compareTo(Duration.ZERO) > 0 && length.compareTo(TIME_MAX) <= 0)
-                .orElseThrow(
-                        () -> CommandFailure.usage("--for: " + time + " (expected: a time up to 1h, such as 10s)"));
-        try (SystemAccess access = query.open()) {
-            long session = choose(access.ledStatus().getMountsList()).getSession();
-            List<ProfiledView> slowest = ProfiledView.of(profile(access, session, duration));
-            query.print(slowest, (all, out) -> out.println(ProfiledView.text(all)));
-        }
+    protected void run() {
+        Duration duration =
+                ArgumentChecks.duration("--for", time, Duration.ofNanos(1), TIME_MAX, "a time up to 1h, such as 10s");
+        long session = choose(system.admin().statusFromLeader().getMountsList()).getSession();
+        List<ProfiledView> slowest = system.admin().health().profile(session, duration);
+        output.println(slowest, text(slowest));
     }
 
     private MountStatus choose(List<MountStatus> mounts) {
@@ -82,36 +77,21 @@ public final class ProfileCommand implements Runnable {
         return mount.getHost() + ":" + mount.getMountPoint();
     }
 
-    private static ProfileReport profile(SystemAccess access, long session, Duration duration) {
-        long id = UUID.randomUUID().getMostSignificantBits();
-        BeginProfileReply unused = access.supernode(calls -> calls.call(
-                HealthChecksGrpc.getBeginProfileMethod(),
-                BeginProfileRequest.newBuilder()
-                        .setSession(session)
-                        .setProfile(ProfileRequest.newBuilder().setId(id).setDurationMillis((int) duration.toMillis()))
-                        .build()));
-        ProfileReport[] last = {ProfileReport.getDefaultInstance()};
-        boolean complete = SystemAccess.pause(duration)
-                && SystemAccess.await(
-                        () -> {
-                            last[0] = report(access, session, id);
-                            return last[0].getComplete();
-                        },
-                        PATIENCE);
-        if (!complete) {
-            throw CommandFailure.unavailable(
-                    "the mount did not report a profile; it may be hung or run an earlier release (see: dbfs status)");
+    private static String text(List<ProfiledView> slowest) {
+        if (slowest.isEmpty()) {
+            return "no operations were recorded";
         }
-        return last[0];
+        AlignedTable table = new AlignedTable("TOOK", "OPERATION", "FILE", "WAITED", "FOR");
+        slowest.forEach(operation -> table.row(
+                millis(operation.seconds()),
+                operation.operation(),
+                operation.file(),
+                operation.waitedFor() == null ? "-" : millis(operation.waitedSeconds()),
+                operation.waitedFor() == null ? "-" : operation.waitedFor()));
+        return table.toString().stripTrailing();
     }
 
-    private static ProfileReport report(SystemAccess access, long session, long id) {
-        return access.supernode(calls -> calls.call(
-                        HealthChecksGrpc.getGetProfileMethod(),
-                        GetProfileRequest.newBuilder()
-                                .setSession(session)
-                                .setId(id)
-                                .build()))
-                .getReport();
+    private static String millis(double seconds) {
+        return String.format(Locale.ROOT, "%.2f ms", seconds * TimeUnit.SECONDS.toMillis(1));
     }
 }

@@ -1,10 +1,8 @@
-package io.dbfs.cli.health;
+package io.dbfs.admin.health;
 
-import io.dbfs.cli.system.AlignedTable;
 import io.dbfs.proto.ProfileReport;
 import io.dbfs.proto.ProfiledOperation;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param file a path, or an inode such as "inode 7"
  * @param waitedFor what it waited for longest; null if for no other process
  */
-record ProfiledView(
+public record ProfiledView(
         double seconds,
         String operation,
         String file,
@@ -38,23 +36,5 @@ record ProfiledView(
 
     private static double seconds(long micros) {
         return (double) micros / TimeUnit.SECONDS.toMicros(1);
-    }
-
-    static String text(List<ProfiledView> slowest) {
-        if (slowest.isEmpty()) {
-            return "no operations were recorded";
-        }
-        AlignedTable table = new AlignedTable("TOOK", "OPERATION", "FILE", "WAITED", "FOR");
-        slowest.forEach(operation -> table.row(
-                millis(operation.seconds),
-                operation.operation,
-                operation.file,
-                operation.waitedFor == null ? "-" : millis(operation.waitedSeconds),
-                operation.waitedFor == null ? "-" : operation.waitedFor));
-        return table.toString().stripTrailing();
-    }
-
-    private static String millis(double seconds) {
-        return String.format(Locale.ROOT, "%.2f ms", seconds * TimeUnit.SECONDS.toMillis(1));
     }
 }

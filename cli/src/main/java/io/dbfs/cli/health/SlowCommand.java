@@ -1,21 +1,17 @@
-package io.dbfs.cli.health;
+package io.dbfs.cli.monitor;
 
-import io.dbfs.cli.paths.PathOptions;
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.system.SystemQuery;
-import io.dbfs.common.refusal.Refusals;
-import io.dbfs.proto.GetSlowOperationsRequest;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.health.SlowView;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.ClusterOptions;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.base.PathOptions;
+import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.proto.GetStatusReply;
-import io.dbfs.proto.HealthChecksGrpc;
-import io.dbfs.proto.SlowMount;
-import io.dbfs.proto.SlowOperation;
-import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -30,51 +26,53 @@ import picocli.CommandLine.Mixin;
                     + " quorum, another node or a mount that must invalidate its cache."
         },
         footer = "dbfs slow --paths")
-public final class SlowCommand implements Runnable {
+public final class SlowCommand extends BaseCommand {
     @Mixin
-    private SystemQuery query;
+    private ClusterOptions system;
+
+    @Mixin
+    private Output.Document output;
 
     @Mixin
     private PathOptions paths;
 
     @Override
-    public void run() {
-        try (SystemAccess access = query.open()) {
-            GetStatusReply status = access.status();
-            List<SlowView> slow = ask(access, status, query.err(), files -> paths.of(files, access, query.err()));
-            query.print(slow, (all, out) -> out.println(SlowView.text(all)));
-            SystemAccess.requireLeader(status);
-        }
+    protected void run() {
+        AdminClient admin = system.admin();
+        GetStatusReply status = admin.status();
+        List<SlowView> slow = admin.health().slow(status, err()::println, files -> paths.of(files, admin, progress()));
+        output.println(slow, text(slow));
+        SystemAccess.requireLeader(status);
     }
 
-    /**
-     * What waits, the longest first. Without a leader the servers themselves say why.
-     *
-     * @param err gets the names of servers that do not answer
-     * @param paths finds those of inodes
-     */
-    public static List<SlowView> ask(
-            SystemAccess access,
-            GetStatusReply status,
-            PrintWriter err,
-            Function<Set<Long>, Map<Long, List<String>>> paths) {
-        List<SlowView> slow = new ArrayList<>(SlowServers.ask(access, status, err));
-        if (!Refusals.refused(status.getRefusal())) {
-            slow.addAll(ofMounts(access, paths));
+    /** A table for mounts and one for servers, each if it has rows. */
+    private static String text(List<SlowView> slow) {
+        if (slow.isEmpty()) {
+            return "no operation has been waiting for more than a second";
         }
-        slow.sort(SlowView.LONGEST);
-        return slow;
+        AlignedTable mounts = new AlignedTable("FOR", "HOST", "MOUNT POINT", "OPERATION", "FILE", "WAITS FOR");
+        AlignedTable servers = new AlignedTable("FOR", "SERVER", "REQUEST", "FROM", "WAITS FOR");
+        for (SlowView one : slow) {
+            String time = String.format(Locale.ROOT, "%.0f s", one.waitingSeconds());
+            if (one.server() == null) {
+                mounts.row(
+                        time,
+                        one.host(),
+                        orUnknown(one.mountPoint()),
+                        one.operation(),
+                        orUnknown(one.file()),
+                        orUnknown(one.waitsFor()));
+            } else {
+                servers.row(time, one.server(), one.operation(), orUnknown(one.caller()), orUnknown(one.waitsFor()));
+            }
+        }
+        boolean inMounts = slow.stream().anyMatch(one -> one.server() == null);
+        boolean inServers = slow.stream().anyMatch(one -> one.server() != null);
+        return ((inMounts ? mounts : "") + (inMounts && inServers ? "\n" : "") + (inServers ? servers : ""))
+                .stripTrailing();
     }
 
-    private static List<SlowView> ofMounts(SystemAccess access, Function<Set<Long>, Map<Long, List<String>>> paths) {
-        List<SlowMount> mounts = access.supernode(calls -> calls.call(
-                        HealthChecksGrpc.getGetSlowOperationsMethod(), GetSlowOperationsRequest.getDefaultInstance()))
-                .getMountsList();
-        Set<Long> files = mounts.stream()
-                .flatMap(mount -> mount.getOperationsList().stream())
-                .map(SlowOperation::getInode)
-                .filter(inode -> inode != 0)
-                .collect(Collectors.toSet());
-        return SlowView.of(mounts, paths.apply(files));
+    private static String orUnknown(@Nullable String text) {
+        return text == null ? "-" : text;
     }
 }

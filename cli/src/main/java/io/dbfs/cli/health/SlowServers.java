@@ -1,6 +1,6 @@
-package io.dbfs.cli.health;
+package io.dbfs.admin.health;
 
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ListSlowRequestsReply;
@@ -10,12 +10,12 @@ import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.SlowRequest;
 import io.dbfs.proto.WireGrpc;
 import io.dbfs.rpc.HostPort;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +42,9 @@ final class SlowServers {
     /**
      * The slow requests of all servers.
      *
-     * @param err gets the names of those that do not answer
+     * @param warnings receives the names of those that do not answer
      */
-    static List<SlowView> ask(SystemAccess access, GetStatusReply status, PrintWriter err) {
+    static List<SlowView> ask(SystemAccess access, GetStatusReply status, Consumer<String> warnings) {
         SlowServers servers = new SlowServers(status);
         Map<String, ListSlowRequestsReply> replies = access.each(
                 servers.names.keySet(),
@@ -55,12 +55,12 @@ final class SlowServers {
         servers.names.forEach((address, name) -> {
             ListSlowRequestsReply reply = replies.get(address);
             if (reply == null) {
-                err.println(name + " did not respond within " + PATIENCE.toSeconds() + " s");
+                warnings.accept(name + " did not respond within " + PATIENCE.toSeconds() + " s");
             } else {
                 reply.getRequestsList().forEach(request -> slow.add(servers.view(address, request)));
             }
         });
-        err.flush();
+
         return slow;
     }
 

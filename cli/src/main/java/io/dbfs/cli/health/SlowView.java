@@ -1,11 +1,9 @@
-package io.dbfs.cli.health;
+package io.dbfs.admin.health;
 
-import io.dbfs.cli.system.AlignedTable;
 import io.dbfs.proto.SlowMount;
 import io.dbfs.proto.SlowOperation;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -53,36 +51,5 @@ public record SlowView(
                 operation.getWaitsFor().isEmpty() ? null : operation.getWaitsFor(),
                 null,
                 null);
-    }
-
-    /** A table for mounts and one for servers, each if it has rows. */
-    static String text(List<SlowView> slow) {
-        if (slow.isEmpty()) {
-            return "no operation has been waiting for more than a second";
-        }
-        AlignedTable mounts = new AlignedTable("FOR", "HOST", "MOUNT POINT", "OPERATION", "FILE", "WAITS FOR");
-        AlignedTable servers = new AlignedTable("FOR", "SERVER", "REQUEST", "FROM", "WAITS FOR");
-        for (SlowView one : slow) {
-            String time = String.format(Locale.ROOT, "%.0f s", one.waitingSeconds);
-            if (one.server == null) {
-                mounts.row(
-                        time,
-                        one.host,
-                        orUnknown(one.mountPoint),
-                        one.operation,
-                        orUnknown(one.file),
-                        orUnknown(one.waitsFor));
-            } else {
-                servers.row(time, one.server, one.operation, orUnknown(one.caller), orUnknown(one.waitsFor));
-            }
-        }
-        boolean inMounts = slow.stream().anyMatch(one -> one.server == null);
-        boolean inServers = slow.stream().anyMatch(one -> one.server != null);
-        return ((inMounts ? mounts : "") + (inMounts && inServers ? "\n" : "") + (inServers ? servers : ""))
-                .stripTrailing();
-    }
-
-    private static String orUnknown(@Nullable String text) {
-        return text == null ? "-" : text;
     }
 }

@@ -1,24 +1,28 @@
-package io.dbfs.cli.health;
+package io.dbfs.cli.monitor;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.JsonText;
-import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.progress.Terminal;
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.system.SystemOptions;
+import io.dbfs.admin.connection.Polling;
+import io.dbfs.admin.health.ActivityView;
+import io.dbfs.admin.health.HealthAdmin;
+import io.dbfs.admin.json.JsonText;
+import io.dbfs.admin.status.Verdict;
+import io.dbfs.cli.base.ArgumentChecks;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.cli.output.Colours;
+import io.dbfs.cli.output.Terminal;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.ActivityGrouping;
-import java.io.PrintWriter;
+import io.dbfs.rpc.process.SlowWait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs top}. */
 @Command(
@@ -30,18 +34,18 @@ import picocli.CommandLine.Spec;
                     + " estimated from samples."
         },
         footer = {"dbfs top", "dbfs top --by directory --count 1"})
-public final class TopCommand implements Runnable {
+public final class TopCommand extends BaseCommand {
+    /** More would not fit on a screen. */
+    private static final int SHOWN_MAX = 20;
+
+    /** What dbfs slow lists as well. */
+    private static final long SLOW_SECONDS = SlowWait.SLOW.toSeconds();
+
     private static final int COUNT_MAX = 1_000_000;
     private static final Duration INTERVAL_MIN = Duration.ofMillis(100);
     private static final Duration INTERVAL_MAX = Duration.ofDays(1);
     /** Moves to the upper left corner, and clears what is below. */
     private static final String REDRAW = "\u001b[H\u001b[J";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
 
     @Mixin
     private SystemOptions system;
@@ -88,33 +92,42 @@ public final class TopCommand implements Runnable {
     private boolean json;
 
     @Override
-    public void run() {
-        Logs.ofTool(common);
-        Duration pause = Quantities.duration(interval)
-                .filter(time -> time.compareTo(INTERVAL_MIN) >= 0 && time.compareTo(INTERVAL_MAX) <= 0)
-                .orElseThrow(() -> CommandFailure.usage("--interval: " + interval + " (expected: 100ms to 1d)"));
-        if (count != null && (count < 1 || count > COUNT_MAX)) {
-            throw CommandFailure.usage("--count: " + count + " (expected: 1 to " + COUNT_MAX + ")");
+    protected void run() {
+        Duration pause = ArgumentChecks.duration("--interval", interval, INTERVAL_MIN, INTERVAL_MAX, "100ms to 1d");
+        if (count != null) {
+            ArgumentChecks.requireRange("--count", count, 1, COUNT_MAX);
         }
-        PrintWriter out = spec.commandLine().getOut();
-        try (SystemAccess access = new SystemAccess(system)) {
-            if (json) {
-                out.println(JsonText.of(ask(access)));
-                out.flush();
-                return;
-            }
-            boolean redraws = Terminal.hasOutput();
-            int shown = 0;
-            do {
-                out.println((redraws ? REDRAW : "")
-                        + ActivityView.text(subject.toString(), ask(access), Terminal.colours()));
-                out.flush();
-                shown++;
-            } while ((count == null || shown < count) && SystemAccess.pause(pause));
+        HealthAdmin health = system.admin().health();
+        if (json) {
+            out().println(JsonText.of(health.activity(subject.grouping)));
+            return;
         }
+        String redraw = Terminal.hasOutput() ? REDRAW : "";
+        int shown = 0;
+        do {
+            out().println(redraw + text(subject.toString(), health.activity(subject.grouping), Terminal.colours()));
+            shown++;
+        } while ((count == null || shown < count) && Polling.pause(pause));
     }
 
-    private List<ActivityView> ask(SystemAccess access) {
-        return ActivityView.ask(access, subject.grouping);
+    /** The first 20 as a table. */
+    private static String text(String heading, List<ActivityView> rows, Ansi colours) {
+        AlignedTable table = new AlignedTable("OPERATIONS/S", "BYTES/S", "LATENCY", heading.toUpperCase(Locale.ROOT));
+        rows.stream()
+                .limit(SHOWN_MAX)
+                .forEach(row -> table.row(
+                        String.format(
+                                Locale.ROOT,
+                                row.operationsPerSecond() < 10 ? "%.1f" : "%.0f",
+                                row.operationsPerSecond()),
+                        Quantities.describeBytes(Math.round(row.bytesPerSecond())),
+                        latency(row.latencySeconds(), colours),
+                        row.subject()));
+        return table.toString().stripTrailing();
+    }
+
+    private static Object latency(double latencySeconds, Ansi colours) {
+        String text = String.format(Locale.ROOT, "%.2f ms", latencySeconds * TimeUnit.SECONDS.toMillis(1));
+        return latencySeconds < SLOW_SECONDS ? text : Colours.paint(Verdict.WARNING, text, colours);
     }
 }

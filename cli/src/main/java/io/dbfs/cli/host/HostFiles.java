@@ -1,4 +1,4 @@
-package io.dbfs.cli.host;
+package io.dbfs.host.setup;
 
 import io.dbfs.common.file.DurableFiles;
 import java.io.IOException;

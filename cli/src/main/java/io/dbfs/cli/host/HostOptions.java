@@ -1,13 +1,12 @@
-package io.dbfs.cli.host;
+package io.dbfs.cli.start;
 
-import io.dbfs.common.security.PeerIdentity;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.cli.base.ArgumentChecks;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.process.User;
+import io.dbfs.host.setup.HostPlan;
+import io.dbfs.host.setup.OutgoingAddress;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.host.HostName;
-import java.net.Inet4Address;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -62,12 +61,8 @@ final class HostOptions {
      */
     HostPlan plan() {
         String called = Optional.ofNullable(name).orElseGet(HostName::current);
-        if (!PeerIdentity.isName(called)) {
-            throw CommandFailure.usage("--name: " + called + " (expected: 1 to 63 letters, digits, '.', '_' and '-')");
-        }
-        if (port < 1 || port > PORT_MAX) {
-            throw CommandFailure.usage("--port: " + port + " (expected: 1 to " + PORT_MAX + ")");
-        }
+        ArgumentChecks.requireName("--name", called);
+        ArgumentChecks.requireRange("--port", port, 1, PORT_MAX);
         if (address != null && !isHost(address)) {
             throw CommandFailure.usage("--address: " + address
                     + " (expected: an IP address, or a host name of letters, digits, '.' and '-')");
@@ -77,7 +72,7 @@ final class HostOptions {
         }
         return new HostPlan(
                 called,
-                Optional.ofNullable(address).map(HostOptions::withoutBrackets).orElseGet(HostOptions::ownAddress),
+                Optional.ofNullable(address).map(HostOptions::withoutBrackets).orElseGet(OutgoingAddress::own),
                 port,
                 config.toAbsolutePath().normalize(),
                 data.toAbsolutePath().normalize());
@@ -95,20 +90,5 @@ final class HostOptions {
 
     boolean starts() {
         return !noStart;
-    }
-
-    /** Debian maps a host's own name to 127.0.1.1, where no other host reaches it. */
-    private static String ownAddress() {
-        try {
-            InetAddress own = InetAddress.getLocalHost();
-            if (own instanceof Inet4Address && !own.isLoopbackAddress()) {
-                return own.getHostAddress();
-            }
-        } catch (UnknownHostException e) {
-            // As for a loopback address.
-        }
-        return OutgoingAddress.find()
-                .orElseThrow(() ->
-                        CommandFailure.usage("cannot detect the address of this host (expected: --address HOST)"));
     }
 }

@@ -1,4 +1,4 @@
-package io.dbfs.cli.host;
+package io.dbfs.host.setup;
 
 import io.dbfs.common.config.YamlAddresses;
 import io.dbfs.common.security.SecurityDirectory;
@@ -15,7 +15,7 @@ import java.util.List;
  * @param config directory of its configuration files
  * @param data directory of its services' data
  */
-record HostPlan(String name, String address, int port, Path config, Path data) {
+public record HostPlan(String name, String address, int port, Path config, Path data) {
     /** Name of the cluster that {@code dbfs init} makes. */
     static final String CLUSTER = "main";
 

@@ -1,8 +1,8 @@
-package io.dbfs.cli.host;
+package io.dbfs.host.setup;
 
-import io.dbfs.cli.system.Background;
-import io.dbfs.cli.system.ServerUnit;
 import io.dbfs.common.security.Role;
+import io.dbfs.host.service.Background;
+import io.dbfs.host.service.ServerUnit;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
-package io.dbfs.cli.host;
+package io.dbfs.admin.security;
 
-import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.proto.CertificateInfo;
 import io.dbfs.proto.TokenInfo;
 import java.time.Instant;
@@ -13,20 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostViews {
     private HostViews() {}
-
-    /** The tokens that have not expired, without their secrets. */
-    public static List<Token> tokens(SystemAccess access) {
-        return access.supernode(calls -> new TokenCalls(calls).list()).stream()
-                .map(token -> Token.of(null, token))
-                .toList();
-    }
-
-    /** The certificates that have not expired. */
-    public static List<Certificate> certificates(SystemAccess access) {
-        return access.supernode(calls -> new CertificateCalls(calls).list(false)).stream()
-                .map(Certificate::of)
-                .toList();
-    }
 
     /**
      * A token.

@@ -1,19 +1,21 @@
-package io.dbfs.cli.host;
+package io.dbfs.host.setup;
 
 import com.google.common.net.InetAddresses;
+import io.dbfs.common.CommandFailure;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /** This host's address in its network. */
-final class OutgoingAddress {
+public final class OutgoingAddress {
     private static final Path IPV6_ADDRESSES = Path.of("/proc/net/if_inet6");
     private static final int SCOPE_COLUMN = 3;
     private static final int FLAGS_COLUMN = 4;
@@ -66,5 +68,19 @@ final class OutgoingAddress {
         } catch (SocketException e) {
             return false;
         }
+    }
+
+    /** Returns the address at which other hosts reach this one. Debian maps a host's own name to 127.0.1.1, where no other host reaches it. */
+    public static String own() {
+        try {
+            InetAddress own = InetAddress.getLocalHost();
+            if (own instanceof Inet4Address && !own.isLoopbackAddress()) {
+                return own.getHostAddress();
+            }
+        } catch (UnknownHostException e) {
+            // As for a loopback address.
+        }
+        return find().orElseThrow(() ->
+                CommandFailure.usage("cannot detect the address of this host (expected: --address HOST)"));
     }
 }

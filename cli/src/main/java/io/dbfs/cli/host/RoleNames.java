@@ -1,7 +1,7 @@
-package io.dbfs.cli.host;
+package io.dbfs.admin.security;
 
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.security.Role;
-import io.dbfs.daemon.process.CommandFailure;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

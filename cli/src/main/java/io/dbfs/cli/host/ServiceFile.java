@@ -1,15 +1,15 @@
-package io.dbfs.cli.host;
+package io.dbfs.host.setup;
 
-import io.dbfs.cli.local.Servers;
-import io.dbfs.cli.system.FileUsers;
-import io.dbfs.cli.system.ServerUnit;
-import io.dbfs.cli.system.Stopper;
-import io.dbfs.cli.system.UnitUser;
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.daemon.MountSettings;
+import io.dbfs.host.local.Servers;
+import io.dbfs.host.service.FileUsers;
+import io.dbfs.host.service.ServerUnit;
+import io.dbfs.host.service.Stopper;
+import io.dbfs.host.service.UnitUser;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,30 +1,20 @@
-package io.dbfs.cli.io;
+package io.dbfs.cli.monitor;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.JsonText;
-import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.progress.ItemProgress;
-import io.dbfs.cli.system.AlignedTable;
+import io.dbfs.cli.base.ArgumentChecks;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.common.file.FileTrees;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.host.io.DirectoryBenchmark;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.SplittableRandom;
-import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs bench}. */
 @Command(
@@ -35,16 +25,10 @@ import picocli.CommandLine.Spec;
                     + " median of all rounds, and deletes its files afterwards."
         },
         footer = "dbfs bench /mnt/dbfs --size 1GiB")
-public final class BenchCommand implements Runnable {
+public final class BenchCommand extends BaseCommand {
     private static final long BLOCKS_MAX = 1 << 20;
     private static final int FILES_MAX = 1_000_000;
     private static final int ROUNDS_MAX = 100;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
 
     @Parameters(paramLabel = "DIR", description = "The directory to benchmark, such as /mnt/dbfs.")
     private Path directory;
@@ -77,26 +61,17 @@ public final class BenchCommand implements Runnable {
             description = "The number of rounds (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--json", description = "Print the output as JSON.")
-    private boolean json;
-
-    /** The JSON format: fields may be added, but not changed or removed. */
-    record Comparison(String figure, double measured, double local) {}
+    @Mixin
+    private Output.Document output;
 
     @Override
-    public void run() {
-        Logs.ofTool(common);
+    protected void run() throws IOException {
         int blocks = blocks();
-        require("--files", files, FILES_MAX);
-        require("--rounds", rounds, ROUNDS_MAX);
-        try {
-            List<Comparison> results = compare(blocks);
-            PrintWriter out = spec.commandLine().getOut();
-            out.print(json ? JsonText.of(results) + "\n" : table(results));
-            out.flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        ArgumentChecks.requireRange("--files", files, 1, FILES_MAX);
+        ArgumentChecks.requireRange("--rounds", rounds, 1, ROUNDS_MAX);
+        List<DirectoryBenchmark.Comparison> results =
+                new DirectoryBenchmark(blocks, files, rounds).compare(directory, local, progress());
+        output.print(results, table(results));
     }
 
     /** MiB of the large file. */
@@ -108,47 +83,7 @@ public final class BenchCommand implements Runnable {
                 .intValue();
     }
 
-    private static void require(String option, int value, int most) {
-        if (value < 1 || value > most) {
-            throw CommandFailure.usage(option + ": " + value + " (expected: 1 to " + most + ")");
-        }
-    }
-
-    private List<Comparison> compare(int blocks) throws IOException {
-        List<Map<String, Double>> there = new ArrayList<>();
-        List<Map<String, Double>> here = new ArrayList<>();
-        try (ItemProgress progress = ItemProgress.start(
-                "measurements", 2L * rounds, spec.commandLine().getErr())) {
-            for (int round = 0; round < rounds; round++) {
-                there.add(measure(directory, blocks));
-                progress.add(1);
-                here.add(measure(local, blocks));
-                progress.add(1);
-            }
-        }
-        return there.get(0).keySet().stream()
-                .map(figure -> new Comparison(
-                        figure,
-                        median(there, one -> one.getOrDefault(figure, 0.0)),
-                        median(here, one -> one.getOrDefault(figure, 0.0))))
-                .toList();
-    }
-
-    private Map<String, Double> measure(Path parent, int blocks) throws IOException {
-        Path own = Files.createTempDirectory(parent, ".dbfs-bench");
-        try {
-            return new BenchFigures(own, blocks, files, new SplittableRandom(1), System::nanoTime).measure();
-        } finally {
-            FileTrees.delete(own);
-        }
-    }
-
-    private static double median(List<Map<String, Double>> measured, ToDoubleFunction<Map<String, Double>> figure) {
-        double[] sorted = measured.stream().mapToDouble(figure).sorted().toArray();
-        return sorted[sorted.length / 2];
-    }
-
-    private AlignedTable table(List<Comparison> results) {
+    private AlignedTable table(List<DirectoryBenchmark.Comparison> results) {
         AlignedTable table = new AlignedTable("", directory, local);
         results.forEach(one -> table.row(one.figure(), text(one.measured()), text(one.local())));
         return table;

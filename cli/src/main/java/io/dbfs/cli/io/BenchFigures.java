@@ -1,4 +1,4 @@
-package io.dbfs.cli.io;
+package io.dbfs.host.io;
 
 import io.dbfs.common.buffer.DirectIo;
 import java.io.IOException;

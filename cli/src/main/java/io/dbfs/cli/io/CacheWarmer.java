@@ -1,6 +1,6 @@
-package io.dbfs.cli.io;
+package io.dbfs.host.io;
 
-import io.dbfs.cli.progress.ItemProgress;
+import io.dbfs.common.Progress;
 import io.dbfs.common.concurrent.DaemonThreads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,20 +17,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Reads files once, so that they are in the caches of this host. Used once. */
-final class CacheWarmer {
+public final class CacheWarmer {
     private static final int BUFFER_BYTES = 1 << 20;
     private static final int QUEUE_MAX = 1000;
 
     private final ThreadLocal<ByteBuffer> buffers =
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(BUFFER_BYTES));
-    private final ItemProgress progress;
+    private final Progress.Step step;
     private final ThreadPoolExecutor readers;
     private final AtomicLong files = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
 
-    CacheWarmer(int threads, ItemProgress progress) {
-        this.progress = progress;
+    public CacheWarmer(int threads, Progress.Step step) {
+        this.step = step;
         readers = new ThreadPoolExecutor(
                 threads,
                 threads,
@@ -42,11 +42,11 @@ final class CacheWarmer {
                 new ThreadPoolExecutor.CallerRunsPolicy());
     }
 
-    /** @param failed files and directories that could not be read */
-    record Result(long files, long bytes, long failed) {}
+    /** The files and bytes that were read, and the number of files and directories that could not be read. */
+    public record Result(long files, long bytes, long failed) {}
 
     /** Bytes of all files in a tree. Reads their names and attributes, and so warms the caches of these. */
-    static long size(Path top) throws IOException {
+    public static long size(Path top) throws IOException {
         long[] sum = new long[1];
         Files.walkFileTree(top, new SimpleFileVisitor<>() {
             @Override
@@ -64,7 +64,7 @@ final class CacheWarmer {
     }
 
     /** Reads a file, or all files in a directory and below. Symbolic links are not followed. */
-    Result run(Path top) throws IOException {
+    public Result run(Path top) throws IOException {
         try {
             Files.walkFileTree(top, new SimpleFileVisitor<>() {
                 @Override
@@ -84,7 +84,7 @@ final class CacheWarmer {
             readers.shutdown();
             // Without a deadline: it may be a lot, and the user can end it.
             while (!readers.awaitTermination(1, TimeUnit.MINUTES)) {
-                progress.add(0);
+                step.add(0);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -99,7 +99,7 @@ final class CacheWarmer {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             for (int count = channel.read(buffer.clear()); count > 0; count = channel.read(buffer.clear())) {
                 bytes.addAndGet(count);
-                progress.add(count);
+                step.add(count);
             }
             files.incrementAndGet();
         } catch (IOException e) {

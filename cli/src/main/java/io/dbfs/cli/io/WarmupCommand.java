@@ -1,22 +1,19 @@
-package io.dbfs.cli.io;
+package io.dbfs.cli.files;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.JsonText;
-import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.progress.ItemProgress;
+import io.dbfs.cli.base.ArgumentChecks;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Output;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.Progress;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.host.io.CacheWarmer;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs warmup}. */
 @Command(
@@ -26,14 +23,8 @@ import picocli.CommandLine.Spec;
             "If the files do not fit in memory, those that were read first are evicted."
         },
         footer = "dbfs warmup /mnt/dbfs/models")
-public final class WarmupCommand implements Runnable {
+public final class WarmupCommand extends BaseCommand {
     private static final int THREADS_MAX = 256;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
 
     @Parameters(paramLabel = "PATH", description = "A file or directory in a mount, such as /mnt/dbfs/models.")
     private Path path;
@@ -45,20 +36,20 @@ public final class WarmupCommand implements Runnable {
             description = "The number of files to read in parallel (default: ${DEFAULT-VALUE}).")
     private int jobs;
 
-    @Option(names = "--json", description = "Print the output as JSON.")
-    private boolean json;
+    @Mixin
+    private Output.Document output;
 
     @Override
-    public void run() {
-        Logs.ofTool(common);
-        if (jobs < 1 || jobs > THREADS_MAX) {
-            throw CommandFailure.usage("--jobs: " + jobs + " (expected: 1 to " + THREADS_MAX + ")");
+    protected void run() throws IOException {
+        ArgumentChecks.requireRange("--jobs", jobs, 1, THREADS_MAX);
+        requireMount();
+        CacheWarmer.Result result;
+        try (Progress.Step step = progress().start(Progress.BYTES, CacheWarmer.size(path))) {
+            result = new CacheWarmer(jobs, step).run(path);
         }
-        try {
-            requireMount();
-            report(warm());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        output.println(result, result.files() + " files read, " + Quantities.describeBytes(result.bytes()));
+        if (result.failed() > 0) {
+            throw CommandFailure.failed(path + ": " + result.failed() + " files or directories could not be read");
         }
     }
 
@@ -67,25 +58,6 @@ public final class WarmupCommand implements Runnable {
         if (!type.contains("dbfs")) {
             throw CommandFailure.usage(
                     path + ": on a filesystem of type " + type + " (expected: a path in a dbfs mount)");
-        }
-    }
-
-    private CacheWarmer.Result warm() throws IOException {
-        try (ItemProgress progress =
-                ItemProgress.ofBytes(CacheWarmer.size(path), spec.commandLine().getErr())) {
-            return new CacheWarmer(jobs, progress).run(path);
-        }
-    }
-
-    private void report(CacheWarmer.Result result) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(
-                json
-                        ? JsonText.of(result)
-                        : result.files() + " files read, " + Quantities.describeBytes(result.bytes()));
-        out.flush();
-        if (result.failed() > 0) {
-            throw CommandFailure.failed(path + ": " + result.failed() + " files or directories could not be read");
         }
     }
 }

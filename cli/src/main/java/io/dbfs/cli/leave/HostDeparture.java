@@ -1,24 +1,24 @@
-package io.dbfs.cli.leave;
+package io.dbfs.host.setup;
 
-import io.dbfs.cli.host.ServiceFile;
-import io.dbfs.cli.local.NodeSettings;
-import io.dbfs.cli.local.SupernodeSettings;
-import io.dbfs.cli.member.ClusterNode;
-import io.dbfs.cli.options.CliError;
-import io.dbfs.cli.persistent.PersistentMountRemoval;
-import io.dbfs.cli.system.HostSettings;
-import io.dbfs.cli.system.Stopper;
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.client.codec.SecurityCalls;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.connection.Polling;
+import io.dbfs.admin.node.ClusterNode;
 import io.dbfs.cluster.node.NodeConfig;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.file.FileTrees;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.daemon.PersistentMountRecord;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
+import io.dbfs.host.access.HostSettings;
+import io.dbfs.host.error.CommandError;
+import io.dbfs.host.local.NodeSettings;
+import io.dbfs.host.local.SupernodeSettings;
+import io.dbfs.host.persistent.PersistentMountRemoval;
+import io.dbfs.host.service.Stopper;
 import io.dbfs.proto.SupernodeStatus;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -33,13 +33,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.BiConsumer;
 
 /**
  * Takes a host out of its system. What can be refused comes first, and the file that says that the host belongs to a system goes
  * last: whatever interrupts this, it can be repeated.
  */
-final class HostDeparture {
+public final class HostDeparture {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);
 
     private final Path config;
@@ -47,7 +47,7 @@ final class HostDeparture {
     private final SecurityDirectory certificates;
     private final boolean force;
     private final Duration patience;
-    private final Steps steps;
+    private final BiConsumer<String, String> steps;
 
     /** API addresses of the supernode's processes; those on other hosts, once they are known. */
     private List<String> supernodes = List.of();
@@ -55,8 +55,9 @@ final class HostDeparture {
     /**
      * @param force whether refusals of the system are ignored
      * @param patience how long the other nodes may take to copy the host's data
+     * @param steps receives each completed step as an action, such as {@code stopped}, and its subject
      */
-    HostDeparture(Path config, boolean force, Duration patience, Steps steps) {
+    public HostDeparture(Path config, boolean force, Duration patience, BiConsumer<String, String> steps) {
         this.config = config;
         this.clientFile = config.resolve("client.yaml");
         this.certificates = new SecurityDirectory(config.resolve("security"));
@@ -66,7 +67,7 @@ final class HostDeparture {
     }
 
     /** Does everything that is left to do. */
-    void run() throws IOException {
+    public void run() throws IOException {
         List<ServiceFile> services = ServiceFile.find(config).stream()
                 .filter(service -> service.certificates().equals(Optional.of(certificates.path())))
                 .toList();
@@ -87,16 +88,16 @@ final class HostDeparture {
             }
             // Not synced again: the last servers may have left.
             Stopper.stop(mount.mountPoint(), Run.MOUNT, true, new PrintWriter(Writer.nullWriter()));
-            steps.add("stopped", "the mount " + mount.mountPoint());
+            steps.accept("stopped", "the mount " + mount.mountPoint());
             if (PersistentMountRecord.find(mount.mountPoint()).isPresent()) {
                 StringWriter report = new StringWriter();
                 PersistentMountRemoval.run(mount.mountPoint(), true, new PrintWriter(report));
-                report.toString().lines().forEach(line -> steps.add("changed", line));
+                report.toString().lines().forEach(line -> steps.accept("changed", line));
             }
         }
         for (ServiceFile service : services) {
             service.stop();
-            steps.add("stopped", service.role() + " of " + service.path());
+            steps.accept("stopped", service.role() + " of " + service.path());
         }
         for (Role role : Role.values()) {
             if (Files.exists(certificates.of(role))) {
@@ -116,8 +117,8 @@ final class HostDeparture {
                 .toList();
     }
 
-    private SystemAccess access(Role role) throws IOException {
-        return new SystemAccess(supernodes, ANSWER_TIMEOUT, certificates.open(role));
+    private AdminClient connect(Role role) throws IOException {
+        return new AdminClient(supernodes, ANSWER_TIMEOUT, certificates.open(role));
     }
 
     private interface Step {
@@ -130,11 +131,11 @@ final class HostDeparture {
             step.run();
             return true;
         } catch (FsException | CommandFailure refused) {
-            CliError error = CliError.about(refused);
+            CommandError error = CommandError.about(refused);
             if (!force) {
                 throw CommandFailure.of(error.exitCode(), error.line() + "; use --force to leave anyway");
             }
-            steps.add("ignored", error.line());
+            steps.accept("ignored", error.line());
             return false;
         }
     }
@@ -149,17 +150,17 @@ final class HostDeparture {
         }
         String address = SupernodeSettings.read(supernode.get().path()).self().apiAddress();
         return agreed(() -> {
-            try (SystemAccess access = access(Role.SUPERNODE)) {
-                List<String> others = access.ledStatus().getSupernodesList().stream()
+            try (AdminClient admin = connect(Role.SUPERNODE)) {
+                List<String> others = admin.statusFromLeader().getSupernodesList().stream()
                         .map(SupernodeStatus::getAddress)
                         .filter(other -> !other.equals(address))
                         .toList();
-                if (!access.awaitRemoved(address)) {
+                if (!admin.supernodes().awaitRemoved(address)) {
                     throw CommandFailure.failed(address + " is still being removed from the supernode: run this again");
                 }
                 supernodes = others;
             }
-            steps.add("removed", address + " from the supernode");
+            steps.accept("removed", address + " from the supernode");
         });
     }
 
@@ -172,22 +173,22 @@ final class HostDeparture {
             return;
         }
         boolean unused = agreed(() -> {
-            try (SystemAccess access = access(Role.NODE)) {
-                List<ClusterNode> leaving = listed(access, nodes);
-                leaving.forEach(node -> node.remove(access, false));
-                leaving.forEach(node -> steps.add("copying", "the data of node " + node.name() + " to the others"));
-                if (!SystemAccess.await(() -> listed(access, nodes).isEmpty(), patience)) {
+            try (AdminClient admin = connect(Role.NODE)) {
+                List<ClusterNode> leaving = listed(admin, nodes);
+                leaving.forEach(node -> admin.nodes().remove(node, false));
+                leaving.forEach(node -> steps.accept("copying", "the data of node " + node.name() + " to the others"));
+                if (!Polling.await(() -> listed(admin, nodes).isEmpty(), patience)) {
                     throw CommandFailure.failed(
                             "the other nodes have not copied all data of this host yet: run this again to keep waiting");
                 }
-                leaving.forEach(node -> steps.add("removed", "node " + node.name() + " from its cluster"));
+                leaving.forEach(node -> steps.accept("removed", "node " + node.name() + " from its cluster"));
             }
         });
     }
 
     /** Those of these nodes that belong to their clusters. */
-    private static List<ClusterNode> listed(SystemAccess access, List<NodeConfig> nodes) {
-        return ClusterNode.all(access).stream()
+    private static List<ClusterNode> listed(AdminClient admin, List<NodeConfig> nodes) {
+        return admin.nodes().list().stream()
                 .filter(node -> nodes.stream()
                         .anyMatch(own -> own.self().name().equals(node.name())
                                 && own.self().cluster().equals(node.cluster().getName())))
@@ -198,9 +199,9 @@ final class HostDeparture {
     private void giveUp(Role role, boolean isOut) throws IOException {
         if (certificates.has(role)) {
             boolean unused = agreed(() -> {
-                try (SystemAccess access = access(role)) {
-                    access.supernode(calls -> calls.call(SecurityCalls.leave()));
-                    steps.add("revoked", "the certificate as " + role.text());
+                try (AdminClient admin = connect(role)) {
+                    admin.certificates().leave();
+                    steps.accept("revoked", "the certificate as " + role.text());
                 } catch (FsException e) {
                     if (!isRevoked(e)) {
                         throw e;
@@ -210,11 +211,11 @@ final class HostDeparture {
         }
         Path directory = certificates.of(role);
         if (role == Role.SUPERNODE && !isOut) {
-            steps.add("kept", directory + ": its group.key is required to reuse the supernode's data");
+            steps.accept("kept", directory + ": its group.key is required to reuse the supernode's data");
             return;
         }
-        delete(directory);
-        steps.add("deleted", directory.toString());
+        FileTrees.delete(directory);
+        steps.accept("deleted", directory.toString());
     }
 
     /** Whether the certificate was revoked before: when this was interrupted, or by an administrator. */
@@ -231,24 +232,16 @@ final class HostDeparture {
         for (String name : List.of("supernode.yaml", "disk1.yaml", "client.yaml")) {
             Path file = config.resolve(name);
             if (Files.deleteIfExists(file)) {
-                steps.add("deleted", file.toString());
+                steps.accept("deleted", file.toString());
             }
         }
         for (ServiceFile service : services) {
             if (Files.exists(service.path())) {
-                steps.add("kept", service.path() + ", which was not generated by dbfs");
+                steps.accept("kept", service.path() + ", which was not generated by dbfs");
             }
         }
         for (Path directory : data) {
-            steps.add("kept", directory + ": delete or move it before this host joins a system again");
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> tree = Files.walk(directory)) {
-            for (Path path : tree.sorted(Collections.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
+            steps.accept("kept", directory + ": delete or move it before this host joins a system again");
         }
     }
 }

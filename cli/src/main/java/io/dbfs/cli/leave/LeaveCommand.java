@@ -1,19 +1,15 @@
-package io.dbfs.cli.leave;
+package io.dbfs.cli.start;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.Logs;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.User;
+import io.dbfs.host.setup.HostDeparture;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs leave}. */
 @Command(
@@ -25,12 +21,7 @@ import picocli.CommandLine.Spec;
             "Data directories are kept. If the command is interrupted, run it again to continue."
         },
         footer = "dbfs leave")
-public final class LeaveCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
+public final class LeaveCommand extends BaseCommand {
 
     @Option(
             names = "--config",
@@ -59,20 +50,16 @@ public final class LeaveCommand implements Runnable {
     private boolean json;
 
     @Override
-    public void run() {
-        Logs.ofTool(common);
+    protected void run() throws IOException {
         Duration wait = Quantities.duration(patience)
                 .filter(time -> !time.isNegative())
                 .orElseThrow(() -> CommandFailure.usage("--wait: " + patience + " (expected: a time, such as 1h)"));
         if (!User.isRoot()) {
             throw CommandFailure.failed("only root can remove a host from its system");
         }
-        Steps steps = new Steps(spec.commandLine().getOut(), json);
-        try {
-            new HostDeparture(config.toAbsolutePath().normalize(), force, wait, steps).run();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Steps steps = new Steps(out(), json);
+        new HostDeparture(config.toAbsolutePath().normalize(), force, wait, steps::add).run();
+
         steps.finish();
     }
 }

@@ -1,4 +1,4 @@
-package io.dbfs.cli.leave;
+package io.dbfs.cli.start;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.local;
+package io.dbfs.host.local;
 
 import com.google.common.base.Suppliers;
 import io.dbfs.common.FsException;

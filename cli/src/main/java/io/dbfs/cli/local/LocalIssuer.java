@@ -1,4 +1,4 @@
-package io.dbfs.cli.local;
+package io.dbfs.host.local;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
@@ -148,7 +148,7 @@ final class LocalIssuer {
                         SecurityGrpc.getCreateTokenMethod(),
                         CreateTokenRequest.newBuilder().addRoles(role.text()).build())
                 .getToken();
-        KeyPair keys = CertificateAuthority.newKeys();
+        KeyPair keys = Certificates.newKeys();
         JoinSystemRequest request = JoinSystemRequest.newBuilder()
                 .setSecret(JoinToken.parse(token).secret())
                 .setRole(role.text())

@@ -1,4 +1,4 @@
-package io.dbfs.cli.local;
+package io.dbfs.host.local;
 
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.leader.group.LeaderSettings;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.local;
+package io.dbfs.host.local;
 
 import io.dbfs.client.membership.CertificateKeeper;
 import io.dbfs.common.config.Schema;

@@ -1,10 +1,10 @@
-package io.dbfs.cli.local;
+package io.dbfs.host.local;
 
-import io.dbfs.cli.progress.ItemProgress;
 import io.dbfs.cluster.node.NodeConfig;
 import io.dbfs.cluster.node.NodeDescription;
 import io.dbfs.cluster.node.NodeGuests;
 import io.dbfs.cluster.node.NodeServer;
+import io.dbfs.common.Progress;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.ServerAddress;
 import io.dbfs.common.log.LogFormat;
@@ -20,7 +20,6 @@ import io.dbfs.supernode.SupernodeConfig;
 import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.supernode.backup.BackupPolicy;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -98,18 +97,17 @@ public final class Servers {
     /**
      * Prepares the data directory of a supernode process or a node from a backup.
      *
-     * @param err gets the progress, if it is a terminal
      * @return whether it has the metadata now; otherwise the others send it
      * @throws io.dbfs.common.DataDirectoryException if it has metadata already
      */
-    public static boolean restore(String role, Path file, Path backup, PrintWriter err) throws IOException {
+    public static boolean restore(String role, Path file, Path backup, Progress progress) throws IOException {
         boolean ofSupernode = role.equals(SupernodeSettings.SCHEMA.role());
         String group = ofSupernode
                 ? SupernodeServer.GROUP_ID
                 : NodeServer.groupId(NodeSettings.read(file).self().cluster());
         long size = BackupReader.file(backup, group).toFile().length();
-        try (ItemProgress progress = ItemProgress.ofBytes(size, err);
-                BackupReader reader = BackupReader.open(backup, group, progress::add)) {
+        try (Progress.Step step = progress.start(Progress.BYTES, size);
+                BackupReader reader = BackupReader.open(backup, group, step::add)) {
             return ofSupernode
                     ? SupernodeServer.restore(SupernodeSettings.read(file), reader)
                     : NodeServer.restore(NodeSettings.read(file), reader);

@@ -1,4 +1,4 @@
-package io.dbfs.cli.local;
+package io.dbfs.host.local;
 
 import io.dbfs.common.DataDirectoryException;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.local;
+package io.dbfs.host.local;
 
 import io.dbfs.common.Caller;
 import io.dbfs.common.config.MemorySetting;

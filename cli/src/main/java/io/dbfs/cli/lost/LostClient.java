@@ -1,16 +1,15 @@
-package io.dbfs.cli.lost;
+package io.dbfs.admin.replica;
 
-import io.dbfs.cli.paths.PathFinder;
-import io.dbfs.cli.progress.ItemProgress;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.tree.PathFinder;
 import io.dbfs.common.ChunkId;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.Progress;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ListLostReply;
 import io.dbfs.proto.ListLostRequest;
 import io.dbfs.proto.LostChunk;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,22 +35,21 @@ public final class LostClient {
     /**
      * The lost chunks of these clusters.
      *
-     * @param err gets the progress, if it is a terminal
      * @throws CommandFailure if the leader of a cluster or of the supernode does not answer
      */
-    public static LostReport ask(SystemAccess system, List<ClusterStatus> clusters, PrintWriter err) {
+    public static LostReport ask(SystemAccess system, List<ClusterStatus> clusters, Progress progress) {
         LostClient client = new LostClient(system);
         long known = clusters.stream()
                 .mapToLong(cluster -> cluster.getFigures().getChunksLost())
                 .sum();
-        try (ItemProgress progress = ItemProgress.start("chunks", known, err)) {
-            clusters.forEach(cluster -> client.listLost(cluster, progress));
+        try (Progress.Step step = progress.start("chunks", known)) {
+            clusters.forEach(cluster -> client.listLost(cluster, step));
         }
-        Map<Long, List<String>> paths = PathFinder.find(system, client.files, err);
+        Map<Long, List<String>> paths = PathFinder.find(system, client.files, progress);
         return new LostReport(client.chunks, paths, client.complete);
     }
 
-    private void listLost(ClusterStatus cluster, ItemProgress progress) {
+    private void listLost(ClusterStatus cluster, Progress.Step step) {
         long after = 0;
         for (boolean end = false; !end; ) {
             ListLostReply page = page(cluster, after);
@@ -63,7 +61,7 @@ public final class LostClient {
                 add(cluster.getName(), lost);
                 after = lost.getChunk().getId();
             }
-            progress.add(page.getChunksCount());
+            step.add(page.getChunksCount());
             end = page.getEnd() || page.getChunksCount() == 0;
         }
     }

@@ -1,4 +1,4 @@
-package io.dbfs.cli.lost;
+package io.dbfs.admin.replica;
 
 import java.util.List;
 import java.util.Map;
@@ -16,9 +16,9 @@ public record LostReport(List<Chunk> chunks, Map<Long, List<String>> paths, bool
      * @param damagedOn nodes whose replica is damaged or missing
      * @param silentOn unreachable nodes that may have an intact replica
      */
-    record Chunk(
+    public record Chunk(
             String cluster, String id, long length, List<Integer> damagedOn, List<Integer> silentOn, List<Long> files) {
-        Chunk {
+        public Chunk {
             damagedOn = List.copyOf(damagedOn);
             silentOn = List.copyOf(silentOn);
             files = List.copyOf(files);
@@ -31,14 +31,14 @@ public record LostReport(List<Chunk> chunks, Map<Long, List<String>> paths, bool
     }
 
     /** Files with at least one lost chunk. */
-    long files() {
+    public long files() {
         return chunks.stream()
                 .flatMap(chunk -> chunk.files().stream())
                 .distinct()
                 .count();
     }
 
-    List<String> pathsOf(long inode) {
+    public List<String> pathsOf(long inode) {
         return paths.getOrDefault(inode, List.of());
     }
 }

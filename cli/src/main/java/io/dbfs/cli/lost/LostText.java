@@ -1,9 +1,9 @@
-package io.dbfs.cli.lost;
+package io.dbfs.cli.monitor;
 
-import com.google.gson.FieldNamingPolicy;
-import com.google.gson.GsonBuilder;
-import io.dbfs.cli.options.NameOutput;
-import io.dbfs.cli.system.AlignedTable;
+import io.dbfs.admin.replica.LostReport;
+import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.cli.output.NameOutput;
+import io.dbfs.common.CommandFailure;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -30,8 +30,15 @@ public final class LostText {
         return table + (lost.complete() ? "" : "  ... and more\n");
     }
 
+    /** Fails with a summary if a chunk is lost. */
+    public static void requireNone(LostReport lost) {
+        if (!lost.chunks().isEmpty()) {
+            throw CommandFailure.failed(summary(lost));
+        }
+    }
+
     /** The summary on standard error. */
-    public static String summary(LostReport lost) {
+    static String summary(LostReport lost) {
         return "chunks lost: " + lost.chunks().size() + ", in " + lost.files()
                 + " files; restart unreachable nodes, or restore these files from a backup";
     }
@@ -55,29 +62,23 @@ public final class LostText {
     }
 
     /** The component names of these records are the format: they may be added, but not changed or removed. */
-    public static String json(LostReport lost) {
-        return new GsonBuilder()
-                .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
-                .setPrettyPrinting()
-                .disableHtmlEscaping()
-                .create()
-                .toJson(new LostView(
-                        lost.chunks().stream()
-                                .map(chunk -> new ChunkView(
-                                        chunk.cluster(),
-                                        chunk.id(),
-                                        chunk.length(),
-                                        chunk.damagedOn(),
-                                        chunk.silentOn(),
-                                        chunk.files().stream()
-                                                .map(inode ->
-                                                        new FileView(Long.toUnsignedString(inode), lost.pathsOf(inode)))
-                                                .toList()))
-                                .toList(),
-                        lost.complete()));
+    static LostView view(LostReport lost) {
+        return new LostView(
+                lost.chunks().stream()
+                        .map(chunk -> new ChunkView(
+                                chunk.cluster(),
+                                chunk.id(),
+                                chunk.length(),
+                                chunk.damagedOn(),
+                                chunk.silentOn(),
+                                chunk.files().stream()
+                                        .map(inode -> new FileView(Long.toUnsignedString(inode), lost.pathsOf(inode)))
+                                        .toList()))
+                        .toList(),
+                lost.complete());
     }
 
-    private record LostView(List<ChunkView> lostChunks, boolean complete) {}
+    record LostView(List<ChunkView> lostChunks, boolean complete) {}
 
     private record ChunkView(
             String cluster,

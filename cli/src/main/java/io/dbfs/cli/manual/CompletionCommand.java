@@ -1,14 +1,11 @@
 package io.dbfs.cli.manual;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.Logs;
+import io.dbfs.cli.base.BaseCommand;
 import java.util.Locale;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs completion}. */
 @Command(
@@ -19,7 +16,7 @@ import picocli.CommandLine.Spec;
                     + " zsh, or `dbfs completion fish | source` in fish."
         },
         footer = "dbfs completion zsh")
-public final class CompletionCommand implements Runnable {
+public final class CompletionCommand extends BaseCommand {
     /** Completes the first time as well, when the shell has only just read this file. */
     private static final String ZSH = """
             #compdef dbfs
@@ -42,12 +39,6 @@ public final class CompletionCommand implements Runnable {
         }
     }
 
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
-
     @Parameters(
             paramLabel = "SHELL",
             arity = "0..1",
@@ -56,9 +47,8 @@ public final class CompletionCommand implements Runnable {
     private Shell shell;
 
     @Override
-    public void run() {
-        Logs.ofTool(common);
-        spec.commandLine().getOut().println(script(spec.root(), shell));
+    protected void run() {
+        out().println(script(spec().root(), shell));
     }
 
     static String script(CommandSpec root, Shell shell) {

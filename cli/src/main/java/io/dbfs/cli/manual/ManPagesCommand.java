@@ -1,17 +1,13 @@
 package io.dbfs.cli.manual;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.Logs;
+import io.dbfs.cli.base.BaseCommand;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs man-pages DIR}, for the installer. */
 @Command(
@@ -19,27 +15,17 @@ import picocli.CommandLine.Spec;
         hidden = true,
         description = "Writes a man page for each command.",
         footer = "dbfs man-pages /usr/local/share/man/man1")
-public final class ManPagesCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
+public final class ManPagesCommand extends BaseCommand {
 
     @Parameters(paramLabel = "DIR", description = "The output directory, such as /usr/local/share/man/man1.")
     private Path directory;
 
     @Override
-    public void run() {
-        Logs.ofTool(common);
-        List<CommandSpec> commands = CommandTree.all(spec.root());
-        try {
-            Files.createDirectories(directory);
-            for (CommandSpec command : commands) {
-                Files.writeString(directory.resolve(ManPage.name(command) + ".1"), ManPage.of(command));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    protected void run() throws IOException {
+        List<CommandSpec> commands = CommandTree.all(spec().root());
+        Files.createDirectories(directory);
+        for (CommandSpec command : commands) {
+            Files.writeString(directory.resolve(ManPage.name(command) + ".1"), ManPage.of(command));
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.dbfs.cli.memory;
+package io.dbfs.host.memory;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.memory;
+package io.dbfs.host.memory;
 
 import io.dbfs.common.config.ConfigException;
 import io.dbfs.common.config.Schema;

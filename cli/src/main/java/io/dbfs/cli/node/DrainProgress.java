@@ -1,12 +1,14 @@
-package io.dbfs.cli.node;
+package io.dbfs.cli.server;
 
-import io.dbfs.cli.member.ClusterNode;
-import io.dbfs.cli.progress.RateWindow;
-import io.dbfs.cli.progress.TerminalLine;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.Polling;
+import io.dbfs.admin.node.ClusterNode;
+import io.dbfs.admin.node.NodeAdmin;
+import io.dbfs.admin.node.NodeText;
+import io.dbfs.cli.output.RateWindow;
+import io.dbfs.cli.output.TerminalLine;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.NodeState;
 import java.time.Duration;
@@ -33,9 +35,9 @@ final class DrainProgress {
      *
      * @throws CommandFailure if the drain is undone, the node is removed, or the cluster does not answer
      */
-    void follow(SystemAccess access, ClusterNode node) {
+    void follow(NodeAdmin nodes, ClusterNode node) {
         try {
-            if (!SystemAccess.await(() -> isDone(node.current(access)), PATIENCE)) {
+            if (!Polling.await(() -> isDone(nodes.current(node)), PATIENCE)) {
                 throw CommandFailure.failed("node " + node.name() + " is still being drained (see: dbfs node list)");
             }
         } finally {

@@ -1,9 +1,11 @@
-package io.dbfs.cli.node;
+package io.dbfs.admin.node;
 
 import com.google.gson.JsonObject;
+import io.dbfs.admin.connection.Replicas;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.NodeState;
+import io.dbfs.proto.SupernodeStatus;
 import java.util.concurrent.TimeUnit;
 
 /** A node as JSON. Members may be added, but not changed or removed. */
@@ -40,6 +42,16 @@ public final class NodeJson {
                     object.addProperty("cpu", known.getLoad().getCpu());
                     object.addProperty("disk_busy", known.getLoad().getDiskBusy());
                 });
+        return object;
+    }
+
+    /** What {@code dbfs supernode list --json} prints. */
+    public static JsonObject of(SupernodeStatus supernode) {
+        JsonObject object = new JsonObject();
+        object.addProperty("address", supernode.getAddress());
+        object.addProperty("role", Replicas.role(supernode));
+        object.addProperty("state", Replicas.state(supernode.getReplica()));
+        object.addProperty("version", supernode.getVersion());
         return object;
     }
 }

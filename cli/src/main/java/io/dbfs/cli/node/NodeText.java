@@ -1,6 +1,6 @@
-package io.dbfs.cli.node;
+package io.dbfs.admin.node;
 
-import io.dbfs.cli.progress.Verdict;
+import io.dbfs.admin.status.Verdict;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ListedNode;
@@ -8,13 +8,13 @@ import io.dbfs.proto.NodeState;
 import java.util.Locale;
 
 /** What a node is doing, in words. */
-final class NodeText {
+public final class NodeText {
     private static final long MILLIS_PER_MINUTE = 60_000;
 
     private NodeText() {}
 
     /** Its state, as {@code dbfs node list} shows it. */
-    static String state(ListedNode node) {
+    public static String state(ListedNode node) {
         if (node.getRecord().getState() == NodeState.LEAVING) {
             if (isDrained(node)) {
                 return "drained";
@@ -31,7 +31,7 @@ final class NodeText {
                                 + (node.getMaintenanceMillis() + MILLIS_PER_MINUTE - 1) / MILLIS_PER_MINUTE + " min");
     }
 
-    static Verdict verdict(ListedNode node) {
+    public static Verdict verdict(ListedNode node) {
         if (node.getRecord().getState() == NodeState.GONE || node.getHealth() == Health.DEAD) {
             return Verdict.PROBLEM;
         }
@@ -52,13 +52,13 @@ final class NodeText {
     }
 
     /** Its host, with the zone if one is named. */
-    static String place(ListedNode node) {
+    public static String place(ListedNode node) {
         String zone = node.getRecord().getZone();
         return zone.isEmpty() ? node.getHost() : node.getHost() + " (" + zone + ")";
     }
 
     /** What it is in the cluster's Raft group. */
-    static String role(ListedNode node) {
+    public static String role(ListedNode node) {
         if (node.getLeads()) {
             return "leader";
         }
@@ -66,7 +66,7 @@ final class NodeText {
     }
 
     /** Whether it is to store nothing, and the cluster needs nothing of it any more. */
-    static boolean isDrained(ListedNode node) {
+    public static boolean isDrained(ListedNode node) {
         return node.getRecord().getState() == NodeState.LEAVING
                 && node.getRecord().getDrained()
                 && !node.getHoldsChunks();

@@ -1,4 +1,4 @@
-package io.dbfs.cli.options;
+package io.dbfs.cli;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.text.ByteText;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.options;
+package io.dbfs.cli.output;
 
 import io.dbfs.common.text.ByteText;
 import java.io.IOException;

@@ -1,33 +1,39 @@
-package io.dbfs.cli.options;
+package io.dbfs.cli.base;
 
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
-/** Options of every command. */
-@Command(
-        sortOptions = false,
-        abbreviateSynopsis = true,
-        usageHelpWidth = 100,
-        optionListHeading = "%nOptions:%n",
-        parameterListHeading = "%n",
-        commandListHeading = "%nCommands:%n")
+/** Adds the options and the help layout that every command has. */
 public final class CommonOptions {
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            order = 91,
-            description = "Show this help and exit.")
-    @SuppressWarnings("UnusedVariable") // used by picocli
-    private boolean help;
+    private static final String VERBOSE = "--verbose";
+    private static final int HELP_WIDTH = 100;
 
-    @Option(
-            names = {"-v", "--verbose"},
-            order = 90,
-            description = "Log in more detail, including the causes of errors.")
-    private boolean verbose;
+    private CommonOptions() {}
 
-    /** Whether to log more. */
-    public boolean verbose() {
-        return verbose;
+    /** Adds the options. If the command never logs, {@code --verbose} is accepted but hidden. */
+    public static void addTo(CommandSpec command, boolean logs) {
+        command.usageMessage()
+                .sortOptions(false)
+                .abbreviateSynopsis(true)
+                .width(HELP_WIDTH)
+                .optionListHeading("%nOptions:%n")
+                .parameterListHeading("%n")
+                .commandListHeading("%nCommands:%n");
+        command.addOption(OptionSpec.builder("-v", VERBOSE)
+                .order(90)
+                .hidden(!logs)
+                .initialValue(false)
+                .description("Log in more detail, including the causes of errors.")
+                .build());
+        command.addOption(OptionSpec.builder("-h", "--help")
+                .order(91)
+                .usageHelp(true)
+                .description("Show this help and exit.")
+                .build());
+    }
+
+    /** Returns whether a command that has been parsed was given {@code --verbose}. */
+    public static boolean isVerbose(CommandSpec command) {
+        return command.commandLine().getParseResult().hasMatchedOption(VERBOSE);
     }
 }

@@ -1,4 +1,4 @@
-package io.dbfs.cli.options;
+package io.dbfs.admin.json;
 
 import com.google.gson.FieldNamingPolicy;
 import com.google.gson.Gson;
@@ -6,8 +6,11 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
+import com.google.protobuf.ByteString;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.common.text.Quoting;
+import java.time.Instant;
+import java.util.Locale;
 
 /** The JSON of commands, made of records: the names of their components are its members. */
 public final class JsonText {
@@ -23,6 +26,21 @@ public final class JsonText {
     /** The same to put into something larger. */
     public static JsonElement tree(Object view) {
         return COMPACT.toJsonTree(view);
+    }
+
+    /** Returns a path as text; bytes that are not UTF-8 are shown as {@code \xff}. */
+    public static String path(ByteString path) {
+        return ByteText.toUnicode(ByteText.decode(path));
+    }
+
+    /** Returns a timestamp in the form of ISO 8601, in UTC. */
+    public static String time(long epochNanos) {
+        return Instant.EPOCH.plusNanos(epochNanos).toString();
+    }
+
+    /** Returns permission bits as four octal digits. */
+    public static String mode(int mode) {
+        return String.format(Locale.ROOT, "%04o", mode);
     }
 
     /** A record, or a list of them. */

@@ -1,4 +1,4 @@
-package io.dbfs.cli.options;
+package io.dbfs.cli.log;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -39,14 +39,14 @@ public final class Logs {
     }
 
     /** For short-lived commands: warnings on the console, or everything with --verbose. */
-    public static void ofTool(CommonOptions options) {
-        if (options.verbose()) {
+    public static void ofTool(boolean verbose) {
+        if (verbose) {
             level(Level.DEBUG);
         }
     }
 
     /** For a server in the foreground or under systemd: logs to standard error. */
-    public static void ofServer(CommonOptions options, LogFormat format) {
+    public static void ofServer(boolean verbose, LogFormat format) {
         boolean journal = JournalLines.isStandardError();
         if (format == LogFormat.JSON || journal) {
             LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
@@ -57,15 +57,15 @@ public final class Logs {
             appender.setEncoder(journal ? new JournalLines(encoder) : encoder);
             replaceAppenders(context, appender);
         }
-        ofServer(options);
+        ofServer(verbose);
     }
 
-    private static void ofServer(CommonOptions options) {
-        level(options.verbose() ? Level.DEBUG : Level.INFO);
+    private static void ofServer(boolean verbose) {
+        level(verbose ? Level.DEBUG : Level.INFO);
     }
 
     /** Logs to a file of bounded size instead of standard error. */
-    public static void toFile(Path file, CommonOptions options, LogFormat format) {
+    public static void toFile(Path file, boolean verbose, LogFormat format) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
         appender.setContext(context);
@@ -74,7 +74,7 @@ public final class Logs {
         appender.setTriggeringPolicy(trigger(context));
         appender.setRollingPolicy(rolling(context, file, appender));
         replaceAppenders(context, appender);
-        ofServer(options);
+        ofServer(verbose);
     }
 
     private static void replaceAppenders(LoggerContext context, Appender<ILoggingEvent> appender) {

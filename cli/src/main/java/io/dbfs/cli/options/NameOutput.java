@@ -1,7 +1,6 @@
-package io.dbfs.cli.options;
+package io.dbfs.cli.output;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.progress.Terminal;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.common.text.Quoting;
 import picocli.CommandLine.Option;

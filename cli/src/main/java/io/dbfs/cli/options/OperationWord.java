@@ -1,4 +1,4 @@
-package io.dbfs.cli.options;
+package io.dbfs.cli.log;
 
 import ch.qos.logback.classic.pattern.ClassicConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;

@@ -1,9 +1,9 @@
-package io.dbfs.cli.paths;
+package io.dbfs.admin.tree;
 
-import io.dbfs.cli.progress.ItemProgress;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.Progress;
 import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.FindNamesReply;
 import io.dbfs.proto.FindNamesRequest;
@@ -13,8 +13,6 @@ import io.dbfs.proto.Inode;
 import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.ReadDirectoryReply;
 import io.dbfs.proto.ReadDirectoryRequest;
-import io.dbfs.rpc.leader.GroupCalls;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -34,28 +32,24 @@ public final class PathFinder {
     /** Exceeds the depth of any possible path; ends the walk if directories are moved concurrently. */
     private static final int DEPTH_MAX = 10_000;
 
-    private final GroupCalls supernode;
-    private final ItemProgress progress;
+    private final SystemAccess access;
+    private final Progress.Step step;
     /** Paths of directories, without a trailing slash; empty for a deleted one. */
     private final Map<Long, Optional<String>> directories = new HashMap<>(Map.of(ROOT, Optional.of("")));
 
-    private PathFinder(GroupCalls supernode, ItemProgress progress) {
-        this.supernode = supernode;
-        this.progress = progress;
+    private PathFinder(SystemAccess access, Progress.Step step) {
+        this.access = access;
+        this.step = step;
     }
 
-    /**
-     * The paths of each inode that has a name.
-     *
-     * @param err gets the progress, if it is a terminal
-     */
-    public static Map<Long, List<String>> find(SystemAccess system, Collection<Long> inodes, PrintWriter err) {
+    /** The paths of each inode that has a name. */
+    public static Map<Long, List<String>> find(SystemAccess system, Collection<Long> inodes, Progress progress) {
         if (inodes.isEmpty()) {
             return Map.of();
         }
-        try (ItemProgress progress =
-                ItemProgress.start("names", system.ledStatus().getInodes(), err)) {
-            return system.supernode(calls -> new PathFinder(calls, progress).find(inodes));
+        try (Progress.Step step =
+                progress.start("names", system.statusFromLeader().getInodes())) {
+            return new PathFinder(system, step).find(inodes);
         }
     }
 
@@ -63,13 +57,13 @@ public final class PathFinder {
         Map<Long, List<String>> paths = new HashMap<>();
         FindNamesRequest.Builder request = FindNamesRequest.newBuilder().addAllInodes(inodes);
         for (boolean end = false; !end; ) {
-            FindNamesReply page = supernode.call(NamesGrpc.getFindNamesMethod(), request.build());
+            FindNamesReply page = access.supernode(NamesGrpc.getFindNamesMethod(), request.build());
             for (FindNamesReply.Found found : page.getFoundList()) {
                 directory(found.getDirectory())
                         .ifPresent(parent -> paths.computeIfAbsent(found.getInode(), key -> new ArrayList<>())
                                 .add(parent + "/" + found.getName().toStringUtf8()));
             }
-            progress.add(page.getScanned());
+            step.add(page.getScanned());
             end = page.getEnd();
             request.setAfterDirectory(page.getDirectory()).setAfterName(page.getName());
         }
@@ -109,7 +103,7 @@ public final class PathFinder {
     }
 
     private Optional<Long> parent(long directory) {
-        GetInodesReply reply = supernode.call(
+        GetInodesReply reply = access.supernode(
                 NamesGrpc.getGetInodesMethod(),
                 GetInodesRequest.newBuilder().addIds(directory).build());
         return reply.getInodesList().stream().map(Inode::getParent).findFirst();
@@ -138,7 +132,7 @@ public final class PathFinder {
     /** Empty if the directory was deleted. */
     private Optional<ReadDirectoryReply> page(ReadDirectoryRequest request) {
         try {
-            return Optional.of(supernode.call(NamesGrpc.getReadDirectoryMethod(), request));
+            return Optional.of(access.supernode(NamesGrpc.getReadDirectoryMethod(), request));
         } catch (FsException refused) {
             if (refused.errno() == Errno.ENOENT) {
                 return Optional.empty();

@@ -1,7 +1,7 @@
-package io.dbfs.cli.paths;
+package io.dbfs.cli.base;
 
-import io.dbfs.cli.system.SystemAccess;
-import java.io.PrintWriter;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.common.Progress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +12,8 @@ public final class PathOptions {
     @Option(names = "--paths", description = "Show file paths instead of inode numbers. This scans all directories.")
     private boolean paths;
 
-    /**
-     * The paths of files, if they are wanted.
-     *
-     * @param err gets the progress, if it is a terminal
-     */
-    public Map<Long, List<String>> of(Collection<Long> inodes, SystemAccess access, PrintWriter err) {
-        return paths ? PathFinder.find(access, inodes, err) : Map.of();
+    /** Returns the paths of files, if they are wanted. */
+    public Map<Long, List<String>> of(Collection<Long> inodes, AdminClient admin, Progress progress) {
+        return paths ? admin.paths(inodes, progress) : Map.of();
     }
 }

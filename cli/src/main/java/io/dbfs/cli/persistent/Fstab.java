@@ -1,7 +1,7 @@
-package io.dbfs.cli.persistent;
+package io.dbfs.host.persistent;
 
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.file.DurableFiles;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.mount.MountPoints;
 import java.io.IOException;

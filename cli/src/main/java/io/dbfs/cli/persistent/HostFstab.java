@@ -1,7 +1,6 @@
-package io.dbfs.cli.persistent;
+package io.dbfs.host.persistent;
 
-import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.daemon.process.Programs;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.process.User;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -42,16 +41,6 @@ final class HostFstab {
                 after.write(FILE);
             }
             return !after.equals(before);
-        }
-    }
-
-    /** Makes systemd read the file again, if systemd runs on this host. */
-    static void reload() throws IOException {
-        if (hasSystemd()) {
-            Programs.Result result = Programs.runWithoutTimeout("systemctl", "daemon-reload");
-            if (result.exitCode() != 0) {
-                throw CommandFailure.failed("systemctl daemon-reload: " + result.firstLine());
-            }
         }
     }
 }

@@ -1,7 +1,5 @@
-package io.dbfs.cli.persistent;
+package io.dbfs.host.persistent;
 
-import io.dbfs.cli.system.ServerUnit;
-import io.dbfs.cli.system.Stopper;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.config.ConfigException;
@@ -12,6 +10,8 @@ import io.dbfs.daemon.process.User;
 import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.mount.MountPointLock;
 import io.dbfs.fuse.mount.MountPoints;
+import io.dbfs.host.service.ServerUnit;
+import io.dbfs.host.service.Stopper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.DirectoryStream;
@@ -52,7 +52,7 @@ public final class PersistentMountRemoval {
         }
         if (listed) {
             HostFstab.change(current -> current.without(mountPoint));
-            HostFstab.reload();
+            ServerUnit.reloadAll();
             out.println(mountPoint + ": removed from " + HostFstab.FILE);
         }
         boolean unlocked =

@@ -1,13 +1,14 @@
-package io.dbfs.cli.persistent;
+package io.dbfs.host.persistent;
 
-import io.dbfs.cli.system.Stopper;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.daemon.MountService;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.Programs;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.fuse.mount.MountPointLock;
 import io.dbfs.fuse.mount.MountPoints;
+import io.dbfs.host.service.ServerUnit;
+import io.dbfs.host.service.Stopper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -57,7 +58,7 @@ public final class PersistentMountSetup {
         boolean mounted =
                 MountPoints.typeAt(mountPoint).equals(Optional.of(MountPoints.DBFS)) && !MountPoints.isDead(mountPoint);
         if (mounted && before.equals(Optional.of(entry))) {
-            HostFstab.reload();
+            ServerUnit.reloadAll();
             out.println(mountPoint + ": is already mounted persistently");
             return;
         }
@@ -71,7 +72,7 @@ public final class PersistentMountSetup {
         MountService.prepare(plan, out);
         HostFstab.change(fstab -> fstab.with(mountPoint, entry));
         try {
-            HostFstab.reload();
+            ServerUnit.reloadAll();
             mount();
         } catch (CommandFailure | IOException e) {
             restore(before);
@@ -109,6 +110,6 @@ public final class PersistentMountSetup {
         if (before.isEmpty() && MountPoints.typeAt(mountPoint).isEmpty()) {
             MountPointLock.unlock(mountPoint);
         }
-        HostFstab.reload();
+        ServerUnit.reloadAll();
     }
 }

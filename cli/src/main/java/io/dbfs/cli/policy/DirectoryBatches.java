@@ -1,4 +1,4 @@
-package io.dbfs.cli.policy;
+package io.dbfs.admin.placement;
 
 import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.InodeType;

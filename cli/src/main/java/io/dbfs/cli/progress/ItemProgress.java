@@ -1,16 +1,16 @@
-package io.dbfs.cli.progress;
+package io.dbfs.cli.output;
 
+import io.dbfs.common.Progress;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.Quantities;
-import java.io.PrintWriter;
 import java.time.Duration;
 
 /**
  * A line on the terminal with how many items or bytes are done, their rate and the time left, once a command takes long.
  * Thread-safe.
  */
-public final class ItemProgress implements AutoCloseable {
-    private static final String BYTES = "bytes";
+public final class ItemProgress implements Progress.Step {
+
     private static final long QUIET_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
     private static final Duration WINDOW = Duration.ofSeconds(5);
@@ -36,16 +36,7 @@ public final class ItemProgress implements AutoCloseable {
         rate = new RateWindow(WINDOW, startedNanos);
     }
 
-    /** Prints to {@code err} if standard error is a terminal. */
-    public static ItemProgress start(String items, long expected, PrintWriter err) {
-        return new ItemProgress(items, expected, TerminalLine.onStandardError(err), TimeSource.SYSTEM);
-    }
-
-    /** The same for bytes. */
-    public static ItemProgress ofBytes(long expected, PrintWriter err) {
-        return start(BYTES, expected, err);
-    }
-
+    @Override
     public synchronized void add(long count) {
         done += count;
         long now = time.monotonicNanos();
@@ -57,7 +48,7 @@ public final class ItemProgress implements AutoCloseable {
 
     private String text() {
         boolean known = done <= expected;
-        return items.equals(BYTES)
+        return items.equals(Progress.BYTES)
                 ? Quantities.describeBytes(done)
                         + (known ? " of " + Quantities.describeBytes(expected) : "")
                         + ", " + rate.describe(expected - done)

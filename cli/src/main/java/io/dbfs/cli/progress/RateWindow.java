@@ -1,4 +1,4 @@
-package io.dbfs.cli.progress;
+package io.dbfs.cli.output;
 
 import io.dbfs.common.config.Quantities;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.progress;
+package io.dbfs.cli.output;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
-package io.dbfs.cli.scrub;
+package io.dbfs.admin.replica;
 
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.ChunkId;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.CopyState;
@@ -24,7 +24,7 @@ import java.util.Map;
  * @param missing ids of chunks whose copy is not there
  * @param unverified ids of chunks for which the node has not answered
  */
-record CopyCheck(String node, long intact, List<String> damaged, List<String> missing, List<String> unverified) {
+public record CopyCheck(String node, long intact, List<String> damaged, List<String> missing, List<String> unverified) {
     /** What a node may have to read for one answer. */
     private static final int REQUEST_BYTES_MAX = 32 << 20;
 
@@ -125,17 +125,7 @@ record CopyCheck(String node, long intact, List<String> damaged, List<String> mi
     }
 
     /** Number of copies that need repair. */
-    int bad() {
+    public int bad() {
         return damaged.size() + missing.size();
-    }
-
-    /** For people. */
-    String text() {
-        return node + ": " + intact + " intact" + list("damaged", damaged) + list("missing", missing)
-                + list("not verified because the node did not respond", unverified);
-    }
-
-    private static String list(String what, List<String> chunks) {
-        return chunks.isEmpty() ? "" : "; " + chunks.size() + " " + what + ": " + String.join(" ", chunks);
     }
 }

@@ -1,9 +1,9 @@
-package io.dbfs.cli.scrub;
+package io.dbfs.admin.replica;
 
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.walk.SystemTree;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.tree.SystemTree;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
@@ -45,7 +45,7 @@ public record FileChunks(
             throw CommandFailure.failed(
                     Quoting.name(path) + ": not a regular file; it is stored entirely in the supernode");
         }
-        List<ClusterStatus> clusters = system.ledStatus().getClustersList();
+        List<ClusterStatus> clusters = system.statusFromLeader().getClustersList();
         ClusterStatus home = clusters.stream()
                 .filter(candidate -> candidate.getClusterId() == inode.getHomeCluster())
                 .findFirst()

@@ -1,6 +1,6 @@
-package io.dbfs.cli.scrub;
+package io.dbfs.admin.replica;
 
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.ChunkId;
 import io.dbfs.proto.GetScrubReply;
 import io.dbfs.proto.GetScrubRequest;

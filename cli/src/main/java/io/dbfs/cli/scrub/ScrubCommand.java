@@ -1,24 +1,29 @@
-package io.dbfs.cli.scrub;
+package io.dbfs.cli.storage;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.JsonText;
-import io.dbfs.cli.options.Logs;
-import io.dbfs.cli.options.NameOutput;
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.system.SystemOptions;
-import io.dbfs.cli.system.SystemPath;
+import io.dbfs.admin.json.JsonText;
+import io.dbfs.admin.replica.CopyCheck;
+import io.dbfs.admin.replica.FileChunks;
+import io.dbfs.admin.replica.LostReport;
+import io.dbfs.admin.replica.ReplicaAdmin;
+import io.dbfs.admin.replica.ScrubReport;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.ClusterOptions;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.base.PathArgument;
+import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.cli.monitor.LostText;
+import io.dbfs.cli.output.NameOutput;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.proto.ClusterStatus;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs scrub}. */
 @Command(
@@ -29,15 +34,8 @@ import picocli.CommandLine.Spec;
                     + " repaired from intact ones.",
             "Exits with status 1 if a replica is damaged or missing, or could not be verified."
         },
-        footer = {"dbfs scrub /projects/plan.txt", "dbfs scrub start"},
-        subcommands = {ScrubStartCommand.class, ScrubStatusCommand.class})
-public final class ScrubCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CommonOptions common;
-
+        footer = {"dbfs scrub /projects/plan.txt", "dbfs scrub start"})
+public final class ScrubCommand extends BaseCommand {
     @Mixin
     private SystemOptions system;
 
@@ -46,37 +44,23 @@ public final class ScrubCommand implements Runnable {
             index = "0",
             arity = "0..1",
             paramLabel = "FILE",
-            converter = SystemPath.class,
-            description = SystemPath.DESCRIPTION)
+            converter = PathArgument.class,
+            description = PathArgument.DESCRIPTION)
     private @Nullable String path;
 
-    @Option(names = "--json", description = "Print the output as JSON.")
-    private boolean json;
+    @Mixin
+    private Output.Document output;
 
     @Override
-    public void run() {
-        Logs.ofTool(common);
-        String file = path;
-        if (file == null) {
-            throw new ParameterException(
-                    spec.commandLine(), "a file is missing (expected: FILE, or the command start or status)");
+    protected void run() {
+        String named = path;
+        if (named == null) {
+            throw invalid("a file is missing (expected: FILE, or the command start or status)");
         }
-        verify(file);
-    }
-
-    private void verify(String path) {
-        try (SystemAccess access = new SystemAccess(system)) {
-            FileChunks file = FileChunks.of(access, path);
-            List<CopyCheck> checks = CopyCheck.run(access, access.nodes(file.cluster()), file.chunks());
-            PrintWriter out = spec.commandLine().getOut();
-            if (json) {
-                out.println(JsonText.of(checks));
-            } else {
-                print(path, file, checks, out);
-            }
-            out.flush();
-            requireGood(path, checks);
-        }
+        FileChunks file = system.admin().replicas().chunks(named);
+        List<CopyCheck> checks = system.admin().replicas().verify(file);
+        output.print(checks, (unused, out) -> print(named, file, checks, out));
+        requireGood(named, checks);
     }
 
     private static void print(String path, FileChunks file, List<CopyCheck> checks, PrintWriter out) {
@@ -85,7 +69,7 @@ public final class ScrubCommand implements Runnable {
                 + (file.inlineBytes() > 0
                         ? ", plus inline data in the metadata, which is verified on every read"
                         : ""));
-        checks.forEach(check -> out.println("  " + check.text()));
+        checks.forEach(check -> out.println("  " + ScrubText.text(check)));
     }
 
     private static void requireGood(String path, List<CopyCheck> checks) {
@@ -99,5 +83,54 @@ public final class ScrubCommand implements Runnable {
             throw CommandFailure.failed(Quoting.name(path)
                     + ": some replicas were not verified; run the command again when all nodes are running");
         }
+    }
+
+    @Command(
+            name = "start",
+            description = {
+                "Starts a scrub on all nodes without waiting for `scrub_interval`.",
+                "A scrub that is already running continues. The command returns immediately; use `dbfs scrub"
+                        + " status` to follow the progress."
+            },
+            footer = "dbfs scrub start")
+    void start(@Mixin ClusterOptions system) {
+        List<String> unreachable = new ArrayList<>();
+        for (ReplicaAdmin.ScrubStart start : system.admin().replicas().startScrub()) {
+            start.began()
+                    .ifPresentOrElse(
+                            time -> out().println(start.node() + ": scrubbing since " + time),
+                            () -> unreachable.add(start.node()));
+        }
+        if (!unreachable.isEmpty()) {
+            throw CommandFailure.failed("no response from " + String.join(", ", unreachable)
+                    + "; start these nodes, then run the command again");
+        }
+    }
+
+    @Command(
+            name = "status",
+            description = {
+                "Shows the time and the results of the last scrub on each node.",
+                "Also lists the files that have no intact replica, and exits with status 1 if there are any."
+            },
+            footer = "dbfs scrub status")
+    void status(
+            @Mixin ClusterOptions system,
+            @Option(
+                            names = "--json",
+                            description =
+                                    "Print the output as JSON, without the lost files (see `dbfs status --lost --json`).")
+                    boolean json) {
+        ReplicaAdmin replicas = system.admin().replicas();
+        List<ClusterStatus> clusters = system.admin().clusters();
+        List<ScrubReport> reports = clusters.stream().map(replicas::scrubs).toList();
+        if (json) {
+            out().println(JsonText.of(reports));
+            return;
+        }
+        reports.forEach(report -> out().print(ScrubText.text(report)));
+        LostReport lost = replicas.lost(clusters, progress());
+        out().print(LostText.render(lost));
+        LostText.requireNone(lost);
     }
 }

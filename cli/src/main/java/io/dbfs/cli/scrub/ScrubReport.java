@@ -1,7 +1,5 @@
-package io.dbfs.cli.scrub;
+package io.dbfs.admin.replica;
 
-import io.dbfs.cli.system.AlignedTable;
-import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.GetScrubReply;
 import io.dbfs.proto.ScrubPass;
 import java.time.Instant;
@@ -13,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * How far each node of a cluster is with verifying its chunks. The component names are those of its JSON: they may be added, but not
  * changed or removed.
  */
-record ScrubReport(String cluster, List<Node> nodes) {
+public record ScrubReport(String cluster, List<Node> nodes) {
     private static final int PERCENT = 100;
 
     /**
@@ -24,7 +22,7 @@ record ScrubReport(String cluster, List<Node> nodes) {
      * @param last the last complete pass; null before the first
      * @param waitingForRepair damaged copies that still have to be replaced
      */
-    record Node(
+    public record Node(
             String name,
             boolean answers,
             @Nullable Pass current,
@@ -61,7 +59,7 @@ record ScrubReport(String cluster, List<Node> nodes) {
      * @param missing copies that were not there
      */
     // Not grouped: one component per JSON field.
-    record Pass(
+    public record Pass(
             long percent,
             String began,
             @Nullable String ended,
@@ -90,36 +88,5 @@ record ScrubReport(String cluster, List<Node> nodes) {
     /** In UTC. */
     static String time(long epochMillis) {
         return Instant.ofEpochMilli(epochMillis).truncatedTo(ChronoUnit.SECONDS).toString();
-    }
-
-    /** For people. */
-    String text() {
-        AlignedTable table =
-                new AlignedTable("NODE", "PASS", "BEGAN", "ENDED", "COPIES", "BYTES", "DAMAGED", "REPAIRED", "MISSING");
-        for (Node node : nodes) {
-            if (node.current != null) {
-                row(table, node.name, node.current.percent + " %", node.current);
-            }
-            if (node.last != null) {
-                row(table, node.name, "last", node.last);
-            }
-            if (node.current == null && node.last == null) {
-                table.row(node.name, node.answers ? "none yet" : "no answer", "", "", "", "", "", "", "");
-            }
-        }
-        return "Cluster " + cluster + "\n" + table;
-    }
-
-    private static void row(AlignedTable table, String node, String name, Pass pass) {
-        table.row(
-                node,
-                name,
-                pass.began,
-                pass.ended == null ? "" : pass.ended,
-                pass.copies,
-                Quantities.describeBytes(pass.bytes),
-                pass.damaged,
-                pass.repaired,
-                pass.missing);
     }
 }

@@ -1,6 +1,6 @@
-package io.dbfs.cli.security;
+package io.dbfs.admin.security;
 
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.ListPlainClientsReply;
@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param plainClients hosts with connections that are not encrypted; none for a server without a certificate, which has no others
  * @param identifiesLocalUsers whether it also accepts loopback peers by the owner of their socket, as {@code dbfs up} does
  */
-record ServerProtection(
+public record ServerProtection(
         String address, @Nullable Boolean secured, List<Client> plainClients, boolean identifiesLocalUsers) {
-    ServerProtection {
+    public ServerProtection {
         plainClients = List.copyOf(plainClients);
     }
 
@@ -35,10 +35,10 @@ record ServerProtection(
      *
      * @param host IP address
      */
-    record Client(String host, int connections) {}
+    public record Client(String host, int connections) {}
 
     /** All servers of a system, by address. */
-    static List<ServerProtection> all(SystemAccess access, GetStatusReply status) {
+    public static List<ServerProtection> all(SystemAccess access, GetStatusReply status) {
         TreeSet<String> servers = new TreeSet<>(access.gateways());
         status.getSupernodesList().stream().map(SupernodeStatus::getAddress).forEach(servers::add);
         status.getClustersList().stream()
@@ -65,12 +65,12 @@ record ServerProtection(
     }
 
     /** Whether it would serve and call everybody as before if certificates were required now. */
-    boolean isReady() {
+    public boolean isReady() {
         return Boolean.TRUE.equals(secured) && plainClients.isEmpty();
     }
 
     /** What it waits for, for people. */
-    String text() {
+    public String text() {
         if (secured == null) {
             return "not responding";
         }

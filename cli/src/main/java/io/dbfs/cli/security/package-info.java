@@ -1,4 +1,4 @@
-/** The commands that move a running system to TLS. */
+/** Commands for tokens, certificates, users and exports. */
 @NullMarked
 package io.dbfs.cli.security;
 

@@ -1,8 +1,8 @@
-package io.dbfs.cli.supernode;
+package io.dbfs.cli.server;
 
 import com.google.gson.JsonObject;
-import io.dbfs.cli.system.Addresses;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.admin.connection.Addresses;
+import io.dbfs.common.CommandFailure;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Option;

@@ -1,7 +1,7 @@
-package io.dbfs.cli.support;
+package io.dbfs.host.support;
 
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.file.FileTrees;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.Programs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Text files without secrets, in a directory that only this user can read, to be packed into one archive. Not thread-safe. */
-final class Bundle implements AutoCloseable {
+public final class Bundle implements AutoCloseable {
     /** Of each file: its end. */
     private static final int TAIL_BYTES = 2 << 20;
 
@@ -19,13 +19,13 @@ final class Bundle implements AutoCloseable {
     private final Path top;
 
     /** @param name of the only directory in the archive */
-    Bundle(String name) throws IOException {
+    public Bundle(String name) throws IOException {
         parent = Files.createTempDirectory("dbfs-support");
         top = Files.createDirectory(parent.resolve(name));
     }
 
     /** Adds a file with this text. */
-    void add(String name, String text) throws IOException {
+    public void add(String name, String text) throws IOException {
         Path file = top.resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, SecretFilter.filter(text));
@@ -51,7 +51,7 @@ final class Bundle implements AutoCloseable {
     }
 
     /** Writes the archive, readable by this user alone. */
-    void pack(Path archive) throws IOException {
+    public void pack(Path archive) throws IOException {
         Files.createFile(archive, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Programs.Result result = Programs.run(
                 "tar",

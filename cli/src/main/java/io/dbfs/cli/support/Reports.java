@@ -1,7 +1,8 @@
-package io.dbfs.cli.support;
+package io.dbfs.cli.monitor;
 
-import io.dbfs.cli.options.CliError;
-import io.dbfs.daemon.process.ExitCode;
+import io.dbfs.cli.base.CommandFactory;
+import io.dbfs.common.ExitCode;
+import io.dbfs.host.error.CommandError;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -28,16 +29,15 @@ final class Reports {
             "tasks",
             "gc --dry-run");
 
-    private final Class<?> root;
+    private final CommandFactory commands;
     private final List<String> selection;
     private boolean isUnavailable;
 
     /**
-     * @param root the class of the command {@code dbfs}
      * @param selection options that name the system, for commands that take them
      */
-    Reports(Class<?> root, List<String> selection) {
-        this.root = root;
+    Reports(CommandFactory commands, List<String> selection) {
+        this.commands = commands;
         this.selection = List.copyOf(selection);
     }
 
@@ -46,10 +46,10 @@ final class Reports {
         Map<String, String> outputs = new LinkedHashMap<>();
         for (String command : COMMANDS) {
             List<String> words = Arrays.asList(command.split(" "));
-            CommandLine line = new CommandLine(root);
-            if (line.getSubcommands().containsKey(words.get(0))) {
-                outputs.put(command.replace(" --", "-").replace(' ', '-') + ".json", run(line, words));
-            }
+
+            outputs.put(
+                    command.replace(" --", "-").replace(' ', '-') + ".json",
+                    run(commands.parserFor(words.get(0)), words));
         }
         return outputs;
     }
@@ -60,8 +60,8 @@ final class Reports {
         line.setOut(out);
         line.setErr(out);
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
-            out.println("dbfs: " + CliError.about(failure).line());
-            return CliError.about(failure).exitCode();
+            out.println("dbfs: " + CommandError.about(failure).line());
+            return CommandError.about(failure).exitCode();
         });
         List<String> arguments = new ArrayList<>(words);
         arguments.add("--json");

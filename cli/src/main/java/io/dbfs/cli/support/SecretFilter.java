@@ -1,4 +1,4 @@
-package io.dbfs.cli.support;
+package io.dbfs.host.support;
 
 import java.util.ArrayList;
 import java.util.List;

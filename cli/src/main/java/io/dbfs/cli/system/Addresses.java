@@ -1,7 +1,7 @@
-package io.dbfs.cli.system;
+package io.dbfs.admin.connection;
 
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.SettingType;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.rpc.HostPort;
 import java.util.List;
 

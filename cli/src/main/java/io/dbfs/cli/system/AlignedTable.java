@@ -1,4 +1,4 @@
-package io.dbfs.cli.system;
+package io.dbfs.cli.output;
 
 import java.util.ArrayList;
 import java.util.Arrays;

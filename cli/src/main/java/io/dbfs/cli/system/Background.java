@@ -1,8 +1,8 @@
-package io.dbfs.cli.system;
+package io.dbfs.host.service;
 
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.ExitCode;
 import io.dbfs.common.PrivateDirectory;
-import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.daemon.process.ExitCode;
 import io.dbfs.daemon.process.StartProgress;
 import java.io.IOException;
 import java.io.PrintWriter;

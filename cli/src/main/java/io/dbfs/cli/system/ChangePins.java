@@ -1,4 +1,4 @@
-package io.dbfs.cli.system;
+package io.dbfs.admin.status;
 
 import io.dbfs.proto.ChangePin;
 import io.dbfs.proto.ClusterStatus;
@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Programs that keep old changes from being deleted, because they have still to read them. */
-final class ChangePins {
+public final class ChangePins {
     private ChangePins() {}
 
     /**
@@ -17,9 +17,9 @@ final class ChangePins {
      * @param log whose changes: "names" or a cluster's name
      * @param index after which they are kept
      */
-    record View(String consumer, String log, long index, String expires) {}
+    public record View(String consumer, String log, long index, String expires) {}
 
-    static List<View> of(GetStatusReply status) {
+    public static List<View> of(GetStatusReply status) {
         List<View> all = new ArrayList<>();
         status.getPinsList().forEach(pin -> all.add(view(pin, "names")));
         for (ClusterStatus cluster : status.getClustersList()) {
@@ -34,16 +34,5 @@ final class ChangePins {
                 log,
                 pin.getIndex(),
                 Instant.EPOCH.plusNanos(pin.getExpiresNanos()).toString());
-    }
-
-    /** A table with its heading; empty if there is none. */
-    static String text(GetStatusReply status) {
-        List<View> pins = of(status);
-        if (pins.isEmpty()) {
-            return "";
-        }
-        AlignedTable table = new AlignedTable("KEEPS CHANGES", "OF", "AFTER", "UNTIL");
-        pins.forEach(pin -> table.row(pin.consumer, pin.log, Long.toString(pin.index), pin.expires));
-        return "\nChange logs\n" + table;
     }
 }

@@ -1,4 +1,4 @@
-package io.dbfs.cli.system;
+package io.dbfs.host.service;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

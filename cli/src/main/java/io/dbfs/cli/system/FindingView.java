@@ -1,13 +1,9 @@
-package io.dbfs.cli.system;
+package io.dbfs.admin.status;
 
-import io.dbfs.cli.progress.Verdict;
 import io.dbfs.proto.HealthFinding;
 import io.dbfs.proto.Severity;
 import java.time.Instant;
-import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Help.Ansi;
 
 /**
  * What the health checks have found. The component names are those of its JSON: they may be added, but not changed or removed.
@@ -44,18 +40,5 @@ public record FindingView(
 
     public Verdict verdict() {
         return isError() ? Verdict.PROBLEM : Verdict.WARNING;
-    }
-
-    /** One line: the codes that are not muted. */
-    static String summary(List<HealthFinding> findings, Ansi colours) {
-        String codes = findings.stream()
-                .map(FindingView::of)
-                .filter(finding -> finding.mutedUntil == null)
-                .map(finding -> finding.verdict().paint(finding.code, colours).toString())
-                .distinct()
-                .collect(Collectors.joining(", "));
-        return codes.isEmpty()
-                ? Verdict.OK.paint("no problems found", colours).toString()
-                : codes + " (see: dbfs health)";
     }
 }

@@ -1,26 +1,30 @@
-package io.dbfs.cli.system;
+package io.dbfs.host.access;
 
-import io.dbfs.cli.options.CliError;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.connection.FailureCauses;
+import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.client.membership.CertificateDiagnosis;
 import io.dbfs.client.membership.CertificateRefusedException;
 import io.dbfs.client.membership.CertificateRenewal;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.host.error.CommandError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The certificate of this host that a command uses: the one with the most rights that the user can read and the system accepts. */
-public final class HostCertificate {
+public final class HostCertificate implements FailureCauses {
     private static final Logger LOG = LoggerFactory.getLogger(HostCertificate.class);
     private static final List<Role> ROLES = List.of(Role.ADMIN, Role.SUPERNODE, Role.MOUNT, Role.CLIENT);
     private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(10);
@@ -66,7 +70,7 @@ public final class HostCertificate {
             } catch (CertificateRefusedException refused) {
                 skipped = skipped.or(() -> Optional.ofNullable(refused.getMessage()));
             } catch (IOException e) {
-                throw CommandFailure.failed(CliError.about(e).line());
+                throw CommandFailure.failed(CommandError.about(e).line());
             }
         }
         if (skipped.isPresent()) {
@@ -119,12 +123,7 @@ public final class HostCertificate {
         }
     }
 
-    /** The directory with the certificate and its key; empty if the user has none. */
-    public Optional<Path> directory() {
-        return role.map(host::of);
-    }
-
-    /** Returns why the supernode seems unreachable, if certificates are the cause. Blocks for some seconds. */
+    @Override
     public Optional<String> explainUnreachable() {
         if (role.isEmpty()) {
             return hiddenCertificates();
@@ -132,8 +131,17 @@ public final class HostCertificate {
         return supernodes.isEmpty() ? Optional.empty() : CertificateDiagnosis.explain(host, role.get(), supernodes);
     }
 
-    /** Returns the cause and the remedy for a call that a server has denied to this certificate's role. */
-    Optional<String> explainDenial() {
+    /**
+     * Returns a client that uses this certificate.
+     *
+     * @param selectedCluster the only cluster that statuses list, or null for all
+     */
+    public AdminClient connect(Duration timeout, @Nullable String selectedCluster) {
+        return new AdminClient(new SystemAccess(supernodes, timeout, security(), this, selectedCluster));
+    }
+
+    @Override
+    public Optional<String> explainDenial() {
         Optional<String> known = skipped.or(this::explainUnreachable);
         if (known.isPresent() || role.filter(own -> !own.administers()).isEmpty()) {
             return known;
@@ -151,5 +159,10 @@ public final class HostCertificate {
                 .findFirst()
                 .map(better -> "permission denied: this user cannot read the certificate in " + host.of(better)
                         + "; run the command with sudo");
+    }
+
+    /** Returns the directory with the certificate and its key, or nothing if the user has none. */
+    public Optional<Path> directory() {
+        return role.map(host::of);
     }
 }

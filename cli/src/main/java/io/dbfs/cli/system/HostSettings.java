@@ -1,4 +1,4 @@
-package io.dbfs.cli.system;
+package io.dbfs.host.access;
 
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.Setting;

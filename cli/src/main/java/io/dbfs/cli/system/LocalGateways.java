@@ -1,7 +1,7 @@
-package io.dbfs.cli.system;
+package io.dbfs.host.access;
 
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
 import io.dbfs.proto.GetGatewaysRequest;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.system;
+package io.dbfs.host.path;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.text.ByteText;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.system;
+package io.dbfs.cli.monitor;
 
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ClusterStatus;

@@ -1,6 +1,5 @@
-package io.dbfs.cli.system;
+package io.dbfs.admin.connection;
 
-import io.dbfs.cli.progress.Verdict;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.NodeStatus;
@@ -23,14 +22,6 @@ public final class Replicas {
         };
     }
 
-    static Verdict verdict(ReplicaStatus replica) {
-        return switch (replica.getState()) {
-            case REPLICA_RUNNING -> Verdict.OK;
-            case REPLICA_REFILLING, REPLICA_STATE_UNSPECIFIED, UNRECOGNIZED -> Verdict.WARNING;
-            case REPLICA_HALTED, REPLICA_UNREACHABLE -> Verdict.PROBLEM;
-        };
-    }
-
     /** What a supernode process is: leader, voter, learner, or leaving. */
     public static String role(SupernodeStatus supernode) {
         if (supernode.getLeaving()) {
@@ -43,7 +34,7 @@ public final class Replicas {
     }
 
     /** Whether the process is running, but its replica does not participate in its group. */
-    static boolean isIdle(ReplicaStatus replica) {
+    public static boolean isIdle(ReplicaStatus replica) {
         return switch (replica.getState()) {
             case REPLICA_HALTED, REPLICA_REFILLING -> true;
             case REPLICA_STATE_UNSPECIFIED, REPLICA_RUNNING, REPLICA_UNREACHABLE, UNRECOGNIZED -> false;

@@ -1,25 +1,43 @@
-package io.dbfs.cli.system;
+package io.dbfs.host.access;
 
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
 import io.dbfs.fuse.mount.MountPoints;
+import io.dbfs.host.service.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Selects one of this host's daemons. */
-final class Running {
+/** Finds the system that this host has joined or mounted. */
+public final class Running {
     private Running() {}
+
+    /**
+     * Returns the supernodes of the named mount. Without one, returns those of the system that this host has joined, or else of its only mount.
+     *
+     * @throws CommandFailure if that selects no system
+     */
+    public static List<String> supernodes(@Nullable Path directory) {
+        List<String> joined = HostSettings.current().supernodes();
+        if (directory == null && !joined.isEmpty()) {
+            return joined;
+        }
+        try {
+            return choose(directory).supernodes();
+        } catch (IOException e) {
+            throw CommandFailure.failed("cannot list the running mounts: " + e.getMessage());
+        }
+    }
 
     /**
      * The daemon of a mount point; without one, the only daemon.
      *
      * @throws CommandFailure if it is not running, or there are several
      */
-    static Run choose(@Nullable Path directory) throws IOException {
+    private static Run choose(@Nullable Path directory) throws IOException {
         RunDirectory runs = RunDirectory.ofThisUser();
         if (directory != null) {
             Path located = MountPoints.locate(directory);

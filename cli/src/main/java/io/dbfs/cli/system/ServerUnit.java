@@ -1,6 +1,6 @@
-package io.dbfs.cli.system;
+package io.dbfs.host.service;
 
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.process.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,5 +110,16 @@ public record ServerUnit(String name) {
     /** Quoted for systemd (systemd.syntax(7)), with escaped percent signs, which start specifiers. */
     private static String quoted(String path) {
         return '"' + path.replace("\\", "\\\\").replace("\"", "\\\"").replace("%", "%%") + '"';
+    }
+
+    /** Makes systemd read its units again, if it runs on this host. */
+    public static void reloadAll() throws IOException {
+        if (Files.notExists(SYSTEMD)) {
+            return;
+        }
+        Programs.Result result = Programs.runWithoutTimeout("systemctl", "daemon-reload");
+        if (result.exitCode() != 0) {
+            throw CommandFailure.failed("systemctl daemon-reload: " + result.firstLine());
+        }
     }
 }

@@ -1,8 +1,8 @@
-package io.dbfs.cli.system;
+package io.dbfs.admin.connection;
 
 import com.google.common.util.concurrent.ListenableFuture;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.refusal.Refusals;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.GetStatusRequest;
 import io.dbfs.proto.RegistryGrpc;

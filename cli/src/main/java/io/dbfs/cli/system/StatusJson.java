@@ -1,9 +1,11 @@
-package io.dbfs.cli.system;
+package io.dbfs.admin.status;
 
 import com.google.gson.FieldNamingPolicy;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
+import io.dbfs.admin.connection.Replicas;
+import io.dbfs.admin.connection.StatusMerge;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;

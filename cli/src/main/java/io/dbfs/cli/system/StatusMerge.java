@@ -1,4 +1,4 @@
-package io.dbfs.cli.system;
+package io.dbfs.admin.connection;
 
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.GetStatusReply;
@@ -19,7 +19,7 @@ public final class StatusMerge {
     private StatusMerge() {}
 
     /** Whether the status has any content beyond the supernodes: an initialized state has at least the root directory. */
-    static boolean isKnown(GetStatusReply status) {
+    public static boolean isKnown(GetStatusReply status) {
         return status.getInodes() > 0 || !Refusals.refused(status.getRefusal());
     }
 

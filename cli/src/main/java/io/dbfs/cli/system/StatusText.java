@@ -1,29 +1,38 @@
-package io.dbfs.cli.system;
+package io.dbfs.cli.monitor;
 
-import io.dbfs.cli.progress.Verdict;
+import io.dbfs.admin.connection.Replicas;
+import io.dbfs.admin.connection.StatusMerge;
+import io.dbfs.admin.status.ChangePins;
+import io.dbfs.admin.status.FindingView;
+import io.dbfs.admin.status.Verdict;
+import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.cli.output.Colours;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;
+import io.dbfs.proto.HealthFinding;
 import io.dbfs.proto.HostLoad;
 import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.Protection;
 import io.dbfs.proto.ReplicaState;
+import io.dbfs.proto.ReplicaStatus;
 import io.dbfs.proto.SupernodeStatus;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Help.Ansi;
 
 /**
  * Formats the status as text.
  *
- * @param colours from {@link io.dbfs.cli.progress.Terminal#colours}
+ * @param colours from {@link io.dbfs.cli.output.Terminal#colours}
  */
 public record StatusText(Ansi colours) {
     private static final String NOTHING = "-";
@@ -35,7 +44,7 @@ public record StatusText(Ansi colours) {
         StringBuilder text = new StringBuilder();
         if (led && !status.getPartial()) {
             text.append("Health: ")
-                    .append(FindingView.summary(status.getFindingsList(), colours))
+                    .append(summary(status.getFindingsList(), colours))
                     .append("\n\n");
         }
         text.append("Supernodes\n").append(supernodes(status.getSupernodesList()));
@@ -57,7 +66,7 @@ public record StatusText(Ansi colours) {
         Replicas.notRunning(status)
                 .forEach(line -> text.append("\n").append(line).append("\n"));
         text.append("\nMounts\n").append(mounts(status.getMountsList(), led));
-        text.append(ChangePins.text(status));
+        text.append(pins(status));
         text.append("\n")
                 .append(status.getInodes())
                 .append(" inodes, ")
@@ -83,7 +92,7 @@ public record StatusText(Ansi colours) {
     }
 
     private Ansi.Text warning() {
-        return Verdict.WARNING.paint("WARNING", colours);
+        return Colours.paint(Verdict.WARNING, "WARNING", colours);
     }
 
     private static String age(GetStatusReply status) {
@@ -99,7 +108,7 @@ public record StatusText(Ansi colours) {
             table.row(
                     supernode.getAddress(),
                     answers ? role(supernode) : NOTHING,
-                    Replicas.verdict(supernode.getReplica()).paint(Replicas.state(supernode.getReplica()), colours),
+                    Colours.paint(verdict(supernode.getReplica()), Replicas.state(supernode.getReplica()), colours),
                     supernode.getVersion());
         }
         return table.toString();
@@ -122,7 +131,8 @@ public record StatusText(Ansi colours) {
                 + figures.getChunks() + " chunks, " + figures.getChunksBelowCopies() + " under-replicated"
                 + (lost == 0
                         ? ""
-                        : ", " + lost + " " + Verdict.PROBLEM.paint("LOST", colours) + " (see: dbfs status --lost)")
+                        : ", " + lost + " " + Colours.paint(Verdict.PROBLEM, "LOST", colours)
+                                + " (see: dbfs status --lost)")
                 + (misplaced == 0 ? "" : ", " + misplaced + " on too few hosts") + "\nAll replicas: "
                 + Quantities.describeBytes(stored(cluster)) + " on disk, "
                 + Quantities.describeBytes(figures.getReferencedBytes()) + " of it referenced by files"
@@ -151,7 +161,7 @@ public record StatusText(Ansi colours) {
                     node.getNodeId(),
                     node.getName(),
                     node.getAddress(),
-                    verdict(node).paint(health(node), colours),
+                    Colours.paint(verdict(node), health(node), colours),
                     node.getHealth() == Health.HEALTHY ? role(node.getLeads()) : NOTHING,
                     reported ? percent(load.getCpu()) : NOTHING,
                     reported ? percent(memoryUsed(load)) : NOTHING,
@@ -233,5 +243,38 @@ public record StatusText(Ansi colours) {
 
     private static String ago(long millis) {
         return String.format(Locale.ROOT, "%.1f s ago", millis / 1000.0);
+    }
+
+    private static Verdict verdict(ReplicaStatus replica) {
+        return switch (replica.getState()) {
+            case REPLICA_RUNNING -> Verdict.OK;
+            case REPLICA_REFILLING, REPLICA_STATE_UNSPECIFIED, UNRECOGNIZED -> Verdict.WARNING;
+            case REPLICA_HALTED, REPLICA_UNREACHABLE -> Verdict.PROBLEM;
+        };
+    }
+
+    /** Returns the codes that are not muted, in one line. */
+    private static String summary(List<HealthFinding> findings, Ansi colours) {
+        String codes = findings.stream()
+                .map(FindingView::of)
+                .filter(finding -> finding.mutedUntil() == null)
+                .map(finding -> Colours.paint(finding.verdict(), finding.code(), colours)
+                        .toString())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return codes.isEmpty()
+                ? Colours.paint(Verdict.OK, "no problems found", colours).toString()
+                : codes + " (see: dbfs health)";
+    }
+
+    /** A table with its heading; empty if there is none. */
+    private static String pins(GetStatusReply status) {
+        List<ChangePins.View> pins = ChangePins.of(status);
+        if (pins.isEmpty()) {
+            return "";
+        }
+        AlignedTable table = new AlignedTable("KEEPS CHANGES", "OF", "AFTER", "UNTIL");
+        pins.forEach(pin -> table.row(pin.consumer(), pin.log(), pin.index(), pin.expires()));
+        return "\nChange logs\n" + table;
     }
 }

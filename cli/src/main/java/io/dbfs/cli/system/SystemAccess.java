@@ -1,17 +1,13 @@
-package io.dbfs.cli.system;
+package io.dbfs.admin.connection;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import io.dbfs.common.ClusterId;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.proto.AddSupernodeRequest;
-import io.dbfs.proto.AllowPlainReply;
-import io.dbfs.proto.AllowPlainRequest;
 import io.dbfs.proto.ClusterStatus;
-import io.dbfs.proto.FinalizeUpgradeRequest;
 import io.dbfs.proto.GetGatewaysRequest;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;
@@ -19,8 +15,6 @@ import io.dbfs.proto.ListNodesRequest;
 import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.RegistryGrpc;
-import io.dbfs.proto.RemoveSupernodeRequest;
-import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.leader.GroupCalls;
 import io.dbfs.rpc.leader.RetryPolicy;
@@ -40,81 +34,45 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Access of a command to a system: its status, and calls to its leaders, retried until the command's timeout. */
+/** Access to a system: its status, and calls to its leaders, which are retried until a timeout. Thread-safe. */
 public final class SystemAccess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SystemAccess.class);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    private final Channels channels;
-
-    /** Present if this host's certificate is used. It explains failures. */
-    private final Optional<HostCertificate> certificate;
-
-    private final UnaryOperator<GetStatusReply> chosen;
     private final List<String> supernodes;
     private final Duration timeout;
+    private final TransportSecurity security;
+    private final FailureCauses causes;
+    private final @Nullable String selectedCluster;
+    private final Channels channels;
     private final SystemGroups groups;
     /** By home cluster. Each keeps the leader that it has found. */
     private final Map<Integer, GroupCalls> contents = new ConcurrentHashMap<>();
 
-    /** @throws CommandFailure if the options select no system */
-    public SystemAccess(SystemChoice options) {
-        this(options, options.supernodes(), UnaryOperator.identity());
-    }
-
-    private SystemAccess(SystemChoice options, List<String> supernodes, UnaryOperator<TransportSecurity> protection) {
-        this(supernodes, options.timeout(), HostCertificate.select(supernodes), protection, options::chosen);
-    }
-
-    /** Access to the system of these supernode processes, with this host's certificate. */
-    public SystemAccess(List<String> supernodes, Duration timeout) {
-        this(supernodes, timeout, HostCertificate.select(supernodes), UnaryOperator.identity(), status -> status);
-    }
-
-    private SystemAccess(
-            List<String> supernodes,
-            Duration timeout,
-            HostCertificate certificate,
-            UnaryOperator<TransportSecurity> protection,
-            UnaryOperator<GetStatusReply> chosen) {
-        this(supernodes, timeout, protection.apply(certificate.security()), Optional.of(certificate), chosen);
-    }
+    private @Nullable SystemAccess encrypted;
 
     /**
-     * Access for calls to the system's authority, which are always encrypted.
-     *
-     * @throws CommandFailure if the options select no system
-     */
-    public static SystemAccess toAuthority(SystemChoice options) {
-        return new SystemAccess(options, options.supernodes(), TransportSecurity::alwaysEncrypted);
-    }
-
-    /**
-     * Access to the system of these supernode processes.
+     * Connects on the first call.
      *
      * @param timeout how long to wait for a leader's answer
+     * @param selectedCluster the only cluster that statuses list, or null for all
      */
-    public SystemAccess(List<String> supernodes, Duration timeout, TransportSecurity security) {
-        this(supernodes, timeout, security, Optional.empty(), status -> status);
-    }
-
-    private SystemAccess(
+    public SystemAccess(
             List<String> supernodes,
             Duration timeout,
             TransportSecurity security,
-            Optional<HostCertificate> certificate,
-            UnaryOperator<GetStatusReply> chosen) {
-        this.certificate = certificate;
-        this.chosen = chosen;
+            FailureCauses causes,
+            @Nullable String selectedCluster) {
         this.supernodes = List.copyOf(supernodes);
         this.timeout = timeout;
+        this.security = security;
+        this.causes = causes;
+        this.selectedCluster = selectedCluster;
         channels = new Channels(security);
         // A responsive leader gets the whole timeout to answer; an unresponsive one a third of it.
         groups = new SystemGroups(
@@ -123,13 +81,26 @@ public final class SystemAccess implements AutoCloseable {
                 new RetryPolicy(timeout, timeout.dividedBy(3), timeout, Duration.ofMillis(20), Duration.ofMillis(500)));
     }
 
+    /** Returns access for the calls that require TLS even while the system accepts plain connections. It is closed with this object. */
+    public synchronized SystemAccess encrypted() {
+        if (encrypted == null) {
+            encrypted = new SystemAccess(supernodes, timeout, security.alwaysEncrypted(), causes, selectedCluster);
+        }
+        return encrypted;
+    }
+
+    /** Returns how long a call waits for a leader's answer. */
+    public Duration timeout() {
+        return timeout;
+    }
+
     /**
      * The status with the selected clusters; the last known state with a refusal if there is no supernode leader.
      *
      * @throws CommandFailure if no supernode can be reached
      */
     public GetStatusReply status() {
-        return chosen.apply(askStatus());
+        return selected(askStatus());
     }
 
     /**
@@ -137,14 +108,14 @@ public final class SystemAccess implements AutoCloseable {
      *
      * @throws CommandFailure if none answers within the timeout
      */
-    public GetStatusReply ledStatus() {
+    public GetStatusReply statusFromLeader() {
         GetStatusReply status = askStatus();
         requireLeader(status);
-        return chosen.apply(status);
+        return selected(status);
     }
 
     /**
-     * All clusters, whatever the options select.
+     * All clusters, even if one is selected.
      *
      * @throws CommandFailure if no leading supernode answers within the timeout
      */
@@ -164,10 +135,7 @@ public final class SystemAccess implements AutoCloseable {
 
     /** Replaces the message if certificates are the true cause. */
     private CommandFailure explained(CommandFailure unreachable) {
-        return certificate
-                .flatMap(HostCertificate::explainUnreachable)
-                .map(CommandFailure::unavailable)
-                .orElse(unreachable);
+        return causes.explainUnreachable().map(CommandFailure::unavailable).orElse(unreachable);
     }
 
     /**
@@ -211,8 +179,7 @@ public final class SystemAccess implements AutoCloseable {
 
     /** The system's gateways, storage nodes included: "host:port" of each. */
     public List<String> gateways() {
-        return supernode(calls ->
-                        calls.call(RegistryGrpc.getGetGatewaysMethod(), GetGatewaysRequest.getDefaultInstance()))
+        return supernode(RegistryGrpc.getGetGatewaysMethod(), GetGatewaysRequest.getDefaultInstance())
                 .getAddressesList();
     }
 
@@ -280,71 +247,39 @@ public final class SystemAccess implements AutoCloseable {
     }
 
     private void throwIfExplainedDenial(Throwable failure) {
-        Optional<String> cause =
-                isDenial(failure) ? certificate.flatMap(HostCertificate::explainDenial) : Optional.empty();
+        Optional<String> cause = isDenial(failure) ? causes.explainDenial() : Optional.empty();
         if (cause.isPresent()) {
             throw CommandFailure.failed(cause.get());
         }
     }
 
-    /** Says whether the system serves processes without certificates. */
-    public void allowPlain(boolean allowed) {
-        AllowPlainReply unused = supernode(calls -> calls.call(
-                SecurityGrpc.getAllowPlainMethod(),
-                AllowPlainRequest.newBuilder().setAllowed(allowed).build()));
+    /** The reply of the supernode's leader. */
+    public <Q, A> A supernode(MethodDescriptor<Q, A> method, Q request) {
+        return timely(
+                "the supernode leader did not respond", () -> groups.supernode().call(method, request));
     }
 
-    /** Raises the system's feature level; returns the new one. */
-    public int finalizeUpgrade() {
-        return supernode(calls -> calls.call(
-                        RegistryGrpc.getFinalizeUpgradeMethod(), FinalizeUpgradeRequest.getDefaultInstance()))
-                .getFeatureLevel();
+    private GetStatusReply selected(GetStatusReply status) {
+        return selectedCluster == null
+                ? status
+                : status.toBuilder()
+                        .clearClusters()
+                        .addClusters(named(status, selectedCluster))
+                        .build();
     }
 
-    /** Adds a process to the supernode; returns whether it was one before. */
-    public boolean addSupernode(String address) {
-        return supernode(calls -> calls.call(
-                        RegistryGrpc.getAddSupernodeMethod(),
-                        AddSupernodeRequest.newBuilder().setAddress(address).build()))
-                .getKnown();
+    private static ClusterStatus named(GetStatusReply status, String name) {
+        return status.getClustersList().stream()
+                .filter(candidate -> candidate.getName().equals(name))
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.failed(
+                        "no cluster is named " + name + " (available: " + names(status.getClustersList()) + ")"));
     }
 
-    /** Begins to remove a process from the supernode; returns whether it does not belong to it. */
-    public boolean removeSupernode(String address) {
-        return supernode(calls -> calls.call(
-                        RegistryGrpc.getRemoveSupernodeMethod(),
-                        RemoveSupernodeRequest.newBuilder().setAddress(address).build()))
-                .getGone();
-    }
-
-    /** Waits until a process that is being removed is out, for about the timeout; returns whether it is. */
-    public boolean awaitRemoved(String address) {
-        return await(() -> removeSupernode(address), timeout);
-    }
-
-    /** Asks again and again until the answer is true, for about this time; returns the last answer. */
-    public static boolean await(BooleanSupplier question, Duration patience) {
-        boolean answer = question.getAsBoolean();
-        for (long polls = patience.dividedBy(POLL_INTERVAL); !answer && polls > 0 && pause(POLL_INTERVAL); polls--) {
-            answer = question.getAsBoolean();
-        }
-        return answer;
-    }
-
-    /** Waits; returns false if the thread is to end instead. */
-    public static boolean pause(Duration time) {
-        try {
-            TimeUnit.MILLISECONDS.sleep(time.toMillis());
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    /** The result of calls to the supernode's leader. */
-    public <T> T supernode(Function<GroupCalls, T> calls) {
-        return timely("the supernode leader did not respond", () -> calls.apply(groups.supernode()));
+    private static String names(List<ClusterStatus> clusters) {
+        return clusters.isEmpty()
+                ? "none"
+                : clusters.stream().map(ClusterStatus::getName).collect(Collectors.joining(", "));
     }
 
     private <T> T timely(String late, Supplier<T> call) {
@@ -360,7 +295,10 @@ public final class SystemAccess implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        if (encrypted != null) {
+            encrypted.close();
+        }
         channels.close();
     }
 }

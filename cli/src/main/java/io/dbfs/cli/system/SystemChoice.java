@@ -1,28 +1,23 @@
-package io.dbfs.cli.system;
+package io.dbfs.cli.base;
 
-import io.dbfs.common.config.Quantities;
-import io.dbfs.daemon.process.CommandFailure;
-import io.dbfs.proto.ClusterStatus;
-import io.dbfs.proto.GetStatusReply;
-import java.io.IOException;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.connection.Addresses;
+import io.dbfs.host.access.HostCertificate;
+import io.dbfs.host.access.Running;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Selects the system and clusters for a command, and the timeout for their leaders. */
-public class SystemChoice {
+/** Selects the system of a command, and connects to it. The client is closed when the command ends. */
+public abstract class SystemChoice implements AutoCloseable {
     @Option(
             names = "--supernodes",
             order = 11,
             paramLabel = "HOST:PORT[,...]",
             description = "The supernode addresses. Default: the system that this host has joined or mounted.")
     private @Nullable String supernodes;
-
-    @Option(names = "--cluster", order = 10, paramLabel = "NAME", description = "Limit the command to this cluster.")
-    private @Nullable String cluster;
 
     @Option(
             names = "--timeout",
@@ -32,59 +27,41 @@ public class SystemChoice {
             description = "How long to wait for a server to respond (default: ${DEFAULT-VALUE}).")
     private String timeout;
 
-    /** The mount that was named; null if none was. */
+    private @Nullable AdminClient admin;
+
+    /** Returns the mount point that selects the system, if one was given. */
     @Nullable
     Path directory() {
         return null;
     }
 
-    /**
-     * The supernodes to contact: the given ones, or those of the named mount, of the system that this host has
-     * joined, or of the only mount.
-     */
-    public List<String> supernodes() {
-        if (supernodes != null) {
-            return Addresses.parse("--supernodes", supernodes);
+    /** Returns the cluster to which the command is limited, if one was given. */
+    abstract @Nullable String cluster();
+
+    /** Returns a client with the certificate of this host. */
+    public final AdminClient admin() {
+        if (admin == null) {
+            List<String> addresses = supernodes();
+            Duration limit = timeout();
+            admin = HostCertificate.select(addresses).connect(limit, cluster());
         }
-        List<String> joined = HostSettings.current().supernodes();
-        if (directory() == null && !joined.isEmpty()) {
-            return joined;
+        return admin;
+    }
+
+    /** Returns the addresses that were given, or else those that this host knows. */
+    public final List<String> supernodes() {
+        return supernodes == null ? Running.supernodes(directory()) : Addresses.parse("--supernodes", supernodes);
+    }
+
+    /** Returns how long to wait for a leader's answer. */
+    public final Duration timeout() {
+        return ArgumentChecks.duration("--timeout", timeout, "a time, such as 10s");
+    }
+
+    @Override
+    public final void close() {
+        if (admin != null) {
+            admin.close();
         }
-        try {
-            return Running.choose(directory()).supernodes();
-        } catch (IOException e) {
-            throw CommandFailure.failed("cannot list the running mounts: " + e.getMessage());
-        }
-    }
-
-    /** How long to wait for a leader's answer. */
-    public Duration timeout() {
-        return Quantities.duration(timeout)
-                .filter(time -> !time.isZero() && !time.isNegative())
-                .orElseThrow(() -> CommandFailure.usage("--timeout: " + timeout + " (expected: a time, such as 10s)"));
-    }
-
-    /** The status reduced to the selected cluster, if one was named. */
-    GetStatusReply chosen(GetStatusReply status) {
-        return cluster == null
-                ? status
-                : status.toBuilder()
-                        .clearClusters()
-                        .addClusters(named(status, cluster))
-                        .build();
-    }
-
-    private static ClusterStatus named(GetStatusReply status, String name) {
-        return status.getClustersList().stream()
-                .filter(candidate -> candidate.getName().equals(name))
-                .findFirst()
-                .orElseThrow(() -> CommandFailure.failed(
-                        "no cluster is named " + name + " (available: " + names(status.getClustersList()) + ")"));
-    }
-
-    private static String names(List<ClusterStatus> clusters) {
-        return clusters.isEmpty()
-                ? "none"
-                : clusters.stream().map(ClusterStatus::getName).collect(Collectors.joining(", "));
     }
 }

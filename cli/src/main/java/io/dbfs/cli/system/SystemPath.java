@@ -1,12 +1,12 @@
-package io.dbfs.cli.system;
+package io.dbfs.host.path;
 
-import io.dbfs.cli.options.CliError;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.fuse.MountTable;
 import io.dbfs.fuse.mount.MountPoints;
+import io.dbfs.host.error.CommandError;
 import io.dbfs.natives.LocalFile;
 import io.dbfs.natives.LocalStatus;
 import java.io.IOException;
@@ -19,23 +19,16 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import picocli.CommandLine.ITypeConverter;
 
 /**
  * Lets people name a file of the system as they see it: below a mount of this host, by a path from the current directory too. The result
  * is the path from the root of the system. Every other text stays as it is.
  */
-public final class SystemPath implements ITypeConverter<String> {
-    /** For the help of such a parameter. */
-    public static final String DESCRIPTION =
-            "An absolute path in DBFS, such as /projects, or a path inside a mount on this host.";
+public final class SystemPath {
 
     private static final Pattern DOTS = Pattern.compile("(^|/)\\.\\.?/*\\z");
 
-    @Override
-    public String convert(String text) {
-        return fromRoot(text);
-    }
+    private SystemPath() {}
 
     /** Returns the path from the root of the system. Fails for a path in a mount that is limited to an export. */
     public static String fromRoot(String text) {
@@ -132,7 +125,7 @@ public final class SystemPath implements ITypeConverter<String> {
             return path.toRealPath();
         } catch (IOException e) {
             throw CommandFailure.failed(Quoting.name(operand) + " cannot be resolved: "
-                    + CliError.about(e).line());
+                    + CommandError.about(e).line());
         }
     }
 }

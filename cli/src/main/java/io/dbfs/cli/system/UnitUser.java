@@ -1,6 +1,6 @@
-package io.dbfs.cli.system;
+package io.dbfs.host.service;
 
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.common.CommandFailure;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;

@@ -1,24 +1,12 @@
-package io.dbfs.cli.task;
+package io.dbfs.admin.node;
 
-import io.dbfs.cli.system.AlignedTable;
-import io.dbfs.cli.system.SystemAccess;
 import io.dbfs.common.ChunkId;
-import io.dbfs.common.config.Quantities;
-import io.dbfs.proto.ClusterStatus;
-import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.ListTasksReply;
-import io.dbfs.proto.ListTasksRequest;
-import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.RunningTask;
 import io.dbfs.proto.TaskKind;
 import io.dbfs.proto.WaitingTasks;
-import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,25 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param running by node
  */
 public record TaskOverview(String cluster, List<Running> running, List<Waiting> waiting) {
-    /**
-     * Asks the leader of each selected cluster.
-     *
-     * @param paths finds those of inodes; who is not found is named by its inode
-     */
-    public static List<TaskOverview> ask(
-            SystemAccess access, GetStatusReply status, Function<Set<Long>, Map<Long, List<String>>> paths) {
-        Map<String, ListTasksReply> replies = new LinkedHashMap<>();
-        for (ClusterStatus cluster : status.getClustersList()) {
-            replies.put(
-                    cluster.getName(),
-                    access.cluster(cluster, MembersGrpc.getListTasksMethod(), ListTasksRequest.getDefaultInstance()));
-        }
-        Map<Long, List<String>> names = paths.apply(
-                replies.values().stream().flatMap(TaskOverview::files).collect(Collectors.toSet()));
-        return replies.entrySet().stream()
-                .map(reply -> of(reply.getKey(), reply.getValue(), names))
-                .toList();
-    }
 
     /**
      * A task that a node is doing.
@@ -56,7 +25,7 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
      * @param leftBytes null if not known
      * @param totalBytes null if not known
      */
-    record Running(
+    public record Running(
             String kind,
             String node,
             @Nullable String file,
@@ -64,7 +33,7 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
             long runningSeconds,
             @Nullable Long leftBytes,
             @Nullable Long totalBytes) {
-        static Running of(RunningTask task, Map<Long, List<String>> paths) {
+        public static Running of(RunningTask task, Map<Long, List<String>> paths) {
             return new Running(
                     kindOf(task.getKind()),
                     task.getNode(),
@@ -85,14 +54,14 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
      * @param waitingSeconds of the oldest; null if not known
      * @param files of the first ones, at most 10
      */
-    record Waiting(
+    public record Waiting(
             String kind,
             @Nullable Long count,
             boolean countComplete,
             @Nullable Long leftBytes,
             @Nullable Long waitingSeconds,
             List<String> files) {
-        static Waiting of(WaitingTasks tasks, Map<Long, List<String>> paths) {
+        public static Waiting of(WaitingTasks tasks, Map<Long, List<String>> paths) {
             return new Waiting(
                     kindOf(tasks.getKind()),
                     known(tasks.getCount()),
@@ -103,14 +72,10 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
                             .map(inode -> fileName(inode, paths))
                             .toList());
         }
-
-        private String countText() {
-            return count == null ? "" : count + (countComplete ? "" : "+");
-        }
     }
 
     /** {@code paths}: of files that are to be named by them. */
-    static TaskOverview of(String cluster, ListTasksReply tasks, Map<Long, List<String>> paths) {
+    public static TaskOverview of(String cluster, ListTasksReply tasks, Map<Long, List<String>> paths) {
         return new TaskOverview(
                 cluster,
                 tasks.getRunningList().stream()
@@ -122,7 +87,7 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
     }
 
     /** The inodes that a reply names. */
-    static Stream<Long> files(ListTasksReply tasks) {
+    public static Stream<Long> files(ListTasksReply tasks) {
         return Stream.concat(
                 tasks.getRunningList().stream().map(RunningTask::getInode).filter(inode -> inode != 0),
                 tasks.getWaitingList().stream().flatMap(kind -> kind.getInodesList().stream()));
@@ -152,47 +117,5 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
     /** Rounded up, so that 0 stays "not known". */
     private static long seconds(long millis) {
         return (millis + 999) / 1000;
-    }
-
-    /** For people. */
-    String text() {
-        StringBuilder text = new StringBuilder("Cluster " + cluster + "\n");
-        if (running.isEmpty() && waiting.isEmpty()) {
-            return text.append("  no background work\n").toString();
-        }
-        if (!running.isEmpty()) {
-            AlignedTable table = new AlignedTable("RUNNING", "NODE", "FOR", "LEFT", "CHUNK", "FILE");
-            running.forEach(task -> table.row(
-                    task.kind,
-                    task.node,
-                    time(task.runningSeconds),
-                    bytes(task.leftBytes),
-                    orEmpty(task.chunk),
-                    orEmpty(task.file)));
-            text.append(table);
-        }
-        if (!waiting.isEmpty()) {
-            AlignedTable table = new AlignedTable("WAITING", "TASKS", "FOR", "LEFT", "FIRST FILES");
-            waiting.forEach(tasks -> table.row(
-                    tasks.kind,
-                    tasks.countText(),
-                    time(tasks.waitingSeconds),
-                    bytes(tasks.leftBytes),
-                    String.join(", ", tasks.files)));
-            text.append(table);
-        }
-        return text.toString();
-    }
-
-    private static String time(@Nullable Long seconds) {
-        return seconds == null ? "" : Quantities.text(Duration.ofSeconds(seconds));
-    }
-
-    private static String bytes(@Nullable Long bytes) {
-        return bytes == null ? "" : Quantities.describeBytes(bytes);
-    }
-
-    private static String orEmpty(@Nullable String text) {
-        return text == null ? "" : text;
     }
 }

@@ -1,6 +1,8 @@
-package io.dbfs.cli.upgrade;
+package io.dbfs.admin.status;
 
 import io.dbfs.proto.GetStatusReply;
+import io.dbfs.proto.NodeStatus;
+import io.dbfs.proto.SupernodeStatus;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,11 +12,11 @@ import java.util.stream.Stream;
  * @param featureLevel in use
  * @param knownLevel the highest that every process knows; 0 if one has not answered
  */
-record Releases(int featureLevel, int knownLevel, List<Release> processes) {
-    /** @param version empty if the process has not answered */
-    record Release(String process, String address, String version, int knownLevel) {}
+public record Releases(int featureLevel, int knownLevel, List<Release> processes) {
+    /** The release of one process. The version is empty if the process has not responded. */
+    public record Release(String process, String address, String version, int knownLevel) {}
 
-    static Releases of(GetStatusReply status, int knownToAll) {
+    public static Releases of(GetStatusReply status) {
         Stream<Release> supernodes = status.getSupernodesList().stream()
                 .map(one -> new Release("supernode", one.getAddress(), one.getVersion(), one.getKnownLevel()));
         Stream<Release> nodes = status.getClustersList().stream()
@@ -23,7 +25,21 @@ record Releases(int featureLevel, int knownLevel, List<Release> processes) {
                         new Release("node " + one.getName(), one.getAddress(), one.getVersion(), one.getKnownLevel()));
         return new Releases(
                 status.getFeatureLevel(),
-                knownToAll,
+                knownToAll(status),
                 Stream.concat(supernodes, nodes).toList());
+    }
+
+    /** The highest level that every process knows; 0 if one has not answered. */
+    private static int knownToAll(GetStatusReply status) {
+        int supernodes = status.getSupernodesList().stream()
+                .mapToInt(SupernodeStatus::getKnownLevel)
+                .min()
+                .orElse(0);
+        int nodes = status.getClustersList().stream()
+                .flatMap(cluster -> cluster.getNodesList().stream())
+                .mapToInt(NodeStatus::getKnownLevel)
+                .min()
+                .orElse(supernodes);
+        return Math.min(supernodes, nodes);
     }
 }

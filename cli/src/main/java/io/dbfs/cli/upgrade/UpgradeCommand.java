@@ -1,12 +1,18 @@
-package io.dbfs.cli.upgrade;
+package io.dbfs.cli.server;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.Logs;
+import io.dbfs.admin.status.Releases;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.ClusterOptions;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.GetStatusReply;
+import io.dbfs.proto.NodeStatus;
+import io.dbfs.proto.SupernodeStatus;
+import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code dbfs upgrade}. */
 @Command(
@@ -18,18 +24,64 @@ import picocli.CommandLine.Spec;
                     + " together and you can roll back.",
             "Finalizing enables the features of the new release and cannot be undone."
         },
-        footer = "dbfs upgrade status",
-        subcommands = {UpgradeStatusCommand.class, UpgradeFinalizeCommand.class})
-public final class UpgradeCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
+        footer = "dbfs upgrade status")
+public final class UpgradeCommand extends BaseCommand {
+    private static final String UNKNOWN = "-";
 
-    @Mixin
-    private CommonOptions common;
+    @Command(
+            name = "status",
+            description = "Shows the release of each process and the active feature level.",
+            footer = "dbfs upgrade status")
+    void status(@Mixin ClusterOptions system, @Mixin Output.Document output) {
+        GetStatusReply status = system.admin().statusFromLeader();
+        output.print(Releases.of(status), (releases, out) -> print(status, releases.knownLevel(), out));
+    }
 
-    @Override
-    public void run() {
-        Logs.ofTool(common);
-        throw new ParameterException(spec.commandLine(), "a command is missing: status or finalize");
+    private static void print(GetStatusReply status, int known, PrintWriter out) {
+        out.print(processes(status));
+        out.println();
+        out.println("In use: feature level " + status.getFeatureLevel());
+        for (ClusterStatus cluster : status.getClustersList()) {
+            if (cluster.getFeatureLevel() != status.getFeatureLevel()) {
+                out.println("Cluster " + cluster.getName() + " is still at " + cluster.getFeatureLevel());
+            }
+        }
+
+        if (known > status.getFeatureLevel()) {
+            out.println("All processes support level " + known + ": to enable it, run dbfs upgrade finalize");
+        }
+    }
+
+    private static AlignedTable processes(GetStatusReply status) {
+        AlignedTable table = new AlignedTable("PROCESS", "ADDRESS", "VERSION", "KNOWS LEVEL");
+        for (SupernodeStatus supernode : status.getSupernodesList()) {
+            row(table, "supernode", supernode.getAddress(), supernode.getVersion(), supernode.getKnownLevel());
+        }
+        for (ClusterStatus cluster : status.getClustersList()) {
+            for (NodeStatus node : cluster.getNodesList()) {
+                String name = "node " + node.getName() + " of " + cluster.getName();
+                row(table, name, node.getAddress(), node.getVersion(), node.getKnownLevel());
+            }
+        }
+        return table;
+    }
+
+    private static void row(AlignedTable table, String process, String address, String version, int level) {
+        boolean known = !version.isEmpty();
+        table.row(process, address, known ? version : UNKNOWN, known ? level : UNKNOWN);
+    }
+
+    @Command(
+            name = "finalize",
+            description = {
+                "Finalizes an upgrade and enables the features of the new release.",
+                "After this, you cannot roll back to the previous release. It is safe to run the command again.",
+                "Fails if a supernode or node runs an earlier release or is unreachable."
+            },
+            footer = "dbfs upgrade finalize")
+    void finalizeUpgrade(@Mixin SystemOptions system) {
+        out().println("the upgrade is finalized: feature level "
+                + system.admin().supernodes().finalizeUpgrade()
+                + "; the clusters will switch within seconds (see: dbfs upgrade status)");
     }
 }

@@ -1,36 +1,166 @@
-package io.dbfs.cli.user;
+package io.dbfs.cli.security;
 
-import io.dbfs.cli.options.CommonOptions;
-import io.dbfs.cli.options.Logs;
+import io.dbfs.admin.security.UserViews;
+import io.dbfs.cli.base.ArgumentChecks;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.base.SystemFlags;
+import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.proto.AddUserRequest;
+import io.dbfs.proto.UserInfo;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code dbfs user}. */
 @Command(
         name = "user",
         description = "Manages the users who access files without a mount.",
         footer = "dbfs user add alice --uid 1000 --gid 1000",
-        synopsisSubcommandLabel = "COMMAND",
-        subcommands = {
-            UserAddCommand.class,
-            UserListCommand.class,
-            UserRemoveCommand.class,
-            UserTokenCommand.class,
-            UserRevokeCommand.class
-        })
-public final class UserCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
+        synopsisSubcommandLabel = "COMMAND")
+public final class UserCommand extends BaseCommand {
+    @Command(
+            name = "add",
+            description = {
+                "Adds a user who accesses files with a given UID and GID.",
+                "The user authenticates with a token from `dbfs user token NAME` or with the certificate"
+                        + " client/NAME."
+            },
+            footer = "dbfs user add alice --uid 1000 --gid 1000")
+    void add(
+            @Mixin SystemOptions system,
+            @Parameters(index = "0", paramLabel = "NAME", description = "The name of the user in this system.")
+                    String name,
+            @Option(
+                            names = "--uid",
+                            paramLabel = "N",
+                            required = true,
+                            description = "The numeric user ID, as seen on mounts.")
+                    long uid,
+            @Option(
+                            names = "--gid",
+                            paramLabel = "N",
+                            required = true,
+                            description = "The numeric ID of the primary group, as seen on mounts.")
+                    long gid,
+            @Option(
+                            names = "--groups",
+                            paramLabel = "N",
+                            split = ",",
+                            description = "The IDs of supplementary groups, at most 256.")
+                    @Nullable
+                    List<Long> groups,
+            @Option(
+                            names = "--replace",
+                            description = "Change the IDs of an existing user. The user's tokens remain valid.")
+                    boolean replace) {
+        UserInfo.Builder user = UserInfo.newBuilder()
+                .setName(UserViews.requireName(name))
+                .setUid(id("--uid", uid))
+                .setGid(id("--gid", gid));
+        if (groups != null) {
+            groups.forEach(group -> user.addGroups(id("--groups", group)));
+        }
+        system.admin()
+                .users()
+                .add(AddUserRequest.newBuilder()
+                        .setUser(user)
+                        .setReplace(replace)
+                        .build());
+        out().println("added  user " + name + ", uid " + uid + " (next: dbfs user token " + name + ")");
+    }
 
-    @Mixin
-    private CommonOptions common;
+    private static int id(String option, long id) {
+        ArgumentChecks.requireRange(option, id, 0, ArgumentChecks.ID_MAX);
+        return (int) id;
+    }
 
-    @Override
-    public void run() {
-        Logs.ofTool(common);
-        throw new ParameterException(spec.commandLine(), "a command is missing: add, list, remove, token or revoke");
+    @Command(
+            name = "list",
+            description = "Lists users and their access tokens, without secrets.",
+            footer = "dbfs user list")
+    void list(@Mixin SystemOptions system, @Mixin Output.Document output) {
+        List<UserViews.Account> users = system.admin().users().list();
+        AlignedTable table = new AlignedTable("USER", "UID", "GID", "GROUPS", "TOKEN", "EXPIRES");
+        for (UserViews.Account user : users) {
+            String groups = user.groups().stream().map(String::valueOf).collect(Collectors.joining(","));
+            Optional<UserViews.Token> first = user.tokens().stream().findFirst();
+            table.row(
+                    user.name(),
+                    user.uid(),
+                    user.gid(),
+                    groups,
+                    first.map(UserViews.Token::id).orElse(""),
+                    first.map(UserViews.Token::expires).orElse(""));
+            user.tokens().stream().skip(1).forEach(token -> table.row("", "", "", "", token.id(), token.expires()));
+        }
+        output.print(users, table);
+    }
+
+    @Command(
+            name = "remove",
+            description = {
+                "Removes a user and all of the user's tokens.",
+                "Gateways reject the user within ten seconds. The user's files are kept."
+            },
+            footer = "dbfs user remove alice")
+    void remove(
+            @Mixin SystemOptions system,
+            @Parameters(index = "0", paramLabel = "NAME", description = "The user name, as shown by `dbfs user list`.")
+                    String name) {
+        UserViews.requireName(name);
+        system.admin().users().remove(name);
+        out().println("removed  user " + name);
+    }
+
+    @Command(
+            name = "token",
+            description = {
+                "Creates and prints an access token for a user.",
+                "Any program that has the token can act as the user. The token is shown only once. Store it"
+                        + " in a file that only the user can read, such as ~/.config/dbfs/token."
+            },
+            footer = "dbfs user token alice --lifetime 30d")
+    void token(
+            @Mixin SystemOptions system,
+            @Mixin Output.Document output,
+            @Parameters(index = "0", paramLabel = "NAME", description = "The user name, as shown by `dbfs user list`.")
+                    String name,
+            @Option(
+                            names = "--lifetime",
+                            paramLabel = "TIME",
+                            defaultValue = "90d",
+                            description = "How long the token is valid, at most 365d (default: ${DEFAULT-VALUE}).")
+                    String lifetime) {
+        UserViews.requireName(name);
+        Duration time = ArgumentChecks.lifetime(lifetime, "30d");
+        output.print(system.admin().users().createToken(name, time), (token, out) -> {
+            // The token is alone on standard output, so that it can be redirected to a file.
+            out.println(token.token());
+            err().println("Token " + token.id() + " of " + name + ", valid until " + token.expires() + ".");
+        });
+    }
+
+    @Command(
+            name = "revoke",
+            description = {"Revokes one access token of a user.", "Gateways reject the token within ten seconds."},
+            footer = "dbfs user revoke alice 3f9c2a7be41d0856")
+    void revoke(
+            @Mixin SystemFlags system,
+            @Parameters(index = "0", paramLabel = "NAME", description = "The user name, as shown by `dbfs user list`.")
+                    String name,
+            @Parameters(index = "1", paramLabel = "ID", description = "The token ID, as shown by `dbfs user list`.")
+                    String id) {
+        UserViews.requireName(name);
+        ArgumentChecks.requireTokenId(id, "dbfs user list");
+        system.admin().users().revokeToken(name, id);
+        out().println("revoked  token " + id + " of " + name);
     }
 }

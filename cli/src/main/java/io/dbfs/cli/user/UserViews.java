@@ -1,9 +1,7 @@
-package io.dbfs.cli.user;
+package io.dbfs.admin.security;
 
-import io.dbfs.cli.host.HostViews;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.security.PeerIdentity;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.UserInfo;
 import io.dbfs.proto.UserTokenInfo;
 import java.util.HexFormat;
@@ -15,13 +13,6 @@ public final class UserViews {
     private static final int ID_BYTES = 8;
 
     private UserViews() {}
-
-    /** All users with their tokens, without secrets. */
-    public static List<Account> accounts(SystemAccess access) {
-        return access.supernode(calls -> new UserCalls(calls).list()).stream()
-                .map(Account::of)
-                .toList();
-    }
 
     public record Account(String name, long uid, long gid, List<Long> groups, String created, List<Token> tokens) {
         static Account of(UserInfo user) {

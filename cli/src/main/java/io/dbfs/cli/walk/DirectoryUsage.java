@@ -1,4 +1,4 @@
-package io.dbfs.cli.walk;
+package io.dbfs.admin.tree;
 
 import java.util.ArrayList;
 import java.util.Comparator;

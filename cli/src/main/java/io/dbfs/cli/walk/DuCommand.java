@@ -1,12 +1,14 @@
-package io.dbfs.cli.walk;
+package io.dbfs.cli.files;
 
-import io.dbfs.cli.options.NameOutput;
-import io.dbfs.cli.system.AlignedTable;
-import io.dbfs.cli.system.SystemAccess;
-import io.dbfs.cli.system.SystemPath;
-import io.dbfs.cli.system.SystemQuery;
+import io.dbfs.admin.tree.UsageRow;
+import io.dbfs.cli.base.ArgumentChecks;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.base.PathArgument;
+import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.daemon.process.CommandFailure;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -23,11 +25,18 @@ import picocli.CommandLine.Parameters;
                     + " several hard links is counted once."
         },
         footer = "dbfs du /projects --depth 2")
-public final class DuCommand implements Runnable {
+public final class DuCommand extends BaseCommand {
     @Mixin
-    private SystemQuery query;
+    private SystemOptions system;
 
-    @Parameters(index = "0", paramLabel = "PATH", converter = SystemPath.class, description = SystemPath.DESCRIPTION)
+    @Mixin
+    private Output.Document output;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "PATH",
+            converter = PathArgument.class,
+            description = PathArgument.DESCRIPTION)
     private String path;
 
     @Option(
@@ -41,15 +50,12 @@ public final class DuCommand implements Runnable {
     private NameOutput names;
 
     @Override
-    public void run() {
+    protected void run() {
         if (depth < 0) {
-            throw CommandFailure.usage("--depth: " + depth + " (expected: at least 0)");
+            throw ArgumentChecks.invalid("--depth", depth, "at least 0");
         }
-        try (SystemAccess access = query.open()) {
-            query.print(
-                    UsageWalk.run(access, SystemTree.find(access, path), path, depth, query.err()),
-                    (rows, out) -> out.print(names.isNullTerminated() ? entries(rows) : table(rows)));
-        }
+        List<UsageRow> rows = system.admin().usage(path, depth, progress());
+        output.print(rows, (unused, out) -> out.print(names.isNullTerminated() ? entries(rows) : table(rows)));
     }
 
     /** Returns the size in bytes, a tab and the path of each row, as {@code du -0b} does. */

@@ -1,4 +1,4 @@
-package io.dbfs.cli.walk;
+package io.dbfs.admin.tree;
 
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.StatReply;

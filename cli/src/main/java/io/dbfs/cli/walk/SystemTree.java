@@ -1,13 +1,14 @@
-package io.dbfs.cli.walk;
+package io.dbfs.admin.tree;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.common.AbsolutePaths;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.Name;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.LookupRequest;
@@ -17,8 +18,6 @@ import io.dbfs.proto.ReadTreeReply;
 import io.dbfs.proto.ReadTreeRequest;
 import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
-import io.dbfs.rpc.leader.GroupCalls;
-import io.dbfs.services.path.FilePath;
 
 /** The tree of a running system. */
 public final class SystemTree implements TreeServers {
@@ -38,31 +37,29 @@ public final class SystemTree implements TreeServers {
      * @throws CommandFailure if there is nothing
      */
     public static Inode find(SystemAccess system, String path) {
-        return system.supernode(calls -> {
-            Inode current = lookup(calls, ROOT, SELF);
-            for (Name name : FilePath.parse(ByteText.encode(path)).names()) {
-                try {
-                    current = lookup(calls, current.getId(), ByteString.copyFrom(name.toBytes()));
-                } catch (FsException e) {
-                    if (e.errno() == Errno.ENOENT || e.errno() == Errno.ENOTDIR) {
-                        throw CommandFailure.failed(Quoting.name(path) + ": no such file or directory");
-                    }
-                    throw e;
+        Inode current = lookup(system, ROOT, SELF);
+        for (Name name : AbsolutePaths.names(ByteText.encode(path))) {
+            try {
+                current = lookup(system, current.getId(), ByteString.copyFrom(name.toBytes()));
+            } catch (FsException e) {
+                if (e.errno() == Errno.ENOENT || e.errno() == Errno.ENOTDIR) {
+                    throw CommandFailure.failed(Quoting.name(path) + ": no such file or directory");
                 }
+                throw e;
             }
-            return current;
-        });
+        }
+        return current;
     }
 
-    private static Inode lookup(GroupCalls calls, long directory, ByteString name) {
+    private static Inode lookup(SystemAccess access, long directory, ByteString name) {
         LookupRequest request =
                 LookupRequest.newBuilder().setParent(directory).setName(name).build();
-        return calls.call(NamesGrpc.getLookupMethod(), request).getInode();
+        return access.supernode(NamesGrpc.getLookupMethod(), request).getInode();
     }
 
     @Override
     public ReadTreeReply readTree(ReadTreeRequest request) {
-        return system.supernode(calls -> calls.call(NamespaceChecksGrpc.getReadTreeMethod(), request));
+        return system.supernode(NamespaceChecksGrpc.getReadTreeMethod(), request);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.dbfs.cli.walk;
+package io.dbfs.admin.tree;
 
 /**
  * What is in a directory and everything below it, or in a file. The JSON format: fields may be added, but not changed or removed.

@@ -1,13 +1,12 @@
-package io.dbfs.cli.walk;
+package io.dbfs.admin.tree;
 
-import io.dbfs.cli.progress.ItemProgress;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.common.Progress;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.DirectoryPart;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
-import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,30 +19,26 @@ public final class UsageWalk implements TreeWalk.Visitor<DirectoryUsage> {
     private final TreeServers servers;
     private final FileSizes sizes;
     private final int depth;
-    private final ItemProgress progress;
+    private final Progress.Step step;
     /** Of files with several names: how many are still to be found. A file is removed with its last name. */
     private final Map<Long, Integer> linked = new HashMap<>();
 
     private int listed;
 
     /** @param depth of the directories that are counted by themselves */
-    UsageWalk(TreeServers servers, int depth, ItemProgress progress) {
+    UsageWalk(TreeServers servers, int depth, Progress.Step step) {
         this.servers = servers;
         this.depth = depth;
-        this.progress = progress;
+        this.step = step;
         sizes = new FileSizes(servers);
     }
 
-    /**
-     * The usage of a directory or file, then of the directories below it, the largest first.
-     *
-     * @param err gets the progress, if it is a terminal
-     */
-    public static List<UsageRow> run(SystemAccess system, Inode top, String path, int depth, PrintWriter err) {
+    /** The usage of a directory or file, then of the directories below it, the largest first. */
+    public static List<UsageRow> run(SystemAccess system, Inode top, String path, int depth, Progress progress) {
         // Of a part of the system nobody counts the names.
-        long names = top.getId() == SystemTree.ROOT ? system.ledStatus().getInodes() : 0;
-        try (ItemProgress progress = ItemProgress.start("names", names, err)) {
-            return new UsageWalk(new SystemTree(system), depth, progress)
+        long names = top.getId() == SystemTree.ROOT ? system.statusFromLeader().getInodes() : 0;
+        try (Progress.Step step = progress.start("names", names)) {
+            return new UsageWalk(new SystemTree(system), depth, step)
                     .run(top, path)
                     .rows();
         }
@@ -67,7 +62,7 @@ public final class UsageWalk implements TreeWalk.Visitor<DirectoryUsage> {
                 count(entry.getInode(), directory);
             }
         }
-        progress.add(part.getEntriesCount());
+        step.add(part.getEntriesCount());
     }
 
     private void count(Inode inode, DirectoryUsage usage) {

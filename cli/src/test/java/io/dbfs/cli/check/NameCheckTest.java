@@ -1,14 +1,12 @@
-package io.dbfs.cli.check;
+package io.dbfs.admin.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.check.NameCheck.LinkedFile;
-import io.dbfs.cli.progress.ItemProgress;
-import io.dbfs.cli.progress.TerminalLine;
-import io.dbfs.cli.walk.TreeServers;
-import io.dbfs.common.TimeSource;
+import io.dbfs.admin.check.NameCheck.LinkedFile;
+import io.dbfs.admin.tree.TreeServers;
+import io.dbfs.common.Progress;
 import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.DirectoryPart;
 import io.dbfs.proto.Inode;
@@ -17,8 +15,6 @@ import io.dbfs.proto.ReadTreeReply;
 import io.dbfs.proto.ReadTreeRequest;
 import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,8 +73,7 @@ final class NameCheckTest {
                 throw new AssertionError("names alone are checked");
             }
         };
-        TerminalLine nowhere = new TerminalLine(new PrintWriter(new StringWriter()), false);
-        NameCheck check = new NameCheck(Set.of(1), found, new ItemProgress("names", 0, nowhere, TimeSource.SYSTEM));
+        NameCheck check = new NameCheck(Set.of(1), found, Progress.SILENT.start("items", 0));
         check.run(servers, ROOT);
         return check;
     }

@@ -1,20 +1,22 @@
-package io.dbfs.cli.console;
+package io.dbfs.host.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.cli.local.Servers;
 import io.dbfs.common.config.ConfigException;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.supernode.authority.NewSystem;
 import io.dbfs.testing.TestPorts;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import javax.net.ssl.HttpsURLConnection;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,8 +39,7 @@ final class ConsoledSupernodeTest {
     @Test
     void theConsoleServesWithTheSupernode() throws Exception {
         SecurityDirectory security = new SecurityDirectory(directory.resolve("security"));
-        TestCertification authority = new TestCertification(security.of(Role.SUPERNODE));
-        authority.certify(Role.SUPERNODE, "one").store(security.of(Role.SUPERNODE));
+        certify(security, "one");
         String address = TestPorts.nextLoopback();
         Servers.Server server = ConsoledSupernode.start(file("security: " + security.path(), "console: " + address));
         try (AutoCloseable running = server.handle()) {
@@ -50,12 +51,9 @@ final class ConsoledSupernodeTest {
     @Test
     void browsersGetACertificateOfTheirOwnAuthority() throws Exception {
         SecurityDirectory security = new SecurityDirectory(directory.resolve("security"));
-        new TestCertification(security.of(Role.SUPERNODE))
-                .certify(Role.SUPERNODE, "one")
-                .store(security.of(Role.SUPERNODE));
+        certify(security, "one");
         SecurityDirectory elsewhere = new SecurityDirectory(directory.resolve("elsewhere"));
-        TestCertification other = new TestCertification(elsewhere.of(Role.SUPERNODE));
-        other.certify(Role.SUPERNODE, "browsers").store(elsewhere.of(Role.SUPERNODE));
+        certify(elsewhere, "browsers");
         Path console = Files.createDirectory(security.path().resolve("console"));
         for (String file : new String[] {Credentials.KEY_FILE, Credentials.CHAIN_FILE}) {
             Files.copy(elsewhere.of(Role.SUPERNODE).resolve(file), console.resolve(file));
@@ -86,5 +84,9 @@ final class ConsoledSupernodeTest {
         assertTrue(
                 refusal.endsWith("(expected: no console without `security`, because logins use certificates)"),
                 refusal);
+    }
+
+    private static void certify(SecurityDirectory directory, String name) throws IOException {
+        NewSystem.found(List.of(new NewSystem.Host(directory, name, List.of(Role.SUPERNODE))), Instant.now(), false);
     }
 }

@@ -1,4 +1,4 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.connection.Polling;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.console.ConsolePage;
@@ -51,7 +51,7 @@ final class FilesAccountTest {
         gateway = Gateway.start(GatewayConfig.of("127.0.0.1:0", supernodes, "localhost"));
         account = new FilesAccount(
                 "root", ClientAccess.of("0:0", TransportSecurity.off()), () -> List.of("127.0.0.1:" + gateway.port()));
-        assertTrue(SystemAccess.await(FilesAccountTest::isServed, Duration.ofSeconds(60)));
+        assertTrue(Polling.await(FilesAccountTest::isServed, Duration.ofSeconds(60)));
     }
 
     private static boolean isServed() {
@@ -187,7 +187,7 @@ final class FilesAccountTest {
                         .getAsJsonObject("tags")
                         .get("status")
                         .getAsString());
-        assertTrue(SystemAccess.await(
+        assertTrue(Polling.await(
                 () -> read(ConsolePage.SEARCH, "path", "/", "text", "repo")
                                 .getAsJsonArray("found")
                                 .size()

@@ -1,5 +1,6 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
+import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
@@ -14,19 +15,19 @@ import java.util.List;
 import java.util.Set;
 
 /** The authority of a new system, which certifies anybody. */
-final class TestCertification {
+public final class TestCertification {
     private static final String SYSTEM = "s-1";
 
     private final CertificateAuthority authority = CertificateAuthority.create(SYSTEM, Instant.now());
     private int serials;
 
     /** @param directory gets the files from which the supernode takes the authority */
-    TestCertification(Path directory) throws IOException {
+    public TestCertification(Path directory) throws IOException {
         new AuthorityFiles(directory).found(authority, List.of());
     }
 
-    Credentials certify(Role role, String name) {
-        KeyPair keys = CertificateAuthority.newKeys();
+    public Credentials certify(Role role, String name) {
+        KeyPair keys = Certificates.newKeys();
         X509Certificate certificate =
                 authority.issue(keys.getPublic(), new PeerIdentity(SYSTEM, role, name), ++serials, Instant.now());
         return new Credentials(

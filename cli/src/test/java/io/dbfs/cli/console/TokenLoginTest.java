@@ -1,4 +1,4 @@
-package io.dbfs.cli.console;
+package io.dbfs.console.backend;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -8,7 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.connection.Polling;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.FsException;
@@ -52,17 +53,17 @@ final class TokenLoginTest {
 
     private TestCertification authority;
     private SupernodeServer supernode;
-    private SystemAccess root;
+    private AdminClient root;
     private TokenLogin login;
 
     @BeforeEach
     void start() throws IOException {
         authority = new TestCertification(directory);
         supernode = MemorySupernode.start("127.0.0.1:0", certified(Role.SUPERNODE, "one"), Optional.of(directory));
-        root = new SystemAccess(List.of(supernode.address()), PATIENCE, certified(Role.ADMIN, "root"));
+        root = new AdminClient(List.of(supernode.address()), PATIENCE, certified(Role.ADMIN, "root"));
         login = new TokenLogin(
                 List.of(supernode.address()), certified(Role.SUPERNODE, "one"), directory.resolve(AuditLog.FILE));
-        assertTrue(SystemAccess.await(this::hasAuthority, PATIENCE), "the supernode has taken its authority");
+        assertTrue(Polling.await(this::hasAuthority, PATIENCE), "the supernode has taken its authority");
     }
 
     private TransportSecurity certified(Role role, String name) throws IOException {
@@ -86,15 +87,16 @@ final class TokenLoginTest {
     }
 
     private List<CertificateInfo> certificates() {
-        return root.supernode(calls -> calls.call(
-                        SecurityGrpc.getListCertificatesMethod(), ListCertificatesRequest.getDefaultInstance()))
+        return root.access()
+                .supernode(SecurityGrpc.getListCertificatesMethod(), ListCertificatesRequest.getDefaultInstance())
                 .getCertificatesList();
     }
 
     private JoinToken token(Role role) {
         CreateTokenRequest request =
                 CreateTokenRequest.newBuilder().addRoles(role.text()).build();
-        return JoinToken.parse(root.supernode(calls -> calls.call(SecurityGrpc.getCreateTokenMethod(), request))
+        return JoinToken.parse(root.access()
+                .supernode(SecurityGrpc.getCreateTokenMethod(), request)
                 .getToken());
     }
 
@@ -160,13 +162,13 @@ final class TokenLoginTest {
         String line = "\"action\":\"%s\",\"by\":\"admin/%s\",\"subject\":\"%s\",\"outcome\":\"%s\""
                 .formatted(action, account.name(), subject, outcome);
         assertTrue(
-                SystemAccess.await(() -> read(account, ConsolePage.AUDIT).contains(line), PATIENCE),
+                Polling.await(() -> read(account, ConsolePage.AUDIT).contains(line), PATIENCE),
                 () -> read(account, ConsolePage.AUDIT));
     }
 
     private static void awaitNode(ConsoleAccount account, Predicate<JsonObject> condition) {
         assertTrue(
-                SystemAccess.await(() -> node(account).filter(condition).isPresent(), PATIENCE),
+                Polling.await(() -> node(account).filter(condition).isPresent(), PATIENCE),
                 () -> read(account, ConsolePage.NODES));
     }
 

@@ -1,9 +1,9 @@
-package io.dbfs.cli.doctor;
+package io.dbfs.host.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.cli.progress.Verdict;
+import io.dbfs.admin.status.Verdict;
 import io.dbfs.common.Version;
 import io.dbfs.common.config.ServerAddress;
 import io.dbfs.proto.GetStatusReply;
@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine.Help.Ansi;
 
 final class DoctorChecksTest {
     @TempDir
@@ -66,7 +65,11 @@ final class DoctorChecksTest {
         Files.writeString(directory.resolve("proc/sys/kernel/osrelease"), "4.19.0-27-amd64\n");
         List<Diagnosis> results = new HostCheck(directory).run();
         for (Diagnosis result : results) {
-            assertEquals(1, result.text(Ansi.OFF).lines().count());
+            assertEquals(
+                    1,
+                    (result.subject() + result.detail() + result.remedy())
+                            .lines()
+                            .count());
             assertEquals(result.verdict() == Verdict.OK, result.remedy().isEmpty(), result.toString());
         }
         List<String> bad = results.stream()

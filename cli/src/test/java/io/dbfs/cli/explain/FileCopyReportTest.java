@@ -1,4 +1,4 @@
-package io.dbfs.cli.explain;
+package io.dbfs.admin.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

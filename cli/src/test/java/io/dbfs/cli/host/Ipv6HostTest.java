@@ -1,12 +1,12 @@
-package io.dbfs.cli.host;
+package io.dbfs.host.setup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.cli.local.Servers;
-import io.dbfs.cli.local.SupernodeSettings;
 import io.dbfs.common.config.ConfigException;
+import io.dbfs.host.local.Servers;
+import io.dbfs.host.local.SupernodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,9 @@
-package io.dbfs.cli.io;
+package io.dbfs.host.io;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.dbfs.cli.progress.ItemProgress;
-import io.dbfs.cli.progress.TerminalLine;
-import io.dbfs.common.TimeSource;
+import io.dbfs.common.Progress;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -27,10 +23,9 @@ final class CacheWarmerTest {
         Files.write(directory.resolve("large"), new byte[3_000_001]);
         Files.createSymbolicLink(directory.resolve("link"), directory.resolve("large"));
         long bytes = 20L * (99 * 100 / 2) + 3_000_001;
-        TerminalLine nowhere = new TerminalLine(new PrintWriter(new StringWriter()), false);
         assertEquals(bytes, CacheWarmer.size(directory));
         assertEquals(
                 new CacheWarmer.Result(2001, bytes, 0),
-                new CacheWarmer(4, new ItemProgress("bytes", bytes, nowhere, TimeSource.SYSTEM)).run(directory));
+                new CacheWarmer(4, Progress.SILENT.start("items", 0)).run(directory));
     }
 }

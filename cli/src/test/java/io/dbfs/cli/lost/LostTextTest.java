@@ -1,10 +1,12 @@
-package io.dbfs.cli.lost;
+package io.dbfs.cli.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.dbfs.admin.json.JsonText;
+import io.dbfs.admin.replica.LostReport;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -41,7 +43,8 @@ class LostTextTest {
 
     @Test
     void programsReadTheSame() {
-        JsonObject json = JsonParser.parseString(LostText.json(LOST)).getAsJsonObject();
+        JsonObject json =
+                JsonParser.parseString(JsonText.of(LostText.view(LOST))).getAsJsonObject();
         assertTrue(json.get("complete").getAsBoolean());
         JsonObject second = json.getAsJsonArray("lost_chunks").get(1).getAsJsonObject();
         assertEquals("000000000000000b", second.get("chunk").getAsString());

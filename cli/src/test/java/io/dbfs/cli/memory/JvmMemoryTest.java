@@ -1,6 +1,6 @@
-package io.dbfs.cli.memory;
+package io.dbfs.host.memory;
 
-import static io.dbfs.cli.memory.AvailableMemory.UNLIMITED;
+import static io.dbfs.host.memory.AvailableMemory.UNLIMITED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 

@@ -1,4 +1,4 @@
-package io.dbfs.cli.memory;
+package io.dbfs.host.memory;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

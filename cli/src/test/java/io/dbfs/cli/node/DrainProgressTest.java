@@ -1,13 +1,14 @@
-package io.dbfs.cli.node;
+package io.dbfs.cli.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.cli.progress.TerminalLine;
+import io.dbfs.admin.node.NodeText;
+import io.dbfs.cli.output.TerminalLine;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.TimeSource;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.options;
+package io.dbfs.cli.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

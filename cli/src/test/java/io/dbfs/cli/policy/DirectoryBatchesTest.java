@@ -1,4 +1,4 @@
-package io.dbfs.cli.policy;
+package io.dbfs.admin.placement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.progress;
+package io.dbfs.cli.output;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

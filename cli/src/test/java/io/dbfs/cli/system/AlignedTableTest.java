@@ -1,8 +1,8 @@
-package io.dbfs.cli.system;
+package io.dbfs.cli.output;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.dbfs.cli.progress.Verdict;
+import io.dbfs.admin.status.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Help.Ansi;
@@ -19,8 +19,8 @@ final class AlignedTableTest {
     @Test
     void coloursTakeNoRoom() {
         AlignedTable table = new AlignedTable("STATE", "NAME");
-        table.row(Verdict.PROBLEM.paint("DEAD", Ansi.ON), "a");
-        table.row(Verdict.OK.paint("healthy", Ansi.OFF), "b");
+        table.row(Colours.paint(Verdict.PROBLEM, "DEAD", Ansi.ON), "a");
+        table.row(Colours.paint(Verdict.OK, "healthy", Ansi.OFF), "b");
         assertEquals("  STATE    NAME\n  \u001b[31mDEAD\u001b[39m\u001b[0m     a\n  healthy  b\n", table.toString());
     }
 

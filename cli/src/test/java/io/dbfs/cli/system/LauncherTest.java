@@ -1,4 +1,4 @@
-package io.dbfs.cli.system;
+package io.dbfs.host.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,10 +1,10 @@
-package io.dbfs.cli.system;
+package io.dbfs.host.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.common.CommandFailure;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.dbfs.cli.system;
+package io.dbfs.admin.connection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.SettableFuture;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.refusal.Refusals;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ReplicaStatus;

@@ -1,7 +1,8 @@
-package io.dbfs.cli.task;
+package io.dbfs.cli.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.dbfs.admin.node.TaskOverview;
 import io.dbfs.proto.ListTasksReply;
 import io.dbfs.proto.RunningTask;
 import io.dbfs.proto.TaskKind;
@@ -31,20 +32,20 @@ class TaskOverviewTest {
                         .addInodes(8))
                 .build();
         assertEquals(List.of(7L, 7L, 8L), TaskOverview.files(reply).toList());
-        assertEquals("""
+        assertEquals(
+                """
                 Cluster main
                   RUNNING  NODE     FOR  LEFT     CHUNK             FILE
                   repair   a-disk1  2s   8.0 MiB  0000000000000012  /plan
                   WAITING     TASKS  FOR  LEFT  FIRST FILES
                   compaction  1000+             /plan, inode 8
-                """, TaskOverview.of("main", reply, PATHS).text().replaceAll(" +\n", "\n"));
+                """, TasksCommand.text(TaskOverview.of("main", reply, PATHS)).replaceAll(" +\n", "\n"));
     }
 
     @Test
     void saysThatThereIsNothingToDo() {
         assertEquals(
                 "Cluster main\n  no background work\n",
-                TaskOverview.of("main", ListTasksReply.getDefaultInstance(), Map.of())
-                        .text());
+                TasksCommand.text(TaskOverview.of("main", ListTasksReply.getDefaultInstance(), Map.of())));
     }
 }

@@ -1,12 +1,10 @@
-package io.dbfs.cli.walk;
+package io.dbfs.admin.tree;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.progress.ItemProgress;
-import io.dbfs.cli.progress.TerminalLine;
-import io.dbfs.common.TimeSource;
+import io.dbfs.common.Progress;
 import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.DirectoryPart;
 import io.dbfs.proto.FileAttributes;
@@ -17,8 +15,6 @@ import io.dbfs.proto.ReadTreeRequest;
 import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
 import io.dbfs.proto.TreePosition;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -93,8 +89,7 @@ final class UsageWalkTest {
     }
 
     private static List<UsageRow> walk(TreeServers servers, int depth) {
-        TerminalLine nowhere = new TerminalLine(new PrintWriter(new StringWriter()), false);
-        return new UsageWalk(servers, depth, new ItemProgress("names", 0, nowhere, TimeSource.SYSTEM))
+        return new UsageWalk(servers, depth, Progress.SILENT.start("items", 0))
                 .run(ROOT, "/")
                 .rows();
     }

@@ -6,9 +6,13 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.access.VolumeExportName;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.daemon.export.ExportCalls;
+import io.dbfs.proto.CreateExportReply;
 import io.dbfs.proto.CreateExportRequest;
+import io.dbfs.proto.ExportsGrpc;
+import io.dbfs.proto.RemoveExportReply;
+import io.dbfs.proto.RemoveExportRequest;
 import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.GroupCalls;
 import io.dbfs.rpc.leader.RetryPolicy;
 import io.dbfs.rpc.leader.SystemGroups;
 import java.time.Duration;
@@ -23,7 +27,7 @@ final class VolumeExports implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Channels channels;
-    private final ExportCalls calls;
+    private final GroupCalls supernode;
     private final String directory;
 
     /**
@@ -32,16 +36,18 @@ final class VolumeExports implements AutoCloseable {
      */
     VolumeExports(TransportSecurity security, Supplier<List<String>> supernodes, String directory) {
         channels = new Channels(security.alwaysEncrypted());
-        calls = new ExportCalls(new SystemGroups(supernodes, channels::control, RetryPolicy.of(TIMEOUT)).supernode());
+        supernode = new SystemGroups(supernodes, channels::control, RetryPolicy.of(TIMEOUT)).supernode();
         this.directory = directory;
     }
 
     void create(String id, InodeId volume) {
         try {
-            String unused = calls.create(CreateExportRequest.newBuilder()
-                    .setName(VolumeExportName.of(volume))
-                    .setPath(ByteString.copyFromUtf8("/" + directory + "/" + id))
-                    .build());
+            CreateExportReply unused = supernode.call(
+                    ExportsGrpc.getCreateExportMethod(),
+                    CreateExportRequest.newBuilder()
+                            .setName(VolumeExportName.of(volume))
+                            .setPath(ByteString.copyFromUtf8("/" + directory + "/" + id))
+                            .build());
         } catch (FsException e) {
             if (e.errno() == Errno.EUSERS) {
                 // Pods do not need the export, so the limit on exports must not limit volumes.
@@ -54,7 +60,11 @@ final class VolumeExports implements AutoCloseable {
 
     void remove(InodeId volume) {
         try {
-            String unused = calls.remove(VolumeExportName.of(volume));
+            RemoveExportReply unused = supernode.call(
+                    ExportsGrpc.getRemoveExportMethod(),
+                    RemoveExportRequest.newBuilder()
+                            .setName(VolumeExportName.of(volume))
+                            .build());
         } catch (FsException e) {
             if (e.errno() != Errno.ENOENT) {
                 throw e;

@@ -1,5 +1,6 @@
 package io.dbfs.daemon.process;
 
+import io.dbfs.common.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,6 @@
 package io.dbfs.daemon.process;
 
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.concurrent.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,11 +1,11 @@
 package io.dbfs.services.path;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.AbsolutePaths;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.common.text.ByteText;
 import io.dbfs.common.text.Quoting;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record FilePath(List<Name> names, Optional<Anchor> anchor) {
     /** PATH_MAX without its NUL. */
-    public static final int BYTES_MAX = 4095;
+    public static final int BYTES_MAX = AbsolutePaths.BYTES_MAX;
 
     public FilePath {
         names = List.copyOf(names);
@@ -57,31 +57,7 @@ public record FilePath(List<Name> names, Optional<Anchor> anchor) {
      * @throws FsException EINVAL if it is relative, or has "." , ".." or a NUL; ENAMETOOLONG
      */
     public static FilePath parse(ByteString path) {
-        if (path.isEmpty() || path.byteAt(0) != '/') {
-            throw new FsException(
-                    Errno.EINVAL,
-                    "path: '" + Quoting.line(ByteText.decode(path)) + "' (expected: a path that begins with /)");
-        }
-        if (path.size() > BYTES_MAX) {
-            throw new FsException(
-                    Errno.ENAMETOOLONG, "path of " + path.size() + " bytes (expected: <= " + BYTES_MAX + ")");
-        }
-        for (int at = 0; at < path.size(); at++) {
-            if (path.byteAt(at) == 0) {
-                throw new FsException(Errno.EINVAL, "path: byte 0x00 at offset " + at + " (expected: any other byte)");
-            }
-        }
-        List<Name> names = new ArrayList<>();
-        int start = 1;
-        for (int end = 1; end <= path.size(); end++) {
-            if (end == path.size() || path.byteAt(end) == '/') {
-                if (end > start) {
-                    names.add(Name.of(path.substring(start, end).toByteArray()));
-                }
-                start = end + 1;
-            }
-        }
-        return new FilePath(names);
+        return new FilePath(AbsolutePaths.names(path));
     }
 
     /** Whether this is the root directory, which has no name. */

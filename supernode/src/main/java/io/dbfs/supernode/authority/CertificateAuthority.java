@@ -9,11 +9,9 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,7 +95,7 @@ public final class CertificateAuthority {
     }
 
     private static CertificateAuthority create(String system, Instant begins, Instant expires) {
-        KeyPair keys = newKeys();
+        KeyPair keys = Certificates.newKeys();
         // The name has a part of the key's hash, so that the authorities of a system have different ones.
         X500Name name = new X500NameBuilder(BCStyle.INSTANCE)
                 .addRDN(BCStyle.O, system)
@@ -108,17 +106,6 @@ public final class CertificateAuthority {
         Subject self = new Subject(name, keys.getPublic(), BigInteger.ONE, begins, expires);
         return new CertificateAuthority(
                 sign(name, keys.getPublic(), keys.getPrivate(), self, authorityUsage()), keys.getPrivate());
-    }
-
-    /** New keys, as authorities and processes have them. */
-    public static KeyPair newKeys() {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(new ECGenParameterSpec("secp256r1"));
-            return generator.generateKeyPair();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JRE has P-256", e);
-        }
     }
 
     /** Its certificate by itself, which others trust. */

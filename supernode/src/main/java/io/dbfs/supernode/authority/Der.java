@@ -3,6 +3,7 @@ package io.dbfs.supernode.authority;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.security.Certificates;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -20,7 +21,7 @@ final class Der {
     private static final int KEY_BYTES_MAX = 91;
 
     private static final ECPublicKey ON_P256 =
-            (ECPublicKey) CertificateAuthority.newKeys().getPublic();
+            (ECPublicKey) Certificates.newKeys().getPublic();
 
     private Der() {}
 

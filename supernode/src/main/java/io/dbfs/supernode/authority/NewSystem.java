@@ -1,5 +1,6 @@
 package io.dbfs.supernode.authority;
 
+import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
@@ -44,7 +45,7 @@ public final class NewSystem {
         List<X509Certificate> issued = new ArrayList<>();
         for (Host host : hosts) {
             for (Role role : host.roles()) {
-                KeyPair keys = CertificateAuthority.newKeys();
+                KeyPair keys = Certificates.newKeys();
                 PeerIdentity identity = new PeerIdentity(system, role, host.name());
                 X509Certificate certificate = authority.issue(keys.getPublic(), identity, 1 + issued.size(), now);
                 issued.add(certificate);

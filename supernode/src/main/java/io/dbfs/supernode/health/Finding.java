@@ -1,5 +1,7 @@
 package io.dbfs.supernode.health;
 
+import io.dbfs.common.health.HealthCode;
+
 /**
  * Something that is wrong now.
  *

@@ -1,5 +1,6 @@
 package io.dbfs.supernode.health;
 
+import io.dbfs.common.health.HealthCode;
 import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.SlowMount;

@@ -51,7 +51,7 @@ class AuthorityUpkeepTest {
     private Instant now = Instant.parse("2026-12-21T10:00:00Z");
     private final LocalGroup group = new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> now);
     private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
-    private final KeyPair keys = CertificateAuthority.newKeys();
+    private final KeyPair keys = Certificates.newKeys();
 
     /** What a process has in memory: made anew by {@link #restart}. */
     private Parts process;
@@ -101,8 +101,7 @@ class AuthorityUpkeepTest {
         return process.certificates()
                 .renew(
                         FIRST,
-                        ByteString.copyFrom(
-                                CertificateAuthority.newKeys().getPublic().getEncoded()))
+                        ByteString.copyFrom(Certificates.newKeys().getPublic().getEncoded()))
                 .join();
     }
 

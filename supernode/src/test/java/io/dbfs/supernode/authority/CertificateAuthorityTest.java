@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
@@ -23,7 +24,7 @@ class CertificateAuthorityTest {
 
     private final Instant now = Instant.now();
     private final CertificateAuthority authority = CertificateAuthority.create("s-1", now);
-    private final KeyPair keys = CertificateAuthority.newKeys();
+    private final KeyPair keys = Certificates.newKeys();
 
     private X509Certificate issue(CertificateAuthority issuer, Instant time) {
         return issuer.issue(keys.getPublic(), NODE, 17, time);
@@ -74,8 +75,8 @@ class CertificateAuthorityTest {
     @Test
     void aHolderCannotCertifyOthers() {
         CertificateAuthority node = new CertificateAuthority(issue(authority, now), keys.getPrivate());
-        X509Certificate forged = node.issue(
-                CertificateAuthority.newKeys().getPublic(), new PeerIdentity("s-1", Role.ADMIN, "a"), 1, now);
+        X509Certificate forged =
+                node.issue(Certificates.newKeys().getPublic(), new PeerIdentity("s-1", Role.ADMIN, "a"), 1, now);
         assertRefused(forged, node.certificate());
     }
 

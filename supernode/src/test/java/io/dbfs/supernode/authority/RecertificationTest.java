@@ -72,7 +72,7 @@ class RecertificationTest {
     }
 
     private Credentials credentials(PeerIdentity identity) {
-        KeyPair keys = CertificateAuthority.newKeys();
+        KeyPair keys = Certificates.newKeys();
         X509Certificate certificate = issuer.issue(keys.getPublic(), identity, 1, now);
         return new Credentials(keys.getPrivate(), List.of(certificate), List.of(issuer.certificate()), Set.of(), false);
     }

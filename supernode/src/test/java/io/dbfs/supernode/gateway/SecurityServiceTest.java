@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
+import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
@@ -36,7 +37,6 @@ import io.dbfs.proto.RevokeTokenReply;
 import io.dbfs.proto.RevokeTokenRequest;
 import io.dbfs.proto.RotateAuthorityReply;
 import io.dbfs.proto.RotateAuthorityRequest;
-import io.dbfs.supernode.authority.CertificateAuthority;
 import io.dbfs.testing.Await;
 import io.dbfs.testing.Seeds;
 import java.io.IOException;
@@ -62,7 +62,7 @@ class SecurityServiceTest {
     @TempDir
     private Path directory;
 
-    private final KeyPair keys = CertificateAuthority.newKeys();
+    private final KeyPair keys = Certificates.newKeys();
     private AuthoritySystem system;
 
     @BeforeEach
@@ -147,7 +147,7 @@ class SecurityServiceTest {
     @Test
     void aProcessRenewsItsCertificateUntilItIsRevoked() throws CertificateException {
         join(createToken("node"), "node", "a", keys);
-        RenewReply renewed = renew(NODE, CertificateAuthority.newKeys());
+        RenewReply renewed = renew(NODE, Certificates.newKeys());
         assertEquals(0, renewed.getRefusal().getErrno(), renewed::toString);
         TrustedPath.verify(
                 AuthoritySystem.certificates(renewed.getChainList()),
@@ -169,7 +169,7 @@ class SecurityServiceTest {
     @Test
     void whoLeavesFreesItsName() {
         join(createToken("node"), "node", "a", keys);
-        KeyPair other = CertificateAuthority.newKeys();
+        KeyPair other = Certificates.newKeys();
         assertEquals(
                 Errno.EEXIST.code(),
                 join(createToken("node"), "node", "a", other).getRefusal().getErrno());
@@ -277,9 +277,7 @@ class SecurityServiceTest {
                 renewed, JoinToken.parse(createToken("node").getToken()).authority());
         assertEquals(
                 0,
-                join(earlier, "node", "b", CertificateAuthority.newKeys())
-                        .getRefusal()
-                        .getErrno());
+                join(earlier, "node", "b", Certificates.newKeys()).getRefusal().getErrno());
     }
 
     @Test
@@ -297,7 +295,7 @@ class SecurityServiceTest {
     void theAuditLogSaysWhoDidWhatAndHasNoSecret() throws IOException {
         CreateTokenReply token = createToken("node");
         join(token, "node", "a", keys);
-        join(token, "node", "b", CertificateAuthority.newKeys());
+        join(token, "node", "b", Certificates.newKeys());
         system.close();
         String log = Files.readString(directory.resolve("audit.log"));
         List<String> lines = log.lines().toList();

@@ -3,6 +3,7 @@ package io.dbfs.supernode.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.dbfs.common.health.HealthCode;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.CertificateRecord;
 import io.dbfs.proto.ClusterFigures;

@@ -3,7 +3,7 @@ package io.dbfs.test.bench;
 import io.dbfs.rpc.host.FreePorts;
 import io.dbfs.test.bench.files.FileCopies;
 import io.dbfs.test.bench.files.LoadProcess;
-import io.dbfs.test.bench.report.Progress;
+import io.dbfs.test.bench.report.BenchProgress;
 import io.dbfs.test.bench.report.Report;
 import io.dbfs.test.bench.report.ReportJson;
 import io.dbfs.test.bench.report.ReportText;
@@ -32,13 +32,13 @@ final class Bench {
     private static final Duration SERVICES_LIMIT = Duration.ofMinutes(90);
 
     private final BenchOptions options;
-    private final Progress progress;
+    private final BenchProgress progress;
     private final PageCache pageCache;
     private final HostMemory memory;
     private final Map<String, Experiment> experiments;
     private final Report report = new Report();
 
-    private Bench(BenchOptions options, Progress progress) {
+    private Bench(BenchOptions options, BenchProgress progress) {
         this.options = options;
         this.progress = progress;
         pageCache = new PageCache(progress);
@@ -64,7 +64,8 @@ final class Bench {
             System.err.println("bench: " + e.getMessage());
             return WRONG_USAGE;
         }
-        Progress progress = new Progress(System.err, Boolean.parseBoolean(arguments.get(1)), System::nanoTime);
+        BenchProgress progress =
+                new BenchProgress(System.err, Boolean.parseBoolean(arguments.get(1)), System::nanoTime);
         try {
             new Bench(options, progress).measureAll();
             return 0;

@@ -1,7 +1,7 @@
 package io.dbfs.test.bench;
 
+import io.dbfs.test.bench.report.BenchProgress;
 import io.dbfs.test.bench.report.CpuRow;
-import io.dbfs.test.bench.report.Progress;
 import io.dbfs.test.bench.report.Report;
 import io.dbfs.test.bench.report.Row;
 import io.dbfs.test.bench.side.HostMemory;
@@ -29,7 +29,7 @@ final class Comparison {
     private final Side dbfs;
     private final Side local;
     private final Report report;
-    private final Progress progress;
+    private final BenchProgress progress;
     private final Watchdog watchdog;
     private final HostMemory memory;
 
@@ -38,7 +38,7 @@ final class Comparison {
             Side dbfs,
             Side local,
             Report report,
-            Progress progress,
+            BenchProgress progress,
             Watchdog watchdog,
             HostMemory memory) {
         this.suite = suite;

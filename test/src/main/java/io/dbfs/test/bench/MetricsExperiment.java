@@ -1,6 +1,6 @@
 package io.dbfs.test.bench;
 
-import io.dbfs.test.bench.report.Progress;
+import io.dbfs.test.bench.report.BenchProgress;
 import io.dbfs.test.bench.report.Report;
 import io.dbfs.test.bench.side.Deployment;
 import io.dbfs.test.bench.side.Scraper;
@@ -20,11 +20,11 @@ final class MetricsExperiment {
     private final Deployment scraped;
     private final Deployment plain;
     private final Report report;
-    private final Progress progress;
+    private final BenchProgress progress;
     private final int rounds;
     private final int files;
 
-    MetricsExperiment(Deployment scraped, Deployment plain, Report report, Progress progress, boolean quick) {
+    MetricsExperiment(Deployment scraped, Deployment plain, Report report, BenchProgress progress, boolean quick) {
         this.scraped = scraped;
         this.plain = plain;
         this.report = report;

@@ -1,6 +1,6 @@
 package io.dbfs.test.bench;
 
-import io.dbfs.test.bench.report.Progress;
+import io.dbfs.test.bench.report.BenchProgress;
 import io.dbfs.test.bench.report.Report;
 import io.dbfs.test.bench.report.Row;
 import io.dbfs.test.bench.side.Deployment;
@@ -19,9 +19,9 @@ final class SystemPair {
     private final Deployment second;
     private final int rounds;
     private final Report report;
-    private final Progress progress;
+    private final BenchProgress progress;
 
-    SystemPair(String suite, Deployment first, Deployment second, int rounds, Report report, Progress progress) {
+    SystemPair(String suite, Deployment first, Deployment second, int rounds, Report report, BenchProgress progress) {
         this.suite = suite;
         this.first = first;
         this.second = second;

@@ -6,7 +6,7 @@ import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.wire.WireConnection;
 import io.dbfs.rpc.wire.WireKind;
-import io.dbfs.test.bench.report.Progress;
+import io.dbfs.test.bench.report.BenchProgress;
 import io.dbfs.test.bench.report.Report;
 import io.dbfs.test.bench.report.Row;
 import io.dbfs.test.bench.side.Deployment;
@@ -29,12 +29,12 @@ final class TlsExperiment {
     private final Deployment encrypted;
     private final Deployment plain;
     private final Report report;
-    private final Progress progress;
+    private final BenchProgress progress;
     private final long fileBytes;
     private final int operations;
     private final int connections;
 
-    TlsExperiment(Deployment encrypted, Deployment plain, Report report, Progress progress, boolean quick) {
+    TlsExperiment(Deployment encrypted, Deployment plain, Report report, BenchProgress progress, boolean quick) {
         this.encrypted = encrypted;
         this.plain = plain;
         this.report = report;

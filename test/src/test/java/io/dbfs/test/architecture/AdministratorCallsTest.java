@@ -14,7 +14,9 @@ import io.grpc.MethodDescriptor;
 import java.util.List;
 
 /** Commands run with an administrator's certificate, so the option {@code call} has to allow what they call. */
-@AnalyzeClasses(packages = "io.dbfs.cli", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = {"io.dbfs.admin", "io.dbfs.console", "io.dbfs.host", "io.dbfs.cli"},
+        importOptions = ImportOption.DoNotIncludeTests.class)
 final class AdministratorCallsTest {
     @ArchTest
     static void administratorsMayCallWhatCommandsCall(JavaClasses commands) {

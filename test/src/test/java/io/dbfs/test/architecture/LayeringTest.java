@@ -58,6 +58,10 @@ final class LayeringTest {
             .definedBy(SDK)
             .layer("services")
             .definedBy(resideInAPackage("io.dbfs.services..").and(not(resideInAPackage(SDK))))
+            .layer("admin")
+            .definedBy("io.dbfs.admin..")
+            .layer("host")
+            .definedBy("io.dbfs.host..")
             .layer("console")
             .definedBy("io.dbfs.console..")
             .layer("cli")
@@ -89,7 +93,11 @@ final class LayeringTest {
             .whereLayer("services")
             .mayOnlyAccessLayers("proto", "common", "rpc", "native", "client", "sdk")
             .whereLayer("console")
-            .mayOnlyAccessLayers("common", "rpc")
+            .mayOnlyAccessLayers("proto", "common", "rpc", "admin", "sdk")
+            .whereLayer("admin")
+            .mayOnlyAccessLayers("proto", "common", "rpc")
+            .whereLayer("host")
+            .mayOnlyBeAccessedByLayers("cli")
             .whereLayer("daemon")
             .mayOnlyAccessLayers("proto", "common", "rpc", "native", "client", "fuse-mount");
 
@@ -104,6 +112,14 @@ final class LayeringTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("jnr..", "ru.serce.jnrfuse..", "com.kenai.jffi..");
+
+    @ArchTest
+    static final ArchRule onlyTheCommandKnowsPicocli = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.dbfs.cli..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("picocli..");
 
     @ArchTest
     static final ArchRule onePackageKnowsJRaft = noClasses()

@@ -4,7 +4,6 @@ import io.dbfs.cli.Dbfs;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,7 +22,7 @@ final class CommandFacts {
 
     static Facts collect() {
         CommandFacts commands = new CommandFacts();
-        commands.addCommand("dbfs", new CommandLine(new Dbfs()).getCommandSpec());
+        commands.addCommand("dbfs", Dbfs.commandLine().getCommandSpec());
         return commands.facts;
     }
 

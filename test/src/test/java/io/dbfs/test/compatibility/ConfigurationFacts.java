@@ -1,13 +1,13 @@
 package io.dbfs.test.compatibility;
 
-import io.dbfs.cli.local.Servers;
-import io.dbfs.cli.system.HostSettings;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.SettingType;
 import io.dbfs.daemon.MountSettings;
 import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.MountOptions;
+import io.dbfs.host.access.HostSettings;
+import io.dbfs.host.local.Servers;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.cli.local.LocalSystem;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
+import io.dbfs.host.local.LocalSystem;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DescribeRequest;
 import io.dbfs.proto.GetStatusReply;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.local.LocalSystem;
 import io.dbfs.common.metrics.Metrics;
+import io.dbfs.host.local.LocalSystem;
 import io.dbfs.natives.ProcessUser;
 import io.dbfs.natives.UserDatabase;
 import io.dbfs.proto.DescribeRequest;

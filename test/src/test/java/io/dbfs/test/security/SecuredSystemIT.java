@@ -3,12 +3,12 @@ package io.dbfs.test.security;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.cli.system.SystemAccess;
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.security.ExportRow;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.daemon.csi.CsiDriver;
 import io.dbfs.daemon.csi.CsiDriver.SystemContact;
-import io.dbfs.daemon.export.ExportCalls;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
@@ -136,7 +136,7 @@ final class SecuredSystemIT {
                 CsiDriver.start(new CsiDriver.Config(socket, "/volumes", Optional.of(contact), Optional.empty()));
         try (driver;
                 VolumeCaller caller = new VolumeCaller(socket);
-                SystemAccess admin = new SystemAccess(
+                AdminClient admin = new AdminClient(
                         system.supernodeAddresses(),
                         Duration.ofMinutes(2),
                         new SecurityDirectory(security).open(Role.ADMIN))) {
@@ -148,10 +148,8 @@ final class SecuredSystemIT {
         }
     }
 
-    private static List<String> exportedPaths(SystemAccess admin) {
-        return admin.supernode(calls -> new ExportCalls(calls).list()).stream()
-                .map(export -> export.getPath().toStringUtf8())
-                .toList();
+    private static List<String> exportedPaths(AdminClient admin) {
+        return admin.exports().list().stream().map(ExportRow::path).toList();
     }
 
     @Test

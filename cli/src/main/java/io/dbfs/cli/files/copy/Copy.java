@@ -1,4 +1,4 @@
-package io.dbfs.cli.files.copy;
+package io.dbfs.host.copy;
 
 import io.dbfs.files.FileInfo;
 import io.dbfs.services.client.TransferProgress;

@@ -1,8 +1,10 @@
-package io.dbfs.cli.files.copy;
+package io.dbfs.cli.files;
 
-import io.dbfs.cli.files.FilePrinter;
+import io.dbfs.cli.base.ArgumentChecks;
+import io.dbfs.cli.output.TerminalLine;
 import io.dbfs.common.TimeSource;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.host.copy.CopyRules;
+import io.dbfs.host.copy.ParallelCopies;
 import picocli.CommandLine.Option;
 
 /** How files are copied in either direction. */
@@ -29,26 +31,14 @@ final class CopyOptions {
             description = "Preserve modes, modification times and, if permitted, owners, as `cp -p` does.")
     private boolean preserves;
 
-    boolean keepsExisting() {
-        return keepsExisting;
-    }
-
-    boolean preserves() {
-        return preserves;
-    }
-
-    /** @throws CommandFailure unless directories are to be copied */
-    void requireRecursive(Object directory) {
-        if (!recursive) {
-            throw CommandFailure.usage(directory + " is a directory: copy it with -r");
-        }
+    CopyRules rules() {
+        return new CopyRules(recursive, keepsExisting, preserves);
     }
 
     /** Starts the workers of a command, which show the progress on a terminal. */
     ParallelCopies start(FilePrinter printer) {
-        if (jobs < 1 || jobs > JOBS_MAX) {
-            throw CommandFailure.usage("--jobs: " + jobs + " (expected: 1 to " + JOBS_MAX + ")");
-        }
-        return new ParallelCopies(jobs, printer, CopyProgress.start(printer.err(), TimeSource.SYSTEM));
+        ArgumentChecks.requireRange("--jobs", jobs, 1, JOBS_MAX);
+        return new ParallelCopies(
+                jobs, new CopyProgress(printer, TerminalLine.onStandardError(printer.err()), TimeSource.SYSTEM));
     }
 }

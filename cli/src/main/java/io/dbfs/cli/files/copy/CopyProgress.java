@@ -1,14 +1,17 @@
-package io.dbfs.cli.files.copy;
+package io.dbfs.cli.files;
 
-import io.dbfs.cli.progress.RateWindow;
-import io.dbfs.cli.progress.TerminalLine;
+import com.google.protobuf.ByteString;
+import io.dbfs.admin.json.JsonText;
+import io.dbfs.cli.output.RateWindow;
+import io.dbfs.cli.output.TerminalLine;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.Quantities;
-import java.io.PrintWriter;
+import io.dbfs.files.FileInfo;
+import io.dbfs.host.copy.CopyListener;
 import java.time.Duration;
 
 /** A line on the terminal with the files and bytes copied, the rate of the last seconds and the time left. Thread-safe. */
-final class CopyProgress implements AutoCloseable {
+final class CopyProgress implements CopyListener {
     private static final long INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
     private static final Duration WINDOW = Duration.ofSeconds(5);
 
@@ -17,6 +20,7 @@ final class CopyProgress implements AutoCloseable {
     /** Whether more files may be found, so that the time left is unknown. */
     private boolean scanning;
 
+    private final FilePrinter printer;
     private final TerminalLine line;
     private final TimeSource time;
     private final RateWindow rate;
@@ -26,47 +30,41 @@ final class CopyProgress implements AutoCloseable {
 
     private long bytesDone;
 
-    /** @param bytes expected in all */
-    CopyProgress(int files, long bytes, TerminalLine line, TimeSource time) {
-        this.files = files;
-        this.bytes = bytes;
+    CopyProgress(FilePrinter printer, TerminalLine line, TimeSource time) {
+        this.printer = printer;
         this.line = line;
         this.time = time;
         rate = new RateWindow(WINDOW, time.monotonicNanos());
     }
 
-    /** Prints to {@code err} if standard error is a terminal. */
-    static CopyProgress start(PrintWriter err, TimeSource time) {
-        return new CopyProgress(0, 0, TerminalLine.onStandardError(err), time);
-    }
-
-    /** Adds a file that the scan has found to the totals. */
-    synchronized void expect(long sizeBytes) {
+    @Override
+    public synchronized void expect(long sizeBytes) {
         files++;
         bytes += sizeBytes;
         scanning = true;
     }
 
-    /** Marks the totals as final. */
-    synchronized void scanned() {
+    @Override
+    public synchronized void scanned() {
         scanning = false;
     }
 
-    /** More bytes were copied; negative if some must be copied again. */
-    synchronized void addBytes(long count) {
+    @Override
+    public synchronized void addBytes(long count) {
         bytesDone += count;
         ahead = -1;
         show();
     }
 
-    /** A file waits for its turn at a gateway, behind so many requests. */
-    synchronized void waiting(int requests) {
+    @Override
+    public synchronized void waiting(ByteString path, int requests) {
+        printer.waiting(JsonText.path(path), requests);
         ahead = requests;
         show();
     }
 
-    /** A file is complete. */
-    synchronized void addFile() {
+    @Override
+    public synchronized void addFile() {
         filesDone++;
         show();
     }
@@ -87,13 +85,19 @@ final class CopyProgress implements AutoCloseable {
                 : done + rate.describe(scanning ? 0 : bytes - bytesDone);
     }
 
-    /** Makes room for a message. */
-    synchronized void clear() {
-        line.clear();
+    @Override
+    public void copied(FileInfo file) {
+        printer.file(file);
     }
 
     @Override
-    public void close() {
-        clear();
+    public synchronized void failed(String message) {
+        line.clear();
+        printer.err().println(message);
+    }
+
+    @Override
+    public synchronized void close() {
+        line.clear();
     }
 }

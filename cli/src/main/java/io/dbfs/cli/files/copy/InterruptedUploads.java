@@ -1,4 +1,4 @@
-package io.dbfs.cli.files.copy;
+package io.dbfs.host.copy;
 
 import io.dbfs.files.Destination;
 import io.dbfs.files.FileInfo;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The transfers that {@code put --resume} may continue. Thread-safe. */
-record InterruptedUploads(FilesClient client, List<Transfer> transfers) {
+public record InterruptedUploads(FilesClient client, List<Transfer> transfers) {
     /**
      * Continues a transfer to the same destination if its bytes are a prefix of the source, and otherwise cancels it.
      *

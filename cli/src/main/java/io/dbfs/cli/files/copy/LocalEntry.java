@@ -1,11 +1,10 @@
-package io.dbfs.cli.files.copy;
+package io.dbfs.host.copy;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.files.FileText;
-import io.dbfs.cli.files.RemoteTree;
-import io.dbfs.cli.files.TreePath;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.files.FileInfo;
+import io.dbfs.host.files.RemoteTree;
+import io.dbfs.host.files.TreePath;
 import io.dbfs.natives.LocalFile;
 import io.dbfs.natives.LocalStatus;
 import io.dbfs.natives.NativeException;
@@ -15,6 +14,7 @@ import io.dbfs.services.client.TransferProgress;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -30,10 +30,10 @@ record LocalEntry(LocalFile directory, ByteString name, TreePath path) {
 
     /** Downloads a file under a temporary name and renames it when it is complete. */
     Optional<FileInfo> writeFile(
-            FilesClient client, RemoteTree.Found source, CopyOptions options, TransferProgress progress)
+            FilesClient client, RemoteTree.Found source, CopyRules rules, TransferProgress progress)
             throws IOException {
         Optional<LocalStatus> existing = find();
-        if (existing.isPresent() && options.keepsExisting()) {
+        if (existing.isPresent() && rules.keepsExisting()) {
             return Optional.empty();
         }
         Optional<LocalStatus> overwritten = replaceable(existing).filter(LocalStatus::isRegular);
@@ -41,7 +41,7 @@ record LocalEntry(LocalFile directory, ByteString name, TreePath path) {
             directory.requireWritable(name.toByteArray());
         }
         byte[] temporary = temporaryName();
-        int mode = options.preserves() || overwritten.isPresent()
+        int mode = rules.preserves() || overwritten.isPresent()
                 ? PRIVATE
                 : source.info().getMode() & ACCESS_BITS;
         LocalFile file = directory.create(temporary, mode);
@@ -50,7 +50,7 @@ record LocalEntry(LocalFile directory, ByteString name, TreePath path) {
             try (OutputStream output = file.output()) {
                 received = client.download(source.path().location(), output, progress);
             }
-            if (options.preserves()) {
+            if (rules.preserves()) {
                 preserve(file, received);
             } else if (overwritten.isPresent()) {
                 // As with write(2), only root keeps the set-id bits.
@@ -67,20 +67,20 @@ record LocalEntry(LocalFile directory, ByteString name, TreePath path) {
     }
 
     /** Creates a copy of a symbolic link. */
-    void writeLink(FileInfo source, CopyOptions options) throws IOException {
+    void writeLink(FileInfo source, CopyRules rules) throws IOException {
         Optional<LocalStatus> existing = find();
-        if (existing.isPresent() && options.keepsExisting()) {
+        if (existing.isPresent() && rules.keepsExisting()) {
             return;
         }
         if (replaceable(existing).isPresent()) {
             directory.unlink(name.toByteArray());
         }
         directory.makeLink(name.toByteArray(), source.getTarget().toByteArray());
-        if (options.preserves()) {
+        if (rules.preserves()) {
             try (LocalFile link = directory.openEntry(name.toByteArray())) {
                 if (link.status().isLink()) {
                     setOwner(link, source.getUid(), source.getGid());
-                    link.setModified(FileText.instant(source.getMtimeNanos()));
+                    link.setModified(Instant.EPOCH.plusNanos(source.getMtimeNanos()));
                 }
             }
         }
@@ -110,7 +110,7 @@ record LocalEntry(LocalFile directory, ByteString name, TreePath path) {
 
     /** Sets the time, owner and mode as {@code cp -p} does. */
     static void preserve(LocalFile file, FileInfo source) throws NativeException {
-        file.setModified(FileText.instant(source.getMtimeNanos()));
+        file.setModified(Instant.EPOCH.plusNanos(source.getMtimeNanos()));
         setOwnerAndMode(file, source.getUid(), source.getGid(), source.getMode());
     }
 

@@ -1,15 +1,13 @@
-package io.dbfs.cli.files.copy;
+package io.dbfs.host.copy;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.files.FilePrinter;
-import io.dbfs.cli.files.FileText;
-import io.dbfs.cli.files.FilesCommand;
-import io.dbfs.cli.files.Outcomes;
-import io.dbfs.cli.files.RemoteTree;
-import io.dbfs.cli.files.TreePath;
-import io.dbfs.cli.options.CliError;
+import io.dbfs.admin.connection.GatewayFailures;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.host.error.CommandError;
+import io.dbfs.host.files.Outcomes;
+import io.dbfs.host.files.RemoteTree;
+import io.dbfs.host.files.TreePath;
 import io.dbfs.natives.NativeException;
 import io.dbfs.services.client.TransferProgress;
 import io.grpc.StatusRuntimeException;
@@ -26,31 +24,26 @@ import org.jspecify.annotations.Nullable;
  * Copies files in worker threads while one thread scans for more. The scan waits when the queue is full. A file that fails does not stop the
  * others, but losing all gateways does.
  */
-final class ParallelCopies implements AutoCloseable {
+public final class ParallelCopies implements AutoCloseable {
     /** Each waiting copy may keep a directory open. */
     private static final int PENDING_MAX = 256;
 
     private final ExecutorService workers;
     private final Semaphore places = new Semaphore(PENDING_MAX);
     private final AtomicReference<@Nullable RuntimeException> fatal = new AtomicReference<>();
-    private final FilePrinter printer;
-    private final CopyProgress progress;
+    private final CopyListener listener;
     private final Outcomes outcomes;
     private final Set<ByteString> claimed = new HashSet<>();
     private final Set<ByteString> claimedFiles = new HashSet<>();
 
-    ParallelCopies(int threads, FilePrinter printer, CopyProgress progress) {
+    public ParallelCopies(int threads, CopyListener listener) {
         this.workers = Executors.newFixedThreadPool(threads);
-        this.printer = printer;
-        this.progress = progress;
-        this.outcomes = new Outcomes(line -> {
-            progress.clear();
-            printer.err().println(line);
-        });
+        this.listener = listener;
+        this.outcomes = new Outcomes(listener::failed);
     }
 
     /** Runs a step for a file and reports its failure; returns whether it succeeded. Thread-safe. */
-    boolean attempt(Object file, Outcomes.Step step) {
+    public boolean attempt(Object file, Outcomes.Step step) {
         return outcomes.attempt(naming(file, step));
     }
 
@@ -62,11 +55,11 @@ final class ParallelCopies implements AutoCloseable {
             } catch (NativeException e) {
                 throw CommandFailure.failed(file + ": " + e.getMessage());
             } catch (StatusRuntimeException e) {
-                if (FilesCommand.isUnreachable(e)
+                if (GatewayFailures.isUnreachable(e)
                         || String.valueOf(e.getStatus().getDescription()).startsWith("/")) {
                     throw e;
                 }
-                throw CommandFailure.failed(file + ": " + CliError.about(e).line());
+                throw CommandFailure.failed(file + ": " + CommandError.about(e).line());
             }
         };
     }
@@ -97,12 +90,12 @@ final class ParallelCopies implements AutoCloseable {
         throwFatal();
         places.acquireUninterruptibly();
         directory.hold();
-        progress.expect(sizeBytes);
+        listener.expect(sizeBytes);
         workers.execute(() -> {
             try {
                 if (fatal.get() == null) {
                     outcomes.count(naming(source, () -> run(remote, copy)));
-                    progress.addFile();
+                    listener.addFile();
                     directory.release();
                 }
             } catch (RuntimeException e) {
@@ -117,22 +110,21 @@ final class ParallelCopies implements AutoCloseable {
     }
 
     private void run(TreePath remote, Copy copy) throws IOException {
-        TransferProgress listener = new TransferProgress() {
+        TransferProgress progress = new TransferProgress() {
             private long copied;
 
             @Override
             public void copied(long bytes) {
-                progress.addBytes(bytes - copied);
+                listener.addBytes(bytes - copied);
                 copied = bytes;
             }
 
             @Override
             public void waiting(int ahead) {
-                progress.waiting(ahead);
-                printer.waiting(FileText.path(remote.toBytes()), ahead);
+                listener.waiting(remote.toBytes(), ahead);
             }
         };
-        copy.run(listener).ifPresent(file -> printer.file(new RemoteTree.Found(remote, file).described()));
+        copy.run(progress).ifPresent(file -> listener.copied(new RemoteTree.Found(remote, file).described()));
     }
 
     private void drain() {
@@ -153,8 +145,8 @@ final class ParallelCopies implements AutoCloseable {
      *
      * @throws CommandFailure if something was not copied
      */
-    void finish() {
-        progress.scanned();
+    public void finish() {
+        listener.scanned();
         drain();
         outcomes.finish("files were not copied");
     }
@@ -162,6 +154,6 @@ final class ParallelCopies implements AutoCloseable {
     @Override
     public void close() {
         workers.shutdownNow();
-        progress.close();
+        listener.close();
     }
 }

@@ -1,15 +1,16 @@
-package io.dbfs.cli.files.copy;
+package io.dbfs.cli.files;
 
-import io.dbfs.cli.files.FilePrinter;
-import io.dbfs.cli.files.FilesCommand;
-import io.dbfs.cli.files.RemotePaths;
-import io.dbfs.cli.files.StandardStreams;
-import io.dbfs.cli.files.TreePath;
-import io.dbfs.cli.system.SystemPath;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Name;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.daemon.process.CommandFailure;
+import io.dbfs.host.copy.InterruptedUploads;
+import io.dbfs.host.copy.ParallelCopies;
+import io.dbfs.host.copy.TreeUpload;
+import io.dbfs.host.files.RemotePaths;
+import io.dbfs.host.files.StandardStreams;
+import io.dbfs.host.files.TreePath;
+import io.dbfs.host.path.SystemPath;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.path.FilePath;
 import java.io.IOException;
@@ -68,7 +69,7 @@ public final class PutCommand extends FilesCommand {
         }
         InterruptedUploads interrupted = new InterruptedUploads(client, resumes ? client.transfers() : List.of());
         try (ParallelCopies copies = options.start(printer)) {
-            TreeUpload upload = new TreeUpload(client, options, copies, interrupted, followsLinks);
+            TreeUpload upload = new TreeUpload(client, options.rules(), copies, interrupted, followsLinks);
             for (String source : sources) {
                 if (StandardStreams.isMeant(source)) {
                     upload.uploadInput(TreePath.of(remote.toBytes()));

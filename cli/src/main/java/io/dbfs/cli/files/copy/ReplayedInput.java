@@ -1,4 +1,4 @@
-package io.dbfs.cli.files.copy;
+package io.dbfs.host.copy;
 
 import io.dbfs.services.client.UploadSource;
 import java.io.IOException;
@@ -8,13 +8,13 @@ import java.io.InputStream;
  * Bytes that can be read only once, such as a pipe's. The last ones are kept, so that an upload goes on when a gateway is restarted. Used
  * by one thread.
  */
-final class ReplayedInput implements UploadSource {
+public final class ReplayedInput implements UploadSource {
     private final InputStream input;
     private final byte[] kept;
     private long end;
 
     /** @param keptBytes how many of the last bytes can be read again */
-    ReplayedInput(InputStream input, int keptBytes) {
+    public ReplayedInput(InputStream input, int keptBytes) {
         this.input = input;
         this.kept = new byte[keptBytes];
     }

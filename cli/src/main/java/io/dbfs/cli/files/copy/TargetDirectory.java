@@ -1,4 +1,4 @@
-package io.dbfs.cli.files.copy;
+package io.dbfs.host.copy;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
-package io.dbfs.cli.files.copy;
+package io.dbfs.host.copy;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.files.RemoteTree;
-import io.dbfs.cli.files.TreePath;
-import io.dbfs.cli.system.LocalPaths;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.ByteText;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.FileInfo;
+import io.dbfs.host.files.RemoteTree;
+import io.dbfs.host.files.TreePath;
+import io.dbfs.host.path.LocalPaths;
 import io.dbfs.natives.LocalFile;
 import io.dbfs.services.client.FilesClient;
 import java.io.IOException;
@@ -28,7 +28,7 @@ final class TreeDownload {
     private static final int OWNER_BITS = 0700;
 
     private final FilesClient client;
-    private final CopyOptions options;
+    private final CopyRules rules;
     private final ParallelCopies copies;
     private final RemoteTree tree;
     private final Deque<Level> levels = new ArrayDeque<>();
@@ -36,9 +36,9 @@ final class TreeDownload {
     /** A local directory that is being filled. */
     private record Level(LocalFile directory, TreePath source, TreePath target, TargetDirectory pending) {}
 
-    TreeDownload(FilesClient client, CopyOptions options, ParallelCopies copies) {
+    TreeDownload(FilesClient client, CopyRules rules, ParallelCopies copies) {
         this.client = client;
-        this.options = options;
+        this.rules = rules;
         this.copies = copies;
         this.tree = new RemoteTree(client);
     }
@@ -65,7 +65,7 @@ final class TreeDownload {
     void downloadInto(FileInfo source, Path device) {
         TreePath path = TreePath.of(source.getPath());
         copies.submit(new TargetDirectory(null, () -> {}), path, path, source.getSize(), progress -> {
-            if (options.keepsExisting()) {
+            if (rules.keepsExisting()) {
                 return Optional.empty();
             }
             try (OutputStream output = Files.newOutputStream(device)) {
@@ -94,9 +94,9 @@ final class TreeDownload {
                         source.path(),
                         target.path(),
                         source.info().getSize(),
-                        progress -> target.writeFile(client, source, options, progress));
+                        progress -> target.writeFile(client, source, rules, progress));
             case DIRECTORY -> enter(source, target, parent);
-            case SYMLINK -> target.writeLink(source.info(), options);
+            case SYMLINK -> target.writeLink(source.info(), rules);
             case OTHER, FILE_TYPE_UNSPECIFIED, UNRECOGNIZED ->
                 throw CommandFailure.failed(source.path() + ": neither a file nor a directory");
         }
@@ -112,7 +112,7 @@ final class TreeDownload {
             // Until the directory is complete, its owner must be able to fill it. With -p, it is private until it has
             // its group.
             target.directory()
-                    .makeDirectory(target.name().toByteArray(), options.preserves() ? OWNER_BITS : mode | OWNER_BITS);
+                    .makeDirectory(target.name().toByteArray(), rules.preserves() ? OWNER_BITS : mode | OWNER_BITS);
         }
         LocalFile directory = target.directory().openEntry(target.name().toByteArray());
         try {
@@ -126,7 +126,7 @@ final class TreeDownload {
                 parent,
                 () -> copies.attempt(target.path(), () -> {
                     try (directory) {
-                        if (options.preserves()) {
+                        if (rules.preserves()) {
                             LocalEntry.preserve(directory, source.info());
                         } else if (addedBits != 0) {
                             directory.setMode(directory.status().mode() & ~addedBits);

@@ -1,18 +1,18 @@
-package io.dbfs.cli.files.copy;
+package io.dbfs.host.copy;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.files.CallerIds;
-import io.dbfs.cli.files.RemotePaths;
-import io.dbfs.cli.files.StandardStreams;
-import io.dbfs.cli.files.TreePath;
 import io.dbfs.common.AttributeChange.TimeChange;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.ByteText;
-import io.dbfs.daemon.process.CommandFailure;
 import io.dbfs.files.Destination;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileType;
 import io.dbfs.files.Preserved;
 import io.dbfs.files.UpdateRequest;
+import io.dbfs.host.access.CallerIds;
+import io.dbfs.host.files.RemotePaths;
+import io.dbfs.host.files.StandardStreams;
+import io.dbfs.host.files.TreePath;
 import io.dbfs.natives.LocalFile;
 import io.dbfs.natives.LocalStatus;
 import io.dbfs.services.client.FileLocation;
@@ -28,14 +28,14 @@ import java.util.Deque;
 import java.util.Optional;
 
 /** Uploads local files and trees as {@code cp -RH} copies them. One thread scans; {@link ParallelCopies} transfers the files. */
-final class TreeUpload {
+public final class TreeUpload {
     private static final int ACCESS_BITS = 0777;
     private static final int DIRECTORY_BITS = 01777;
     private static final int OWNER_BITS = 0700;
     private static final int KEPT_INPUT_BYTES = 16 << 20;
 
     private final FilesClient client;
-    private final CopyOptions options;
+    private final CopyRules rules;
     private final ParallelCopies copies;
     private final InterruptedUploads interrupted;
     private final boolean followsLinks;
@@ -55,15 +55,15 @@ final class TreeUpload {
             TargetDirectory pending,
             Deque<byte[]> names) {}
 
-    TreeUpload(
+    public TreeUpload(
             FilesClient client,
-            CopyOptions options,
+            CopyRules rules,
             ParallelCopies copies,
             InterruptedUploads interrupted,
             boolean followsLinks)
             throws IOException {
         this.client = client;
-        this.options = options;
+        this.rules = rules;
         this.copies = copies;
         this.interrupted = interrupted;
         this.followsLinks = followsLinks;
@@ -71,7 +71,7 @@ final class TreeUpload {
     }
 
     /** Uploads standard input. */
-    void uploadInput(TreePath target) {
+    public void uploadInput(TreePath target) {
         Destination destination = destination(target).setMode(0666 & ~umask).build();
         ReplayedInput input = new ReplayedInput(StandardStreams.input(), KEPT_INPUT_BYTES);
         copies.submit(
@@ -87,7 +87,7 @@ final class TreeUpload {
      *
      * @param claimsName whether other operands are copied into the same directory
      */
-    void upload(String operand, TreePath target, boolean claimsName) throws IOException {
+    public void upload(String operand, TreePath target, boolean claimsName) throws IOException {
         byte[] name = ByteText.encode(operand).toByteArray();
         LocalFile start = LocalFile.directory(operand.startsWith("/") ? new byte[] {'/'} : new byte[] {'.'});
         TargetDirectory pending = new TargetDirectory(null, start::close);
@@ -130,7 +130,7 @@ final class TreeUpload {
 
     private void visit(Source source, LocalStatus status, TreePath target, TargetDirectory parent) throws IOException {
         if (status.isDirectory()) {
-            options.requireRecursive(source.path);
+            rules.requireRecursive(source.path);
             enter(source, target, parent);
         } else if (status.isRegular()) {
             copies.submit(
@@ -169,7 +169,7 @@ final class TreeUpload {
             // Until the directory is complete, its owner must be able to fill it. With -p, nobody else may enter before
             // it has its group.
             FileInfo copy = existing.orElseGet(
-                    () -> client.makeDirectory(location, options.preserves() ? OWNER_BITS : mode | OWNER_BITS));
+                    () -> client.makeDirectory(location, rules.preserves() ? OWNER_BITS : mode | OWNER_BITS));
             int finalMode = existing.isPresent() ? copy.getMode() : (copy.getMode() & ~DIRECTORY_BITS) | mode;
             TargetDirectory pending = new TargetDirectory(parent, () -> {
                 directory.close();
@@ -187,7 +187,7 @@ final class TreeUpload {
         FileLocation location = target.location();
         UpdateRequest.Builder change =
                 UpdateRequest.newBuilder().setPath(location.path()).setParent(location.parent());
-        if (options.preserves()) {
+        if (rules.preserves()) {
             FileInfo changed = client.update(change.clone()
                     .setMtimeNanos(mtimeNanos(source))
                     .setPreserved(preserved(source))
@@ -207,7 +207,7 @@ final class TreeUpload {
             // Set-id bits are only sent together with their owner.
             Destination destination = destination(target, status)
                     .setSize(status.sizeBytes())
-                    .setMode(status.mode() & ACCESS_BITS & (options.preserves() ? ACCESS_BITS : ~umask))
+                    .setMode(status.mode() & ACCESS_BITS & (rules.preserves() ? ACCESS_BITS : ~umask))
                     .build();
             Optional<FileInfo> resumed = interrupted.resume(file::input, destination, progress);
             return resumed.isPresent() ? resumed.get() : client.upload(file::input, destination, progress);
@@ -229,7 +229,7 @@ final class TreeUpload {
 
     private Destination.Builder destination(TreePath target, LocalStatus source) {
         Destination.Builder destination = destination(target);
-        return options.preserves()
+        return rules.preserves()
                 ? destination.setMtimeNanos(mtimeNanos(source)).setPreserved(preserved(source))
                 : destination;
     }
@@ -239,7 +239,7 @@ final class TreeUpload {
         return Destination.newBuilder()
                 .setPath(location.path())
                 .setParent(location.parent())
-                .setNoReplace(options.keepsExisting())
+                .setNoReplace(rules.keepsExisting())
                 .setKeepAttributes(true)
                 .setMakeDirectories(location.parent() == 0);
     }
@@ -261,7 +261,7 @@ final class TreeUpload {
         try {
             return Optional.of(sending.run());
         } catch (StatusRuntimeException e) {
-            if (options.keepsExisting() && e.getStatus().getCode() == Status.Code.ALREADY_EXISTS) {
+            if (rules.keepsExisting() && e.getStatus().getCode() == Status.Code.ALREADY_EXISTS) {
                 return Optional.empty();
             }
             throw e;

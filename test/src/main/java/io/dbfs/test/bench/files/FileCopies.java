@@ -1,7 +1,7 @@
 package io.dbfs.test.bench.files;
 
 import io.dbfs.test.bench.files.LoadRequest.Action;
-import io.dbfs.test.bench.report.Progress;
+import io.dbfs.test.bench.report.BenchProgress;
 import io.dbfs.test.bench.report.SecondsTable;
 import io.dbfs.test.bench.side.ProcessFigures;
 import io.dbfs.test.bench.side.Side;
@@ -24,13 +24,13 @@ public final class FileCopies {
     private final Side dbfs;
     private final Side local;
     private final LoadProcess load;
-    private final Progress progress;
+    private final BenchProgress progress;
 
     /**
      * @param dbfs whose processes' time is counted
      * @param local where sources and copies lie; the host's cached pages are dropped before each download
      */
-    public FileCopies(Side dbfs, Side local, LoadProcess load, Progress progress) {
+    public FileCopies(Side dbfs, Side local, LoadProcess load, BenchProgress progress) {
         this.dbfs = dbfs;
         this.local = local;
         this.load = load;

@@ -1,6 +1,6 @@
 package io.dbfs.test.bench.side;
 
-import io.dbfs.test.bench.report.Progress;
+import io.dbfs.test.bench.report.BenchProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,10 +9,10 @@ import java.nio.file.Path;
 public final class PageCache {
     private static final Path DROP = Path.of("/proc/sys/vm/drop_caches");
 
-    private final Progress progress;
+    private final BenchProgress progress;
     private boolean refusalTold;
 
-    public PageCache(Progress progress) {
+    public PageCache(BenchProgress progress) {
         this.progress = progress;
     }
 

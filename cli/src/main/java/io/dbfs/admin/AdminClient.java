@@ -1,0 +1,125 @@
+package io.dbfs.admin;
+
+import io.dbfs.admin.check.CheckAdmin;
+import io.dbfs.admin.connection.FailureCauses;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.health.HealthAdmin;
+import io.dbfs.admin.node.NodeAdmin;
+import io.dbfs.admin.node.SupernodeAdmin;
+import io.dbfs.admin.placement.MirrorAdmin;
+import io.dbfs.admin.placement.PolicyAdmin;
+import io.dbfs.admin.replica.ReplicaAdmin;
+import io.dbfs.admin.security.CertificateAdmin;
+import io.dbfs.admin.security.ExportAdmin;
+import io.dbfs.admin.security.ServerProtection;
+import io.dbfs.admin.security.TokenAdmin;
+import io.dbfs.admin.security.UserAdmin;
+import io.dbfs.admin.tree.PathFinder;
+import io.dbfs.admin.tree.SystemTree;
+import io.dbfs.admin.tree.UsageRow;
+import io.dbfs.admin.tree.UsageWalk;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.FsException;
+import io.dbfs.common.Progress;
+import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.GetStatusReply;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Administers one system. Calls block, follow the leaders, and are retried until the timeout. They throw {@link
+ * CommandFailure} or {@link FsException} with a message for the user. Thread-safe.
+ */
+public record AdminClient(SystemAccess access) implements AutoCloseable {
+    /** Connects, on the first call, to the system of these supernode processes. */
+    public AdminClient(List<String> supernodes, Duration timeout, TransportSecurity security) {
+        this(new SystemAccess(supernodes, timeout, security, FailureCauses.NONE, null));
+    }
+
+    /** Returns the status. If the supernode has no leader, this is the last known state with a refusal. */
+    public GetStatusReply status() {
+        return access.status();
+    }
+
+    /** Returns the current status, and fails if the supernode has no leader. */
+    public GetStatusReply statusFromLeader() {
+        return access.statusFromLeader();
+    }
+
+    /** Returns the current status of the selected clusters. */
+    public List<ClusterStatus> clusters() {
+        return statusFromLeader().getClustersList();
+    }
+
+    /** Returns the addresses of all gateways, including the storage nodes. */
+    public List<String> gateways() {
+        return access.gateways();
+    }
+
+    /** Returns the space used by a file or tree, followed by that of its subdirectories down to this depth. */
+    public List<UsageRow> usage(String path, int depth, Progress progress) {
+        return UsageWalk.run(access, SystemTree.find(access, path), path, depth, progress);
+    }
+
+    /** Returns the paths of each inode that has a name. This scans all directories. */
+    public Map<Long, List<String>> paths(Collection<Long> inodes, Progress progress) {
+        return PathFinder.find(access, inodes, progress);
+    }
+
+    /** Returns whether each server encrypts its connections. */
+    public List<ServerProtection> protection(GetStatusReply status) {
+        return ServerProtection.all(access, status);
+    }
+
+    public NodeAdmin nodes() {
+        return new NodeAdmin(access);
+    }
+
+    public SupernodeAdmin supernodes() {
+        return new SupernodeAdmin(access);
+    }
+
+    public MirrorAdmin mirrors() {
+        return new MirrorAdmin(access);
+    }
+
+    public PolicyAdmin policies() {
+        return new PolicyAdmin(access);
+    }
+
+    public ReplicaAdmin replicas() {
+        return new ReplicaAdmin(access);
+    }
+
+    public CheckAdmin checks() {
+        return new CheckAdmin(access);
+    }
+
+    public HealthAdmin health() {
+        return new HealthAdmin(access);
+    }
+
+    public TokenAdmin tokens() {
+        return new TokenAdmin(access.encrypted());
+    }
+
+    public CertificateAdmin certificates() {
+        return new CertificateAdmin(access.encrypted());
+    }
+
+    public UserAdmin users() {
+        return new UserAdmin(access.encrypted());
+    }
+
+    public ExportAdmin exports() {
+        return new ExportAdmin(access.encrypted());
+    }
+
+    @Override
+    public void close() {
+        access.close();
+    }
+}

@@ -1,0 +1,76 @@
+package io.dbfs.admin.check;
+
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.tree.SystemTree;
+import io.dbfs.common.Progress;
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.CollectChunksReply;
+import io.dbfs.proto.CollectChunksRequest;
+import io.dbfs.proto.ContentsChecksGrpc;
+import io.dbfs.proto.GetStatusReply;
+import io.dbfs.proto.ListHeldReply;
+import io.dbfs.proto.ListHeldRequest;
+import io.dbfs.proto.NamespaceChecksGrpc;
+import io.dbfs.proto.NodeStatus;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Checks the consistency of the metadata, and collects garbage. */
+public record CheckAdmin(SystemAccess access) {
+    /** Compares the namespace with the contents, and records the differences in {@code found}. With {@code repair}, deletes orphaned contents. */
+    public CheckResult check(boolean repair, Inconsistencies found, Progress progress) {
+        GetStatusReply status = access.statusFromLeader();
+        List<ClusterStatus> homes = access.allClusters().stream()
+                .filter(cluster -> !cluster.getPair().getMirror())
+                .toList();
+        Set<Integer> ids = homes.stream().map(ClusterStatus::getClusterId).collect(Collectors.toSet());
+
+        NameCheck names;
+        try (Progress.Step step = progress.start("names", status.getInodes())) {
+            names = new NameCheck(ids, found, step);
+            names.run(new SystemTree(access), SystemTree.find(access, "/"));
+        }
+        new LinkCheck(access, found, progress).run(names.suspects());
+        long stored =
+                homes.stream().mapToLong(home -> home.getFigures().getFiles()).sum();
+        try (Progress.Step step = progress.start("files", stored)) {
+            ContentsCheck contents = new ContentsCheck(access, found, step, repair);
+            contents.run(homes, progress);
+            return new CheckResult(names.names(), contents.files(), found.count(), found.listed());
+        }
+    }
+
+    /** Returns the deleted data that still uses space, and starts its collection unless this is a dry run. */
+    public GarbageReport collectGarbage(boolean dryRun) {
+        GetStatusReply status = access.statusFromLeader();
+        ListHeldReply held =
+                access.supernode(NamespaceChecksGrpc.getListHeldMethod(), ListHeldRequest.getDefaultInstance());
+        return new GarbageReport(
+                status.getOrphans(),
+                held.getMountsList().stream()
+                        .map(mount ->
+                                new GarbageReport.Holder(mount.getHost(), mount.getMountPoint(), mount.getFiles()))
+                        .toList(),
+                status.getReleasesPending(),
+                status.getClustersList().stream()
+                        .map(cluster -> collect(cluster, dryRun))
+                        .toList());
+    }
+
+    private GarbageReport.Cluster collect(ClusterStatus cluster, boolean dryRun) {
+        CollectChunksReply reply = access.cluster(
+                cluster,
+                ContentsChecksGrpc.getCollectChunksMethod(),
+                CollectChunksRequest.newBuilder().setStart(!dryRun).build());
+        long stored = cluster.getNodesList().stream()
+                .mapToLong(NodeStatus::getChunkBytes)
+                .sum();
+        return new GarbageReport.Cluster(
+                cluster.getName(),
+                reply.getFiles(),
+                reply.getCopies(),
+                Math.max(0, stored - cluster.getFigures().getReferencedBytes()),
+                !dryRun);
+    }
+}

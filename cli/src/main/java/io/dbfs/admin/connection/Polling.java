@@ -1,0 +1,32 @@
+package io.dbfs.admin.connection;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Waits for a condition on a server by asking repeatedly. */
+public final class Polling {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    private Polling() {}
+
+    /** Asks again and again until the answer is true, for about this time; returns the last answer. */
+    public static boolean await(BooleanSupplier question, Duration patience) {
+        boolean answer = question.getAsBoolean();
+        for (long polls = patience.dividedBy(POLL_INTERVAL); !answer && polls > 0 && pause(POLL_INTERVAL); polls--) {
+            answer = question.getAsBoolean();
+        }
+        return answer;
+    }
+
+    /** Waits; returns false if the thread is to end instead. */
+    public static boolean pause(Duration time) {
+        try {
+            TimeUnit.MILLISECONDS.sleep(time.toMillis());
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.dbfs.admin.node;
+
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.config.Quantities;
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.DrainRequest;
+import io.dbfs.proto.GetStatusReply;
+import io.dbfs.proto.Health;
+import io.dbfs.proto.LeaveRequest;
+import io.dbfs.proto.ListTasksReply;
+import io.dbfs.proto.ListTasksRequest;
+import io.dbfs.proto.ListedNode;
+import io.dbfs.proto.MaintainRequest;
+import io.dbfs.proto.MembersGrpc;
+import io.dbfs.proto.NodeState;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Lists, drains and removes storage nodes. */
+public record NodeAdmin(SystemAccess access) {
+    /** The nodes of the selected clusters. */
+    public List<ClusterNode> list() {
+        return list(access.statusFromLeader());
+    }
+
+    /** The nodes of one cluster. */
+    public List<ListedNode> in(ClusterStatus cluster) {
+        return access.nodes(cluster);
+    }
+
+    /** The nodes of the clusters in a status. */
+    public List<ClusterNode> list(GetStatusReply status) {
+        return status.getClustersList().stream()
+                .flatMap(cluster -> access.nodes(cluster).stream().map(node -> new ClusterNode(cluster, node)))
+                .toList();
+    }
+
+    /**
+     * The node of this name in the selected clusters.
+     *
+     * @throws CommandFailure if there is none, or several
+     */
+    public ClusterNode named(String name) {
+        List<ClusterNode> nodes = list();
+        List<ClusterNode> found =
+                nodes.stream().filter(node -> node.name().equals(name)).toList();
+        if (found.isEmpty()) {
+            throw CommandFailure.failed("no node is named " + name + " (available: "
+                    + (nodes.isEmpty()
+                            ? "none"
+                            : nodes.stream().map(ClusterNode::name).sorted().collect(Collectors.joining(", ")))
+                    + ")");
+        }
+        if (found.size() > 1) {
+            throw CommandFailure.usage("several clusters have a node named " + name + "; use --cluster NAME");
+        }
+        return found.get(0);
+    }
+
+    /**
+     * The same node as its leader lists it now.
+     *
+     * @throws CommandFailure if it was removed
+     */
+    public ListedNode current(ClusterNode node) {
+        return access.nodes(node.cluster()).stream()
+                .filter(listed -> listed.getRecord().getNodeId() == node.id())
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.failed("node " + node.name() + " was removed"));
+    }
+
+    /**
+     * Starts or cancels the drain of a node.
+     *
+     * @throws io.dbfs.common.FsException if the cluster needs it, with the reason
+     */
+    public void drain(ClusterNode node, boolean undo) {
+        access.cluster(
+                node.cluster(),
+                MembersGrpc.getDrainMethod(),
+                DrainRequest.newBuilder().setNodeId(node.id()).setUndo(undo).build());
+    }
+
+    /**
+     * Starts a maintenance window of this length, or ends it if the length is zero.
+     *
+     * @throws io.dbfs.common.FsException if it is too long
+     */
+    public void maintain(ClusterNode node, Duration duration) {
+        access.cluster(
+                node.cluster(),
+                MembersGrpc.getMaintainMethod(),
+                MaintainRequest.newBuilder()
+                        .setNodeId(node.id())
+                        .setDurationMillis(duration.toMillis())
+                        .build());
+    }
+
+    /**
+     * Begins to remove it: its chunks are re-replicated to the others, then the cluster no longer lists it.
+     *
+     * @param force does not wait for its chunks: those that are nowhere else are lost
+     * @throws io.dbfs.common.FsException if the cluster needs it, with the reason
+     */
+    public void remove(ClusterNode node, boolean force) {
+        access.cluster(
+                node.cluster(),
+                MembersGrpc.getLeaveMethod(),
+                LeaveRequest.newBuilder().setNodeId(node.id()).setForce(force).build());
+    }
+
+    /**
+     * Begins to remove a node of which nothing is needed.
+     *
+     * @throws CommandFailure if it still has chunks
+     */
+    public void removeEmpty(ClusterNode node) {
+        requireEmpty(node.listed());
+        remove(node, false);
+    }
+
+    /** The chunks of a dead node cannot be drained. */
+    private static void requireEmpty(ListedNode node) {
+        if (node.getHoldsChunks() && node.getRecord().getState() != NodeState.GONE && node.getHealth() != Health.DEAD) {
+            String name = node.getRecord().getName();
+            throw CommandFailure.failed(
+                    "node " + name + " still stores " + Quantities.describeBytes(node.getChunkBytes())
+                            + " (expected: dbfs node drain " + name + " --wait first)");
+        }
+    }
+
+    /**
+     * Returns the background work of the clusters in a status.
+     *
+     * @param paths finds the paths of inodes; other files are named by their inode
+     */
+    public List<TaskOverview> tasks(GetStatusReply status, Function<Set<Long>, Map<Long, List<String>>> paths) {
+        Map<String, ListTasksReply> replies = new LinkedHashMap<>();
+        for (ClusterStatus cluster : status.getClustersList()) {
+            replies.put(
+                    cluster.getName(),
+                    access.cluster(cluster, MembersGrpc.getListTasksMethod(), ListTasksRequest.getDefaultInstance()));
+        }
+        Map<Long, List<String>> names = paths.apply(
+                replies.values().stream().flatMap(TaskOverview::files).collect(Collectors.toSet()));
+        return replies.entrySet().stream()
+                .map(reply -> TaskOverview.of(reply.getKey(), reply.getValue(), names))
+                .toList();
+    }
+}

@@ -1,0 +1,5 @@
+/** Mirrors and the placement policies of directories. */
+@NullMarked
+package io.dbfs.admin.placement;
+
+import org.jspecify.annotations.NullMarked;

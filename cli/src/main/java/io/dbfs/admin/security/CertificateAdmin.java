@@ -1,0 +1,66 @@
+package io.dbfs.admin.security;
+
+import com.google.protobuf.ByteString;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.common.security.Role;
+import io.dbfs.proto.AllowPlainRequest;
+import io.dbfs.proto.CertificateInfo;
+import io.dbfs.proto.LeaveSystemRequest;
+import io.dbfs.proto.ListCertificatesReply;
+import io.dbfs.proto.ListCertificatesRequest;
+import io.dbfs.proto.RevokeCertificateRequest;
+import io.dbfs.proto.RotateAuthorityRequest;
+import io.dbfs.proto.SecurityGrpc;
+import io.dbfs.proto.Trust;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists and revokes certificates, and controls whether they are required. */
+public record CertificateAdmin(SystemAccess access) {
+
+    /** Those that have not expired, by role and name, and optionally the last one of each member whose certificates have. */
+    public List<HostViews.Certificate> list(boolean includeExpired) {
+        List<CertificateInfo> found = new ArrayList<>();
+        ByteString after = ByteString.EMPTY;
+        do {
+            ListCertificatesReply page = access.supernode(
+                    SecurityGrpc.getListCertificatesMethod(),
+                    ListCertificatesRequest.newBuilder()
+                            .setAfter(after)
+                            .setIncludeExpired(includeExpired)
+                            .build());
+            found.addAll(page.getCertificatesList());
+            after = page.getNext();
+        } while (!after.isEmpty());
+        return found.stream().map(HostViews.Certificate::of).toList();
+    }
+
+    /** Revokes all certificates of a holder, and returns their number. */
+    public int revoke(Role role, String name) {
+        return access.supernode(
+                        SecurityGrpc.getRevokeCertificateMethod(),
+                        RevokeCertificateRequest.newBuilder()
+                                .setRole(role.text())
+                                .setName(name)
+                                .build())
+                .getSerialsCount();
+    }
+
+    /** Creates a new certificate authority, and returns the authorities that are trusted now. */
+    public Trust rotate() {
+        return access.supernode(SecurityGrpc.getRotateAuthorityMethod(), RotateAuthorityRequest.getDefaultInstance())
+                .getTrust();
+    }
+
+    /** Revokes all certificates of the caller. */
+    public void leave() {
+        access.supernode(SecurityGrpc.getLeaveMethod(), LeaveSystemRequest.getDefaultInstance());
+    }
+
+    /** Sets whether the system serves processes without certificates. */
+    public void allowPlain(boolean allowed) {
+        access.supernode(
+                SecurityGrpc.getAllowPlainMethod(),
+                AllowPlainRequest.newBuilder().setAllowed(allowed).build());
+    }
+}

@@ -1,0 +1,76 @@
+package io.dbfs.admin.security;
+
+import com.google.protobuf.ByteString;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.security.Certificates;
+import io.dbfs.common.security.Credentials;
+import io.dbfs.common.security.JoinToken;
+import io.dbfs.common.security.Role;
+import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.proto.JoinSystemReply;
+import io.dbfs.proto.JoinSystemRequest;
+import io.dbfs.proto.SecurityGrpc;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
+import java.io.IOException;
+import java.security.KeyPair;
+import java.time.Duration;
+
+/** Exchanges a join token for certificates. The private key never leaves this process. */
+public final class TokenExchange implements AutoCloseable {
+    private final JoinToken token;
+    private final Duration timeout;
+    private final Channels channels;
+    /** One key serves all roles, because each key counts as one use of the token. */
+    private final KeyPair keys = Certificates.newKeys();
+
+    public TokenExchange(JoinToken token, Duration timeout) throws IOException {
+        this.timeout = timeout;
+        this.token = token;
+        channels = new Channels(TransportSecurity.joining(token));
+    }
+
+    /** Requests the certificate of a role, and throws {@link CommandFailure} if the supernode refuses or is unreachable. */
+    public JoinSystemReply join(Role role, String name) {
+        JoinSystemRequest request = JoinSystemRequest.newBuilder()
+                .setSecret(token.secret())
+                .setPublicKey(ByteString.copyFrom(keys.getPublic().getEncoded()))
+                .setRole(role.text())
+                .setName(name)
+                .build();
+        try {
+            return new SystemGroups(token::servers, channels::control, RetryPolicy.of(timeout))
+                    .supernode()
+                    .call(SecurityGrpc.getJoinMethod(), request);
+        } catch (FsException e) {
+            throw e.errno() == Errno.ETIMEDOUT
+                    ? CommandFailure.unavailable("no supernode of the token's system is responding at "
+                            + String.join(", ", token.servers()) + ": " + e.getMessage())
+                    : CommandFailure.failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Combines a reply with the private key. */
+    public Credentials credentials(JoinSystemReply reply) throws IOException {
+        return Credentials.of(keys.getPrivate(), reply.getChainList(), reply.getTrust());
+    }
+
+    /**
+     * Gets a certificate that is stored nowhere.
+     *
+     * @throws CommandFailure if the supernode refuses or cannot be reached
+     */
+    public static Credentials certify(JoinToken token, Role role, String name, Duration timeout) throws IOException {
+        try (TokenExchange exchange = new TokenExchange(token, timeout)) {
+            return exchange.credentials(exchange.join(role, name));
+        }
+    }
+
+    @Override
+    public void close() {
+        channels.close();
+    }
+}

@@ -1,5 +1,0 @@
-/** {@code dbfs backup}. */
-@NullMarked
-package io.dbfs.cli.backup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Checks of the whole system's metadata, and its garbage collection. */
-@NullMarked
-package io.dbfs.cli.check;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Computes the memory limits of a server's JVM before the launcher starts it. */
-@NullMarked
-package io.dbfs.cli.memory;
-
-import org.jspecify.annotations.NullMarked;

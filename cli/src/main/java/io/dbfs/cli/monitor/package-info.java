@@ -1,0 +1,5 @@
+/** Commands that show the state of a system. */
+@NullMarked
+package io.dbfs.cli.monitor;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Commands that create, join and mount a system. */
+@NullMarked
+package io.dbfs.cli.start;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code dbfs upgrade}. */
-@NullMarked
-package io.dbfs.cli.upgrade;
-
-import org.jspecify.annotations.NullMarked;
