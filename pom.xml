@@ -25,6 +25,7 @@
     <module>lib/raft</module>
     <module>lib/names</module>
     <module>lib/search</module>
+    <module>lib/admin</module>
     <module>supernode</module>
     <module>cluster</module>
     <module>fuse-mount</module>
@@ -33,6 +34,7 @@
     <module>sdk/java</module>
     <module>services</module>
     <module>console</module>
+    <module>host</module>
     <module>cli</module>
     <module>test</module>
   </modules>
@@ -89,7 +91,9 @@
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-sdk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-services</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cluster</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-fuse-mount</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

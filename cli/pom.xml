@@ -6,19 +6,14 @@
   <parent><groupId>io.dbfs</groupId><artifactId>dbfs</artifactId><version>0.3.0</version></parent>
   <artifactId>dbfs-cli</artifactId>
   <name>DBFS command</name>
-  <description>The command dbfs, every role's settings, and the all-in-one system.</description>
+  <description>The dbfs command, which parses arguments and prints results.</description>
   <properties>
     <!-- These tests mostly wait for timeouts. -->
     <test.forks>3</test.forks>
   </properties>
   <dependencies>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-daemon</artifactId></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-host</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-services</artifactId></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-console</artifactId></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cluster</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><scope>test</scope></dependency>
