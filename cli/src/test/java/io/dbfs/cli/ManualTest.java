@@ -26,6 +26,7 @@ final class ManualTest {
     private static final Set<String> WITHOUT_DATA = Set.of(
             "csi",
             "init",
+            "node add",
             "join",
             "token revoke",
             "cert revoke",

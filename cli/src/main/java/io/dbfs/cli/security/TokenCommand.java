@@ -45,7 +45,10 @@ public final class TokenCommand extends BaseCommand {
         AlignedTable table = new AlignedTable("TOKEN", "ROLES", "NAME", "USED", "EXPIRES", "MADE BY");
         tokens.forEach(token -> table.row(
                 token.id(),
-                String.join(",", token.roles()),
+                String.join(",", token.roles())
+                        + (token.supernodeUsesLeft() == 0
+                                ? ""
+                                : " (supernode for " + token.supernodeUsesLeft() + " more)"),
                 Objects.toString(token.name(), "any"),
                 token.used() + " of " + token.uses(),
                 token.expires(),

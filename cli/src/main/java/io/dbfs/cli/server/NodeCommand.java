@@ -16,11 +16,14 @@ import io.dbfs.cli.storage.LossText;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.host.local.Servers;
+import io.dbfs.host.setup.NewDisk;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ListedNode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,11 +34,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "node",
         description = {
-            "Runs a storage node, or lists, drains and removes nodes.",
+            "Runs a storage node, or adds, lists, drains and removes nodes.",
             "With -c, runs a storage node in the foreground."
         },
         footer = {"dbfs node -c /etc/dbfs/disk1.yaml", "dbfs node list"})
 public final class NodeCommand extends BaseCommand {
+    private static final int PORT_MAX = 65_534;
+
     @Mixin
     private ServerOptions server;
 
@@ -55,6 +60,47 @@ public final class NodeCommand extends BaseCommand {
                     nodes.stream().map(node -> NodeJson.of(cluster, node)).toList(),
                     "Cluster " + cluster.getName() + "\n" + table(nodes));
         }
+    }
+
+    @Command(
+            name = "add",
+            description = {
+                "Adds a disk of this host as a further storage node.",
+                "Writes a configuration file with the settings of this host's first node, and starts the new node. It is safe to run the command again."
+            },
+            footer = "dbfs node add /srv/disk2")
+    void add(
+            @Parameters(paramLabel = "DIR", description = "An empty or new directory on the disk.") Path data,
+            @Option(
+                            names = "--name",
+                            paramLabel = "NAME",
+                            description =
+                                    "The name of the node (default: that of the first node with a suffix, such as `-disk2`).")
+                    @Nullable
+                    String name,
+            @Option(
+                            names = "--port",
+                            paramLabel = "PORT",
+                            description =
+                                    "The port of the node, which also uses the next one (default: the first free one of 7510, 7520 and so on).")
+                    @Nullable
+                    Integer port,
+            @Option(
+                            names = "--config",
+                            paramLabel = "DIR",
+                            defaultValue = "/etc/dbfs",
+                            description = "The directory of the configuration files (default: ${DEFAULT-VALUE}).")
+                    Path config,
+            @Option(names = "--no-start", description = "Write the file, but do not start the node.") boolean noStart)
+            throws IOException {
+        if (name != null) {
+            ArgumentChecks.requireName("--name", name);
+        }
+        if (port != null) {
+            ArgumentChecks.requireRange("--port", port, 1, PORT_MAX);
+        }
+        new NewDisk(config.toAbsolutePath().normalize(), out())
+                .add(data.toAbsolutePath().normalize(), name, port, !noStart);
     }
 
     private static AlignedTable table(List<ListedNode> nodes) {

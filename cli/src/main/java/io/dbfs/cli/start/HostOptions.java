@@ -3,10 +3,14 @@ package io.dbfs.cli.start;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.process.User;
+import io.dbfs.host.service.ServerUnit;
 import io.dbfs.host.setup.HostPlan;
+import io.dbfs.host.setup.HostSetup;
 import io.dbfs.host.setup.OutgoingAddress;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.host.HostName;
+import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -49,17 +53,38 @@ final class HostOptions {
             description = "The directory for the data of the servers (default: ${DEFAULT-VALUE}).")
     private Path data;
 
+    @Option(
+            names = "--mount",
+            paramLabel = "DIR",
+            description =
+                    "Mount the filesystem on this directory, now and at every boot. The directory is created if necessary.")
+    private @Nullable Path mountPoint;
+
     @Option(names = "--no-start", description = "Write the files, but do not start the services.")
     private boolean noStart;
 
     private static final int PORT_MAX = 65_535 - 200;
+
+    /** Returns the setup that these options describe. */
+    HostSetup setup(PrintWriter out) throws IOException {
+        HostPlan plan = plan();
+        if (mountPoint != null && (noStart || !plan.config().equals(ServerUnit.CONFIGURATION))) {
+            throw CommandFailure.usage(
+                    "--mount cannot be combined with --no-start or --config; mount later with: dbfs mount DIR");
+        }
+        return new HostSetup(
+                plan,
+                !noStart,
+                mountPoint == null ? null : mountPoint.toAbsolutePath().normalize(),
+                out);
+    }
 
     /**
      * The host as these options describe it.
      *
      * @throws CommandFailure if they make no sense, or this user may not set up a host
      */
-    HostPlan plan() {
+    private HostPlan plan() {
         String called = Optional.ofNullable(name).orElseGet(HostName::current);
         ArgumentChecks.requireName("--name", called);
         ArgumentChecks.requireRange("--port", port, 1, PORT_MAX);
@@ -86,9 +111,5 @@ final class HostOptions {
 
     private static String withoutBrackets(String host) {
         return host.replaceFirst("^\\[(.*)]$", "$1");
-    }
-
-    boolean starts() {
-        return !noStart;
     }
 }

@@ -1,10 +1,12 @@
 package io.dbfs.cli.start;
 
+import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
-import io.dbfs.host.setup.HostSetup;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code dbfs init}. */
 @Command(
@@ -12,17 +14,27 @@ import picocli.CommandLine.Mixin;
         description = {
             "Creates a new system with this host as its first server.",
             "Creates a certificate authority (CA), starts a supernode (the metadata service) and a"
-                    + " storage node, and prints the commands that other hosts use to join. Existing files are"
+                    + " storage node, and prints the command that all other hosts use to join. Existing files are"
                     + " kept, so it is safe to run the command again."
         },
-        footer = {"dbfs init", "dbfs init --address 10.0.0.1 --data /srv/dbfs"})
+        footer = {"dbfs init --mount /mnt/dbfs", "dbfs init --address 10.0.0.1 --data /srv/dbfs"})
 public final class InitCommand extends BaseCommand {
+    private static final int REPLICAS_MAX = 5;
 
     @Mixin
     private HostOptions host;
 
+    @Option(
+            names = "--replicas",
+            paramLabel = "N",
+            description = "The number of replicas of all data, from 1 to 5 (default: 2). It cannot be changed later.")
+    private @Nullable Integer replicas;
+
     @Override
     protected void run() throws IOException {
-        new HostSetup(host.plan(), host.starts(), out()).init();
+        if (replicas != null) {
+            ArgumentChecks.requireRange("--replicas", replicas, 1, REPLICAS_MAX);
+        }
+        host.setup(out()).init(replicas);
     }
 }

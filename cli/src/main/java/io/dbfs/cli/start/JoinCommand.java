@@ -3,7 +3,6 @@ package io.dbfs.cli.start;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.host.setup.Enrollment;
-import io.dbfs.host.setup.HostSetup;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,11 +13,12 @@ import picocli.CommandLine.Parameters;
         name = "join",
         description = {
             "Adds this host to an existing system.",
+            "With the token that `dbfs init` prints, the first two hosts also run a supernode process.",
             "Obtains certificates, writes the configuration and starts the services for the roles in the"
                     + " token. Existing files and certificates are kept, so it is safe to run the command again. Only"
                     + " certificates that the system has revoked or forgotten are replaced."
         },
-        footer = {"dbfs join TOKEN", "dbfs join TOKEN --address 10.0.0.2 --name host2"})
+        footer = {"dbfs join TOKEN --mount /mnt/dbfs", "dbfs join TOKEN --address 10.0.0.2 --name host2"})
 public final class JoinCommand extends BaseCommand {
 
     @Parameters(
@@ -33,6 +33,6 @@ public final class JoinCommand extends BaseCommand {
     @Override
     protected void run() throws IOException {
         JoinToken token = Enrollment.read(text);
-        new HostSetup(host.plan(), host.starts(), out()).join(token);
+        host.setup(out()).join(token);
     }
 }

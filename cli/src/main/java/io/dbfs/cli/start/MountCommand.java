@@ -6,7 +6,6 @@ import io.dbfs.cli.log.Logs;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.metrics.Metrics;
-import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.daemon.MountService;
 import io.dbfs.daemon.WaitingMount;
@@ -17,13 +16,13 @@ import io.dbfs.daemon.process.SystemdNotifier;
 import io.dbfs.daemon.process.User;
 import io.dbfs.fuse.mount.MountPoints;
 import io.dbfs.host.access.HostSettings;
+import io.dbfs.host.persistent.HostMounts;
 import io.dbfs.host.persistent.PersistentMountSetup;
 import io.dbfs.host.service.Background;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +49,6 @@ import picocli.CommandLine.Parameters;
             "       dbfs mount -c FILE [--daemon] [--wait] [-o OPTION[,...]]"
         })
 public final class MountCommand extends BaseCommand {
-    private static final String ANY_SOURCE = "dbfs";
     /** Set by scripts/lib/supervisor.sh for a daemon that replaces one that has died. */
     private static final String SUCCESSOR_VARIABLE = "DBFS_SUCCESSOR";
     /** With --wait, the mount is reported as waiting if it has not connected after this time. */
@@ -122,11 +120,11 @@ public final class MountCommand extends BaseCommand {
         Path mountPoint = directory == null ? Path.of(supernodes) : directory;
         new PersistentMountSetup(mountPoint, out)
                 .run(Optional.ofNullable(directory == null ? null : supernodes), flags.options(), (source, options) -> {
-                    if (source.equals(ANY_SOURCE)
+                    if (source.equals(HostMounts.ANY_SOURCE)
                             && HostSettings.current().supernodes().isEmpty()) {
                         throw missingArguments();
                     }
-                    return plan(source, mountPoint, options);
+                    return HostMounts.plan(source, mountPoint, options);
                 });
     }
 
@@ -144,21 +142,8 @@ public final class MountCommand extends BaseCommand {
         }
         // One argument is the directory.
         return directory == null
-                ? plan(ANY_SOURCE, Path.of(supernodes), flags.options())
-                : plan(supernodes, directory, flags.options());
-    }
-
-    private static MountPlan plan(String source, Path mountPoint, List<String> given) {
-        HostSettings host = HostSettings.current();
-        // fstab(5) needs something in place of the supernodes.
-        boolean fromHost = source.equals(ANY_SOURCE) && !host.supernodes().isEmpty();
-        List<String> options = new ArrayList<>(given);
-        host.security().ifPresent(path -> options.add(0, SecurityDirectory.SETTING.key() + "=" + path));
-        return MountPlan.of(
-                Optional.empty(),
-                Optional.of(fromHost ? host.supernodes() : Addresses.parse("SUPERNODES", source)),
-                Optional.of(mountPoint),
-                options);
+                ? HostMounts.plan(HostMounts.ANY_SOURCE, Path.of(supernodes), flags.options())
+                : HostMounts.plan(supernodes, directory, flags.options());
     }
 
     private static CommandFailure missingArguments() {

@@ -215,6 +215,11 @@ public final class NodeSettings {
                 .withLockLease(settings.get(LOCK_LEASE));
     }
 
+    /** Returns the number of replicas that a file asks for. */
+    public static int replicas(Path file) {
+        return SCHEMA.read(file).get(REPLICAS);
+    }
+
     private static void requireConsistent(Settings settings) {
         if (settings.get(MIN_REPLICAS) > settings.get(REPLICAS)) {
             throw settings.refuse(MIN_REPLICAS, "at most replicas, " + settings.get(REPLICAS));

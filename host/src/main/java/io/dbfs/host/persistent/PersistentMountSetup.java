@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Implements {@code dbfs mount --persistent}: adds an entry to {@code /etc/fstab}, and mounts it as the next boot will. */
 public final class PersistentMountSetup {
@@ -31,13 +32,31 @@ public final class PersistentMountSetup {
 
     /** @throws CommandFailure if this user or this installation cannot set up a persistent mount */
     public PersistentMountSetup(Path directory, PrintWriter out) {
-        HostFstab.requireRoot();
-        if (!Files.isExecutable(HELPER)) {
-            throw CommandFailure.failed("--persistent requires the mount helper " + HELPER
-                    + "; install the dbfs package, or run scripts/install");
-        }
+        requireHelper();
         this.mountPoint = MountPoints.locate(directory);
         this.out = out;
+    }
+
+    private static void requireHelper() {
+        HostFstab.requireRoot();
+        if (!Files.isExecutable(HELPER)) {
+            throw CommandFailure.failed("a persistent mount requires the mount helper " + HELPER
+                    + "; install the dbfs package, or run scripts/install");
+        }
+    }
+
+    /** Fails early if a directory, which need not exist yet, cannot become the mount point of a persistent mount. */
+    public static void requirePossible(Path directory) throws IOException {
+        requireHelper();
+        if (MountPoints.typeAt(directory).equals(Optional.of(MountPoints.DBFS)) || Files.notExists(directory)) {
+            return;
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            if (entries.findAny().isPresent()) {
+                throw CommandFailure.usage(
+                        "mount point " + directory + " is not empty (expected: an empty or new directory)");
+            }
+        }
     }
 
     /**

@@ -99,7 +99,8 @@ public record ServerUnit(String name) {
         return "ReadWritePaths=" + quoted("-" + backups) + "\n";
     }
 
-    private static void requireVisible(String key, Path directory) {
+    /** Fails if the units cannot see a directory. */
+    public static void requireVisible(String key, Path directory) {
         if (HIDDEN.stream().anyMatch(directory::startsWith)) {
             throw CommandFailure.usage(key + ": " + directory
                     + ": not accessible to the systemd unit (expected: a directory outside "

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -44,6 +45,7 @@ public final class DataPreparation {
             throw CommandFailure.failed(
                     "only root can prepare a data directory; run: sudo dbfs config prepare " + file);
         }
+        HostFiles.directory(Objects.requireNonNullElse(data.getParent(), data));
         Files.createDirectories(data);
         requireUnusedByOthers(data);
         if (backups.isPresent()) {

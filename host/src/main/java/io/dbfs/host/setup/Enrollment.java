@@ -5,6 +5,7 @@ import io.dbfs.client.membership.CertificateRefusedException;
 import io.dbfs.client.membership.CertificateRenewal;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
+import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
@@ -17,7 +18,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,9 +54,11 @@ public final class Enrollment {
      * Gets and stores the certificates that a token is for, except those that the host has and the system accepts.
      *
      * @param name the host's
+     * @param acceptsSupernode whether this host takes the role supernode if the token offers it
      * @throws CommandFailure if the supernode refuses or cannot be reached
      */
-    static void enrollMissing(JoinToken token, SecurityDirectory directory, String name, PrintWriter out)
+    static void enrollMissing(
+            JoinToken token, SecurityDirectory directory, String name, boolean acceptsSupernode, PrintWriter out)
             throws IOException {
         List<Role> missing = new ArrayList<>();
         for (Role role : token.roles().stream().sorted().toList()) {
@@ -63,8 +68,19 @@ public final class Enrollment {
         }
         try (TokenExchange exchange = new TokenExchange(token, TIMEOUT)) {
             for (Role role : missing) {
-                enroll(exchange, role, name, directory);
-                out.println("joined   as " + role.text() + " " + name);
+                JoinSystemReply reply = exchange.join(role, name);
+                // The offer is made only during an enrollment, so it is accepted before the certificate of the node is
+                // stored.
+                Optional<JoinSystemReply> supernode = acceptsSupernode
+                                && role == Role.NODE
+                                && reply.getOffersSupernode()
+                                && !directory.has(Role.SUPERNODE)
+                        ? exchange.acceptSupernode(name)
+                        : Optional.empty();
+                if (supernode.isPresent()) {
+                    store(exchange, supernode.get(), directory, out);
+                }
+                store(exchange, reply, directory, out);
             }
         }
     }
@@ -83,18 +99,30 @@ public final class Enrollment {
         }
     }
 
-    /**
-     * Gets and stores the certificate of a role.
-     *
-     * @throws CommandFailure if the supernode refuses or cannot be reached
-     */
-    private static void enroll(TokenExchange exchange, Role role, String name, SecurityDirectory directory)
+    private static void store(
+            TokenExchange exchange, JoinSystemReply reply, SecurityDirectory directory, PrintWriter out)
             throws IOException {
-        JoinSystemReply reply = exchange.join(role, name);
-        exchange.credentials(reply).store(directory.of(role));
+        Credentials credentials = exchange.credentials(reply);
+        Role role = credentials.identity().role();
+        credentials.store(directory.of(role));
         if (role == Role.SUPERNODE) {
             new AuthorityFiles(directory.of(role))
                     .storeGroupKey(reply.getGroupKey().toByteArray());
+        }
+        out.println("joined   as " + role.text() + " " + credentials.identity().name());
+    }
+
+    /** Returns the current addresses of the supernode, or those in the token if the supernode does not respond. */
+    static List<String> currentSupernodes(JoinToken token, SecurityDirectory directory) throws IOException {
+        Role role = Collections.min(token.roles());
+        try {
+            List<String> current = new CertificateRenewal(
+                            directory, role, token::servers, new SystemIdentity(), CHECK_TIMEOUT)
+                    .updateTrust();
+            return current.isEmpty() ? token.servers() : current;
+        } catch (FsException unreachable) {
+            LOG.debug("using the addresses in the token", unreachable);
+            return token.servers();
         }
     }
 }

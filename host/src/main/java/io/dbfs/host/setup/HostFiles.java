@@ -15,9 +15,11 @@ final class HostFiles {
         this.out = out;
     }
 
-    /** Creates a directory that others can enter. */
-    void directory(Path path) throws IOException {
-        if (Files.notExists(path)) {
+    /** Creates a directory and its missing parents so that other users can enter them. */
+    static void directory(Path path) throws IOException {
+        Path parent = path.getParent();
+        if (parent != null && Files.notExists(path)) {
+            directory(parent);
             Files.createDirectories(path);
             // Not with the creation, where the umask would count.
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));

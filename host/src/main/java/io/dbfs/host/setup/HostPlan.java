@@ -1,5 +1,6 @@
 package io.dbfs.host.setup;
 
+import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.common.config.YamlAddresses;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.rpc.HostPort;
@@ -56,13 +57,17 @@ public record HostPlan(String name, String address, int port, Path config, Path 
                 """.formatted(
                                 YamlAddresses.value(supernode()),
                                 anyAddress(port),
-                                data.resolve("supernode"),
+                                NewDisk.yaml(data.resolve("supernode")),
                                 security().path())
                 + (joins ? "join: true\n" : "");
     }
 
-    /** @param founds whether this is the cluster's first node */
-    String nodeText(List<String> supernodes, boolean founds) {
+    /**
+     * @param founds whether this is the cluster's first node
+     * @param replicas the number of replicas in the cluster
+     */
+    String nodeText(List<String> supernodes, boolean founds, int replicas) {
+        int minReplicas = Math.min(replicas, LeaderSettings.DEFAULTS.minReplicas());
         return """
                 role: node
                 cluster: %s
@@ -78,8 +83,11 @@ public record HostPlan(String name, String address, int port, Path config, Path 
                                 YamlAddresses.value(node()),
                                 anyAddress(port + NODE_OFFSET),
                                 YamlAddresses.list(supernodes),
-                                data.resolve("disk1"),
+                                NewDisk.yaml(data.resolve("disk1")),
                                 security().path())
+                + (replicas == LeaderSettings.DEFAULTS.replicas()
+                        ? ""
+                        : "replicas: " + replicas + "\nmin_replicas: " + minReplicas + "\n")
                 + (founds ? "members: " + YamlAddresses.list(List.of(node())) + "\n" : "");
     }
 

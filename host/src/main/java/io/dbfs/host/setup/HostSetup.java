@@ -1,22 +1,32 @@
 package io.dbfs.host.setup;
 
 import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.status.Resilience;
+import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
-import io.dbfs.common.text.Quoting;
 import io.dbfs.host.access.HostCertificate;
+import io.dbfs.host.local.NodeSettings;
+import io.dbfs.host.local.SupernodeSettings;
+import io.dbfs.host.persistent.HostMounts;
+import io.dbfs.host.persistent.PersistentMountSetup;
 import io.dbfs.host.service.Launcher;
-import io.dbfs.proto.CreateTokenRequest;
+import io.dbfs.proto.ClusterStatus;
 import io.dbfs.supernode.authority.NewSystem;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates a system on this host, or adds this host to one. Existing files are kept, so both can be repeated. */
 public final class HostSetup {
@@ -24,29 +34,52 @@ public final class HostSetup {
     static final List<Role> FOUNDER_ROLES = List.of(Role.SUPERNODE, Role.NODE, Role.GATEWAY, Role.MOUNT, Role.ADMIN);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /** Hosts run {@code dbfs join} again at startup, when the supernode may be waiting for them. */
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostSetup.class);
 
     private final InstantSource clock = InstantSource.system();
     private final HostPlan plan;
     private final boolean starts;
+    private final @Nullable Path mountPoint;
     private final PrintWriter out;
     private final HostFiles files;
     private final HostServices services;
+    private final ServiceFile supernode;
+    private final ServiceFile node;
 
     /**
+     * Changes nothing yet.
+     *
      * @param starts whether the services are started after their files are written
+     * @param mountPoint where the filesystem is mounted now and at every boot, or null
      * @param out receives a line for each step
+     * @throws CommandFailure if this host cannot have a persistent mount
      */
-    public HostSetup(HostPlan plan, boolean starts, PrintWriter out) {
+    public HostSetup(HostPlan plan, boolean starts, @Nullable Path mountPoint, PrintWriter out) throws IOException {
         this.plan = plan;
         this.starts = starts;
+        this.mountPoint = mountPoint;
         this.out = out;
         files = new HostFiles(out);
-        services = new HostServices(plan, out);
+        services = new HostServices(plan.security(), plan.data().resolve("log"), out);
+        supernode = new ServiceFile(Role.SUPERNODE.text(), plan.supernodeFile());
+        node = new ServiceFile(Role.NODE.text(), plan.nodeFile());
+        if (mountPoint != null) {
+            PersistentMountSetup.requirePossible(mountPoint);
+        }
     }
 
-    /** Creates a certificate authority, a supernode and a storage node. */
-    public void init() throws IOException {
-        createDirectories();
+    /** Creates a certificate authority, a supernode and a cluster with this number of replicas, or the default if it is null. */
+    public void init(@Nullable Integer replicas) throws IOException {
+        if (replicas != null && Files.exists(plan.nodeFile()) && NodeSettings.replicas(plan.nodeFile()) != replicas) {
+            throw CommandFailure.usage(
+                    "--replicas: " + replicas + " (expected: " + NodeSettings.replicas(plan.nodeFile()) + ", as in "
+                            + plan.nodeFile() + "; the number is fixed when the system is created)");
+        }
+        requireUsableData();
+        HostFiles.directory(plan.security().path());
         if (plan.security().has(Role.ADMIN)) {
             out.println("kept     " + plan.security().path());
         } else if (Files.exists(plan.clientFile())) {
@@ -57,83 +90,136 @@ public final class HostSetup {
             out.println(
                     "written  " + plan.security().path() + ": a certificate authority, and this host's certificates");
         }
-        files.write(plan.supernodeFile(), plan.supernodeText(false));
-        files.write(plan.nodeFile(), plan.nodeText(List.of(plan.supernode()), true));
-        files.write(plan.clientFile(), plan.clientText(List.of(plan.supernode())));
-        if (starts) {
-            services.startSupernode();
-            services.startNode();
-            printJoinCommands();
+        List<String> supernodes = List.of(plan.supernode());
+        write(supernode, plan.supernodeText(false));
+        write(
+                node,
+                plan.nodeText(
+                        supernodes, true, Objects.requireNonNullElse(replicas, LeaderSettings.DEFAULTS.replicas())));
+        files.write(plan.clientFile(), plan.clientText(supernodes));
+        if (!starts) {
+            return;
         }
-    }
-
-    private void printJoinCommands() {
-        try (AdminClient admin = HostCertificate.select(plan.security(), List.of(plan.supernode()))
-                .connect(TIMEOUT, null)) {
-            admin.tokens().awaitAuthority();
-            out.println();
-            out.println("To add a host that stores and mounts files, run this on it within an hour:");
-            out.println(joinCommand(admin, List.of(Role.NODE, Role.GATEWAY, Role.MOUNT)));
-            out.println("To add a host that only mounts:");
-            out.println(joinCommand(admin, List.of(Role.MOUNT)));
-            out.println("To add more hosts: " + Launcher.command() + " token create --role node,mount");
-            out.println("Storing files requires two storage nodes. Then mount on each host: " + Launcher.command()
-                    + " mount /mnt/dbfs --daemon");
+        services.start(supernode);
+        services.start(node);
+        try (AdminClient admin =
+                HostCertificate.select(plan.security(), supernodes).connect(TIMEOUT, null)) {
+            mount();
+            SetupSummary summary = new SetupSummary(admin, out);
+            summary.printResilience(Optional.of(nodeAddress()));
+            summary.printJoinCommands(Objects.toString(mountPoint, ""));
         }
+        printMountHint();
     }
 
-    private static String joinCommand(AdminClient admin, List<Role> roles) {
-        CreateTokenRequest request = CreateTokenRequest.newBuilder()
-                .addAllRoles(roles.stream().map(Role::text).toList())
-                .build();
-        return "  " + Launcher.command() + " join "
-                + Quoting.name(String.valueOf(admin.tokens().create(request).token()));
-    }
-
-    /** Obtains the certificates and sets up the services for the roles in a token. */
+    /** Obtains the certificates and sets up the services for the roles that a token grants. */
     public void join(JoinToken token) throws IOException {
-        createDirectories();
-        Enrollment.enrollMissing(token, plan.security(), plan.name(), out);
-        files.write(plan.clientFile(), plan.clientText(supernodes(token)));
-        if (token.roles().contains(Role.SUPERNODE)) {
-            files.write(plan.supernodeFile(), plan.supernodeText(true));
+        boolean stores = token.roles().contains(Role.NODE);
+        if (mountPoint != null && !token.roles().contains(Role.MOUNT)) {
+            throw CommandFailure.usage(
+                    "--mount: the token does not grant the role mount (expected: a token from dbfs token create --role mount)");
+        }
+        if (stores || token.roles().contains(Role.SUPERNODE)) {
+            requireUsableData();
+        }
+        HostFiles.directory(plan.security().path());
+        Enrollment.enrollMissing(token, plan.security(), plan.name(), true, out);
+        boolean runsSupernode = token.roles().contains(Role.SUPERNODE)
+                || (stores && plan.security().has(Role.SUPERNODE));
+        List<String> supernodes = Enrollment.currentSupernodes(token, plan.security());
+        // A supernode host must be able to administer the system when the other hosts are gone.
+        List<String> known = Stream.concat(
+                        supernodes.stream(), Stream.of(plan.supernode()).filter(own -> runsSupernode))
+                .distinct()
+                .toList();
+        files.write(plan.clientFile(), plan.clientText(known));
+        if (runsSupernode) {
+            write(supernode, plan.supernodeText(true));
             if (starts) {
-                services.startSupernode();
-                addSupernode(token);
+                services.start(supernode);
+                addSupernode(supernodes);
             }
         }
-        if (token.roles().contains(Role.NODE)) {
-            files.write(plan.nodeFile(), plan.nodeText(token.servers(), false));
+        if (stores) {
+            write(node, Files.exists(plan.nodeFile()) ? "" : plan.nodeText(known, false, replicas(supernodes)));
             if (starts) {
-                services.startNode();
+                services.start(node);
+            }
+        }
+        mount();
+        if (starts && (stores || runsSupernode)) {
+            try (AdminClient admin =
+                    new AdminClient(known, TIMEOUT, plan.security().open(stores ? Role.NODE : Role.SUPERNODE))) {
+                Resilience resilience = new SetupSummary(admin, out)
+                        .printResilience(stores ? Optional.of(nodeAddress()) : Optional.empty());
+                out.println(
+                        resilience.toleratedHosts() == 0 && resilience.replicas() > 1
+                                ? "Next, join another host."
+                                : "To check the system, run: " + Launcher.command() + " status");
             }
         }
         if (token.roles().contains(Role.MOUNT)) {
-            out.println("Mount with: " + Launcher.command() + " mount /mnt/dbfs --daemon");
+            printMountHint();
         }
     }
 
-    private void createDirectories() throws IOException {
-        files.directory(plan.config());
-        files.directory(plan.security().path());
+    private void requireUsableData() throws IOException {
+        if (Files.notExists(plan.supernodeFile())) {
+            HostServices.requireUsable(supernode, plan.data().resolve("supernode"));
+        }
+        if (Files.notExists(plan.nodeFile())) {
+            HostServices.requireUsable(node, plan.data().resolve("disk1"));
+        }
     }
 
-    /** A supernode host must be able to administer the system when the hosts in the token are gone. */
-    private List<String> supernodes(JoinToken token) {
-        Set<String> addresses = new LinkedHashSet<>(token.servers());
-        if (token.roles().contains(Role.SUPERNODE)) {
-            addresses.add(plan.supernode());
+    private void write(ServiceFile service, String text) throws IOException {
+        files.write(service.path(), text);
+        services.prepare(service);
+    }
+
+    private String nodeAddress() {
+        return NodeSettings.read(plan.nodeFile()).self().address().api();
+    }
+
+    /** Returns the number of replicas of the cluster that this host's node joins. */
+    private int replicas(List<String> supernodes) throws IOException {
+        int usual = LeaderSettings.DEFAULTS.replicas();
+        try (AdminClient admin =
+                new AdminClient(supernodes, QUERY_TIMEOUT, plan.security().open(Role.NODE))) {
+            return admin.clusters().stream()
+                    .filter(cluster -> cluster.getName().equals(HostPlan.CLUSTER) && cluster.getReplicas() > 0)
+                    .map(ClusterStatus::getReplicas)
+                    .findFirst()
+                    .orElse(usual);
+        } catch (CommandFailure unreachable) {
+            LOG.warn("assuming {} replicas, because the status is not available: {}", usual, unreachable.getMessage());
+            return usual;
         }
-        return List.copyOf(addresses);
     }
 
     /** The new process asks for itself: its certificate allows that, and this host may have none of an administrator. */
-    private void addSupernode(JoinToken token) throws IOException {
+    private void addSupernode(List<String> supernodes) throws IOException {
+        String address = SupernodeSettings.read(plan.supernodeFile()).self().apiAddress();
         try (AdminClient admin =
-                new AdminClient(token.servers(), TIMEOUT, plan.security().open(Role.SUPERNODE))) {
-            admin.supernodes().add(plan.supernode());
+                new AdminClient(supernodes, TIMEOUT, plan.security().open(Role.SUPERNODE))) {
+            admin.supernodes().add(address);
         }
-        out.println(
-                "added    " + plan.supernode() + " to the supernode; see: " + Launcher.command() + " supernode list");
+        out.println("added    " + address + " to the supernode; see: " + Launcher.command() + " supernode list");
+    }
+
+    private void mount() throws IOException {
+        Path directory = mountPoint;
+        if (directory != null) {
+            HostFiles.directory(Objects.requireNonNullElse(directory.getParent(), directory));
+            new PersistentMountSetup(directory, out)
+                    .run(Optional.empty(), List.of(), (source, options) -> HostMounts.plan(source, directory, options));
+        }
+    }
+
+    private void printMountHint() {
+        if (mountPoint == null) {
+            out.println(
+                    "To mount the filesystem on this host: " + Launcher.command() + " mount /mnt/dbfs --persistent");
+        }
     }
 }

@@ -60,13 +60,13 @@ public final class SecurityMigration {
         Path directory = config.toAbsolutePath().normalize();
         SecurityDirectory certificates = new SecurityDirectory(directory.resolve("security"));
         HostFiles files = new HostFiles(out);
-        files.directory(directory);
-        files.directory(certificates.path());
+        HostFiles.directory(directory);
+        HostFiles.directory(certificates.path());
         List<ServiceFile> services = ServiceFile.find(directory);
         List<String> supernodes;
         if (token != null) {
             JoinToken joining = Enrollment.read(token);
-            Enrollment.enrollMissing(joining, certificates, host, out);
+            Enrollment.enrollMissing(joining, certificates, host, false, out);
             supernodes = joining.servers();
         } else {
             supernodes = begin(services, certificates);

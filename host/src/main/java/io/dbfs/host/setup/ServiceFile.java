@@ -86,7 +86,12 @@ public record ServiceFile(String role, Path path) {
         if (unit.isPresent()) {
             unit.get().disable();
         }
-        data().ifPresent(directory -> FileUsers.find(directory.resolve(DataDirectory.LOCK_FILE))
-                .forEach(process -> Stopper.end(process, "")));
+        processes().forEach(process -> Stopper.end(process, ""));
+    }
+
+    /** Returns the processes that use its data directory. */
+    List<ProcessHandle> processes() {
+        return data().map(directory -> FileUsers.find(directory.resolve(DataDirectory.LOCK_FILE)))
+                .orElse(List.of());
     }
 }

@@ -23,7 +23,7 @@ final class Ipv6HostTest {
     void theGeneratedFilesCanBeRead() throws IOException {
         HostPlan plan = new HostPlan("a", "fd77::1", 7400, directory, directory);
         Files.writeString(plan.supernodeFile(), plan.supernodeText(false));
-        Files.writeString(plan.nodeFile(), plan.nodeText(List.of(plan.supernode(), "b:7400"), true));
+        Files.writeString(plan.nodeFile(), plan.nodeText(List.of(plan.supernode(), "b:7400"), true, 2));
 
         assertEquals(
                 "[fd77::1]:7400",

@@ -32,8 +32,11 @@ public final class CertificateRequests {
         this.authority = authority;
     }
 
+    /** A certificate, and whether its token still offers the role supernode. */
+    public record Joined(Issued issued, boolean offersSupernode) {}
+
     /** Certifies the holder of a token. */
-    public CompletableFuture<Issued> join(JoinSystemRequest request) {
+    public CompletableFuture<Joined> join(JoinSystemRequest request) {
         String role = RequestChecks.role(request.getRole()).text();
         if (!request.getName().isEmpty()) {
             RequestChecks.requireName(request.getName());
@@ -51,7 +54,9 @@ public final class CertificateRequests {
         // Raft log.
         return authority
                 .read(security -> security.requireToken(secretHash))
-                .thenCompose(known -> authority.certify(key, command));
+                .thenCompose(token -> authority
+                        .certify(key, command)
+                        .thenApply(issued -> new Joined(issued, token.getSupernodesUsed() < token.getSupernodeUses())));
     }
 
     /** Certifies somebody again. */

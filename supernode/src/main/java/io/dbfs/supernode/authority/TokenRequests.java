@@ -1,10 +1,13 @@
 package io.dbfs.supernode.authority;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.Sha256;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.state.SecurityTables;
 import io.dbfs.proto.AddTokenCommand;
 import io.dbfs.proto.CreateTokenReply;
@@ -26,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /** Makes and describes tokens. Thread-safe. */
 public final class TokenRequests {
     private static final int USES_MAX = 1_000_000;
+    /** A supernode has at most five voters, one of which created the system. */
+    private static final int SUPERNODE_USES_MAX = 4;
+
     private static final long DEFAULT_LIFETIME_SECONDS = 3600;
 
     private final SystemAuthority authority;
@@ -58,6 +64,7 @@ public final class TokenRequests {
                 request.getExport().isEmpty() || roles.equals(EnumSet.of(Role.MOUNT)),
                 "roles: " + String.join(", ", request.getRolesList()),
                 "only mount, because the token is for an export");
+        requireSupernodeUses(request, roles);
         String secret = HexFormat.of().formatHex(GroupKey.random(JoinToken.SECRET_BYTES));
         TokenRecord record = record(request, creator)
                 .setSecretHash(secretHash(secret))
@@ -77,6 +84,24 @@ public final class TokenRequests {
         });
     }
 
+    private void requireSupernodeUses(CreateTokenRequest request, Set<Role> roles) {
+        int uses = request.getSupernodeUses();
+        if (uses == 0) {
+            return;
+        }
+        String given = "supernode_uses: " + Integer.toUnsignedString(uses);
+        RequestChecks.require(uses > 0 && uses <= SUPERNODE_USES_MAX, given, "at most " + SUPERNODE_USES_MAX);
+        RequestChecks.require(
+                roles.contains(Role.NODE) && !roles.contains(Role.SUPERNODE),
+                given,
+                "0, unless the roles contain node and do not contain supernode");
+        if (authority.featureLevel() < FeatureLevel.RELEASE_0_3) {
+            throw new FsException(
+                    Errno.EOPNOTSUPP,
+                    "a token with supernode uses requires a finalized upgrade (expected: dbfs upgrade finalize first)");
+        }
+    }
+
     private TokenRecord.Builder record(CreateTokenRequest request, @Nullable PeerIdentity creator) {
         int uses = request.getUses() == 0 ? 1 : request.getUses();
         long lifetime = RequestChecks.lifetime(request.getLifetimeSeconds(), DEFAULT_LIFETIME_SECONDS);
@@ -92,6 +117,7 @@ public final class TokenRequests {
                 .setName(name)
                 .setExport(request.getExport())
                 .setUses(uses)
+                .setSupernodeUses(request.getSupernodeUses())
                 .setCreated(authority.now())
                 .setExpires(authority.now() + lifetime)
                 .setCreator(creator == null ? "" : creator.role().text() + "/" + creator.name());
@@ -112,6 +138,7 @@ public final class TokenRequests {
                 .setName(token.getName())
                 .setUses(token.getUses())
                 .setUsed(token.getUsed())
+                .setSupernodeUsesLeft(token.getSupernodeUses() - token.getSupernodesUsed())
                 .setCreated(token.getCreated())
                 .setExpires(token.getExpires())
                 .setCreator(token.getCreator())

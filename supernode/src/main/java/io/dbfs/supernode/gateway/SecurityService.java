@@ -84,9 +84,12 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                 caller -> certificates.join(request).thenApply(this::joined));
     }
 
-    private JoinSystemReply joined(Issued issued) {
-        JoinSystemReply.Builder reply =
-                JoinSystemReply.newBuilder().addAllChain(issued.chain()).setTrust(issued.trust());
+    private JoinSystemReply joined(CertificateRequests.Joined joined) {
+        Issued issued = joined.issued();
+        JoinSystemReply.Builder reply = JoinSystemReply.newBuilder()
+                .setOffersSupernode(joined.offersSupernode())
+                .addAllChain(issued.chain())
+                .setTrust(issued.trust());
         if (issued.identity().role() == Role.SUPERNODE) {
             reply.setGroupKey(ByteString.copyFrom(keys.groupKey()));
         }

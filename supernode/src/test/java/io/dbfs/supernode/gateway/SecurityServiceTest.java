@@ -46,6 +46,7 @@ import java.security.KeyPair;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,6 +113,40 @@ class SecurityServiceTest {
         CreateTokenReply token = createToken("node", "supernode");
         assertTrue(join(token, "node", "a", keys).getGroupKey().isEmpty());
         assertEquals(32, join(token, "supernode", "a", keys).getGroupKey().size());
+    }
+
+    @Test
+    void aTokenForManyHostsGrantsTheSupernodeRoleToTwoKeys() {
+        CreateTokenRequest request = CreateTokenRequest.newBuilder()
+                .addRoles("node")
+                .setUses(10)
+                .setSupernodeUses(2)
+                .build();
+        CreateTokenReply token = system.call(ADMIN, request, system.service::createToken);
+        assertEquals(Set.of(Role.NODE), JoinToken.parse(token.getToken()).roles());
+        KeyPair second = Certificates.newKeys();
+        KeyPair third = Certificates.newKeys();
+
+        assertTrue(join(token, "node", "a", keys).getOffersSupernode());
+        assertEquals(32, join(token, "supernode", "a", keys).getGroupKey().size());
+        assertEquals(32, join(token, "supernode", "a", keys).getGroupKey().size(), "a retry takes no further use");
+        assertEquals(32, join(token, "supernode", "b", second).getGroupKey().size());
+
+        JoinSystemReply node = join(token, "node", "c", third);
+        assertEquals(0, node.getRefusal().getErrno());
+        assertFalse(node.getOffersSupernode());
+        JoinSystemReply refused = join(token, "supernode", "c", third);
+        assertEquals(Errno.EUSERS.code(), refused.getRefusal().getErrno());
+        assertTrue(refused.getGroupKey().isEmpty());
+    }
+
+    @Test
+    void anOrdinaryTokenOffersNoSupernodeRole() {
+        CreateTokenReply token = createToken("node");
+        assertFalse(join(token, "node", "a", keys).getOffersSupernode());
+        assertEquals(
+                Errno.EACCES.code(),
+                join(token, "supernode", "a", keys).getRefusal().getErrno());
     }
 
     @Test

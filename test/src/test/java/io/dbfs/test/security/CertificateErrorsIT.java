@@ -43,7 +43,8 @@ final class CertificateErrorsIT {
         revoked = hosts.get(2);
         stranger = hosts.get(3);
         skewed = hosts.get(4);
-        worker.dbfs("join", HostNetwork.token(first.dbfs("init")));
+        first.dbfs("init");
+        worker.dbfs("join", token("node,mount"));
         HostNetwork.awaitNodes(first, 2);
         worker.dbfs("mount", worker.mount().toString(), "--daemon");
         worker.run("cd " + worker.mount() + "; mkdir d; head -c 300000 /dev/urandom >d/file; sync d/file");

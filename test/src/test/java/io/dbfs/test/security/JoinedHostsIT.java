@@ -1,6 +1,7 @@
 package io.dbfs.test.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.HostNetwork;
@@ -25,18 +26,20 @@ final class JoinedHostsIT {
     private final HostNetwork network = new HostNetwork();
     private List<NetworkHost> members;
     private NetworkHost guest;
+    /** The output of each {@code dbfs join}. */
+    private List<String> joined;
 
     @BeforeAll
     void join(@TempDir Path directory) throws IOException {
-        List<NetworkHost> hosts = network.start(directory, "first", "second", "third", "guest");
-        members = hosts.subList(0, 3);
-        guest = hosts.get(3);
+        List<NetworkHost> hosts = network.start(directory, "first", "second", "third", "fourth", "guest");
+        members = hosts.subList(0, 4);
+        guest = hosts.get(4);
         NetworkHost first = hosts.get(0);
-        String second = HostNetwork.token(first.dbfs("init"));
-        hosts.get(1).dbfs("join", second);
-        String third = HostNetwork.token(first.dbfs("token", "create", "--role", "node,mount", "--name", "third"));
-        hosts.get(2).dbfs("join", third);
-        HostNetwork.awaitNodes(first, 3);
+        String token = HostNetwork.token(first.dbfs("init"));
+        joined = hosts.subList(1, hosts.size() - 1).stream()
+                .map(host -> host.dbfs("join", token))
+                .toList();
+        HostNetwork.awaitNodes(first, 4);
         for (NetworkHost host : members) {
             host.dbfs("mount", host.mount().toString(), "--daemon");
         }
@@ -45,6 +48,19 @@ final class JoinedHostsIT {
     @AfterAll
     void removeHosts() {
         network.close();
+    }
+
+    @Test
+    void theFirstThreeHostsRunTheSupernode() {
+        assertTrue(joined.get(0).contains("does not survive the loss of a host yet"), joined.get(0));
+        assertTrue(joined.get(1).contains("survives the loss of any one host"), joined.get(1));
+        assertEquals(
+                3, members.get(0).dbfs("supernode", "list", "--json").lines().count());
+        NetworkHost fourth = members.get(3);
+        assertEquals("client.yaml\ndisk1.yaml\nsecurity\n", fourth.run("ls /etc/dbfs"));
+        assertEquals("", fourth.run("find /etc/dbfs -name group.key"));
+        assertEquals(
+                3, fourth.run("grep -o ':7400' /etc/dbfs/disk1.yaml").lines().count());
     }
 
     @Test
@@ -68,7 +84,7 @@ final class JoinedHostsIT {
         owner.run("cd " + owner.mount()
                 + "; echo secret >secret; mkdir -m 1777 work; mkdir work/sub; echo hello >work/sub/file;"
                 + " echo private >work/private; chmod 600 work/private; ln secret work/linked");
-        owner.dbfs("export", "create", "work", "--path", "/work", "--root-squash", "--from", "10.77.0.4");
+        owner.dbfs("export", "create", "work", "--path", "/work", "--root-squash", "--from", "10.77.0.5");
         guest.dbfs("join", HostNetwork.token(owner.dbfs("token", "create", "--role", "mount", "--export", "work")));
         guest.dbfs("mount", guest.mount().toString(), "--daemon");
 

@@ -24,7 +24,8 @@ final class LeavingHostIT {
             List<NetworkHost> hosts = network.start(directory, "first", "second", "third");
             NetworkHost first = hosts.get(0);
             NetworkHost third = hosts.get(2);
-            String second = HostNetwork.token(first.dbfs("init"));
+            first.dbfs("init");
+            String second = HostNetwork.token(first.dbfs("token", "create", "--role", "node,mount"));
             hosts.get(1).dbfs("join", second);
             third.dbfs("join", token(first, "supernode,node,mount"));
             HostNetwork.awaitNodes(first, 3);

@@ -17,6 +17,7 @@ public final class HostViews {
      * A token.
      *
      * @param token the text to join with; null where it is not known any more
+     * @param supernodeUsesLeft how many more hosts may take the role supernode in addition to the roles
      */
     // Not grouped: one component per JSON field.
     public record Token(
@@ -29,8 +30,8 @@ public final class HostViews {
             String created,
             String expires,
             @Nullable String creator,
-            @Nullable String export) {
-
+            @Nullable String export,
+            int supernodeUsesLeft) {
         /** With its text, if that is known. */
         public static Token of(@Nullable String text, TokenInfo info) {
             return new Token(
@@ -43,7 +44,8 @@ public final class HostViews {
                     time(info.getCreated()),
                     time(info.getExpires()),
                     known(info.getCreator()),
-                    known(info.getExport()));
+                    known(info.getExport()),
+                    info.getSupernodeUsesLeft());
         }
     }
 

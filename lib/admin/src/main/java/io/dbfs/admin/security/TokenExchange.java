@@ -18,6 +18,7 @@ import io.dbfs.rpc.leader.SystemGroups;
 import java.io.IOException;
 import java.security.KeyPair;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Exchanges a join token for certificates. The private key never leaves this process. */
 public final class TokenExchange implements AutoCloseable {
@@ -35,22 +36,42 @@ public final class TokenExchange implements AutoCloseable {
 
     /** Requests the certificate of a role, and throws {@link CommandFailure} if the supernode refuses or is unreachable. */
     public JoinSystemReply join(Role role, String name) {
+        try {
+            return call(role, name);
+        } catch (FsException e) {
+            throw failure(e);
+        }
+    }
+
+    private JoinSystemReply call(Role role, String name) {
         JoinSystemRequest request = JoinSystemRequest.newBuilder()
                 .setSecret(token.secret())
                 .setPublicKey(ByteString.copyFrom(keys.getPublic().getEncoded()))
                 .setRole(role.text())
                 .setName(name)
                 .build();
+        return new SystemGroups(token::servers, channels::control, RetryPolicy.of(timeout))
+                .supernode()
+                .call(SecurityGrpc.getJoinMethod(), request);
+    }
+
+    /** Requests the role supernode that a reply has offered. Returns nothing if other hosts have taken it in the meantime. */
+    public Optional<JoinSystemReply> acceptSupernode(String name) {
         try {
-            return new SystemGroups(token::servers, channels::control, RetryPolicy.of(timeout))
-                    .supernode()
-                    .call(SecurityGrpc.getJoinMethod(), request);
+            return Optional.of(call(Role.SUPERNODE, name));
         } catch (FsException e) {
-            throw e.errno() == Errno.ETIMEDOUT
-                    ? CommandFailure.unavailable("no supernode of the token's system is responding at "
-                            + String.join(", ", token.servers()) + ": " + e.getMessage())
-                    : CommandFailure.failed(String.valueOf(e.getMessage()));
+            if (e.errno() == Errno.EUSERS) {
+                return Optional.empty();
+            }
+            throw failure(e);
         }
+    }
+
+    private CommandFailure failure(FsException e) {
+        return e.errno() == Errno.ETIMEDOUT
+                ? CommandFailure.unavailable("no supernode of the token's system is responding at "
+                        + String.join(", ", token.servers()) + ": " + e.getMessage())
+                : CommandFailure.failed(String.valueOf(e.getMessage()));
     }
 
     /** Combines a reply with the private key. */

@@ -16,6 +16,7 @@ import java.util.Optional;
 /** Who may join with which token. */
 final class Tokens {
     private static final int TOKENS_MAX = 1000;
+    private static final String SUPERNODE = "supernode";
 
     private Tokens() {}
 
@@ -94,7 +95,7 @@ final class Tokens {
         if (isExpired(state, token)) {
             throw refused("has expired");
         }
-        if (!token.getRolesList().contains(role)) {
+        if (!token.getRolesList().contains(role) && !isLimitedRole(token, role)) {
             throw refused("is for " + String.join(", ", token.getRolesList()) + " (asked for: " + role + ")");
         }
         if (name.isEmpty()) {
@@ -111,14 +112,12 @@ final class Tokens {
      */
     private static boolean use(Transaction state, TokenUse use, TokenRecord token, String role, String name) {
         Optional<TokenUseRecord> before = SecurityTables.TOKEN_USES.get(state, use);
+        TokenRecord.Builder used = token.toBuilder();
         if (before.isEmpty()) {
             if (token.getUsed() >= token.getUses()) {
                 throw refused("is used up: its limit of uses was " + token.getUses());
             }
-            SecurityTables.TOKENS.put(
-                    state,
-                    use.token(),
-                    token.toBuilder().setUsed(token.getUsed() + 1).build());
+            used.setUsed(token.getUsed() + 1);
         }
         List<String> identities =
                 before.orElse(TokenUseRecord.getDefaultInstance()).getIdentitiesList();
@@ -129,6 +128,15 @@ final class Tokens {
         if (identities.stream().anyMatch(other -> other.startsWith(role + "/"))) {
             throw refused("was already used with this key for another " + role + " (asked for: " + name + ")");
         }
+        if (isLimitedRole(token, role)) {
+            if (token.getSupernodesUsed() >= token.getSupernodeUses()) {
+                throw new FsException(
+                        Errno.EUSERS,
+                        "the token has already granted the role supernode to " + token.getSupernodeUses() + " hosts");
+            }
+            used.setSupernodesUsed(token.getSupernodesUsed() + 1);
+        }
+        SecurityTables.TOKENS.put(state, use.token(), used.build());
         SecurityTables.TOKEN_USES.put(
                 state,
                 use,
@@ -137,6 +145,11 @@ final class Tokens {
                         .addIdentities(identity)
                         .build());
         return false;
+    }
+
+    /** The role supernode reveals the group key, so a token for many hosts grants it only to the first few keys. */
+    private static boolean isLimitedRole(TokenRecord token, String role) {
+        return role.equals(SUPERNODE) && token.getSupernodeUses() > 0;
     }
 
     private static FsException refused(String reason) {

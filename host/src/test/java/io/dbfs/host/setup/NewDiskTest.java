@@ -1,0 +1,79 @@
+package io.dbfs.host.setup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.dbfs.cluster.node.NodeDescription;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.daemon.process.User;
+import io.dbfs.host.local.NodeSettings;
+import io.dbfs.host.local.Servers;
+import io.dbfs.testing.TestPorts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class NewDiskTest {
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void configureTheFirstNode() throws IOException {
+        assumeTrue(User.isRoot(), "not root");
+        Files.writeString(directory.resolve("disk1.yaml"), """
+                role: node
+                cluster: main
+                name: b
+                address: 127.0.0.1:%1$d
+                supernodes: [127.0.0.1:1]
+                members:
+                  - 127.0.0.1:%1$d
+                metrics: 127.0.0.1:9501
+                replicas: 3
+                data: %2$s/first
+                """.formatted(TestPorts.next(), directory));
+    }
+
+    private void add(Path data) throws IOException {
+        new NewDisk(directory, new PrintWriter(Writer.nullWriter())).add(data, null, null, false);
+    }
+
+    @Test
+    void eachDiskGetsItsOwnNamePortsAndDirectory() throws IOException {
+        Path odd = directory.resolve("it's: #2");
+        add(odd);
+        add(odd);
+        add(directory.resolve("third"));
+
+        Path file = directory.resolve("disk2.yaml");
+        NodeDescription second = NodeSettings.read(file).self();
+        NodeDescription third =
+                NodeSettings.read(directory.resolve("disk3.yaml")).self();
+        assertEquals(List.of("b-disk2", "b-disk3"), List.of(second.name(), third.name()));
+        assertNotEquals(second.address(), third.address());
+        assertEquals(List.of(), second.founders());
+        assertEquals(3, NodeSettings.replicas(file));
+        assertEquals(odd, Servers.data("node", file));
+        assertFalse(Files.readString(file).contains("metrics"));
+        assertFalse(Files.exists(directory.resolve("disk4.yaml")));
+    }
+
+    @Test
+    void aDirectoryThatIsInUseIsRefusedAndNothingIsWritten() throws IOException {
+        Path used = Files.createDirectory(directory.resolve("used"));
+        Files.createFile(used.resolve("file"));
+
+        assertThrows(CommandFailure.class, () -> add(used));
+        assertThrows(CommandFailure.class, () -> add(directory.resolve("first/below")));
+        assertFalse(Files.exists(directory.resolve("disk2.yaml")));
+    }
+}

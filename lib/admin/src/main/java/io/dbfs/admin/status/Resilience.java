@@ -1,0 +1,64 @@
+package io.dbfs.admin.status;
+
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.GetStatusReply;
+import io.dbfs.proto.Health;
+import io.dbfs.proto.ReplicaState;
+import io.dbfs.rpc.HostPort;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The failures that a system survives at the moment.
+ *
+ * @param supernodeVoters the supernode processes that vote and are running
+ * @param nodes the healthy nodes of the weakest cluster
+ * @param nodeHosts the hosts of these nodes
+ * @param replicas the number of replicas in that cluster
+ */
+public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int replicas) {
+    private static final int VOTERS_MAX = 5;
+
+    public static Resilience of(GetStatusReply status) {
+        int voters = (int) status.getSupernodesList().stream()
+                .filter(one -> one.getVotes() && one.getReplica().getState() == ReplicaState.REPLICA_RUNNING)
+                .count();
+        return status.getClustersList().stream()
+                .filter(cluster -> !cluster.getPair().getMirror())
+                .map(cluster -> of(voters, cluster))
+                .min(Comparator.comparingInt(Resilience::toleratedHosts))
+                .orElse(new Resilience(voters, 0, 0, 0));
+    }
+
+    private static Resilience of(int voters, ClusterStatus cluster) {
+        List<String> hosts = cluster.getNodesList().stream()
+                .filter(node -> node.getHealth() == Health.HEALTHY)
+                .map(node -> HostPort.parse(node.getAddress()).host())
+                .toList();
+        return new Resilience(voters, hosts.size(), Set.copyOf(hosts).size(), cluster.getReplicas());
+    }
+
+    /** Returns how many hosts can fail at once, whichever they are, without an outage or a loss of data. */
+    public int toleratedHosts() {
+        int quorum = (Math.min(supernodeVoters, Math.min(nodeHosts, VOTERS_MAX)) - 1) / 2;
+        return Math.max(0, Math.min(quorum, Math.min(replicas, nodeHosts) - 1));
+    }
+
+    /** Returns one sentence for the administrator. */
+    public String text() {
+        if (nodes < Math.max(1, Math.min(replicas, 2))) {
+            return "The system cannot store files until a " + (nodes == 0 ? "" : "second ")
+                    + "storage node has joined.";
+        }
+        int tolerated = toleratedHosts();
+        if (tolerated > 0) {
+            return "The system survives the loss of any " + (tolerated == 1 ? "one host." : tolerated + " hosts.");
+        }
+        if (replicas == 1) {
+            return "The system keeps one replica of all data, so files are lost with their disk.";
+        }
+        return "The system does not survive the loss of a host yet: that takes three hosts with a supernode process and a storage node (now voting: "
+                + supernodeVoters + ", storing: " + nodeHosts + ").";
+    }
+}
