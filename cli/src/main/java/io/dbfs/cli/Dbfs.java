@@ -13,6 +13,7 @@ import io.dbfs.cli.manual.Suggestions;
 import io.dbfs.cli.output.ByteTextWriter;
 import io.dbfs.cli.start.VersionCommand;
 import io.dbfs.common.ExitCode;
+import io.dbfs.common.config.SettingType;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.host.error.CommandError;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The command {@code dbfs}. */
@@ -80,10 +82,17 @@ public final class Dbfs extends BaseCommand implements CommandFactory, CommandGr
         line.setOut(new PrintWriter(new ByteTextWriter(System.out), true));
         line.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
         line.setCaseInsensitiveEnumValuesAllowed(true);
+        line.registerConverter(boolean.class, Dbfs::flag);
         line.setExecutionStrategy(Dbfs::execute);
         line.setParameterExceptionHandler(Dbfs::wrongArguments);
         line.setExecutionExceptionHandler((failure, failed, parsed) -> complain(failed, failure));
         return line;
+    }
+
+    private static boolean flag(String text) {
+        SettingType<Boolean> type = SettingType.flag();
+        return type.parse(text)
+                .orElseThrow(() -> new TypeConversionException(text + " (expected: " + type.expected() + ")"));
     }
 
     private static void addCommonOptions(CommandLine line) {

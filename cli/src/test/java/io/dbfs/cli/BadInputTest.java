@@ -63,8 +63,8 @@ class BadInputTest {
     void anOptionOrAnAddressIsWrong() {
         refused(ExitCode.USAGE, "nonsense=3", "mount", "127.0.0.1:1", mountPoint.toString(), "-o", "nonsense=3");
         refused(ExitCode.USAGE, "write_buffer=", "mount", "127.0.0.1:1", mountPoint.toString(), "-o", "nonsense");
-        refused(ExitCode.USAGE, "HOST:PORT", "mount", "127.0.0.1", mountPoint.toString());
-        refused(ExitCode.USAGE, "HOST:PORT", "status", "--supernodes", "nonsense");
+        refused(ExitCode.USAGE, "HOST:PORT", "mount", "127.0.0.1:", mountPoint.toString());
+        refused(ExitCode.USAGE, "HOST:PORT", "status", "--supernodes", "non/sense");
         refused(ExitCode.USAGE, "--supernodes: 12700.0.1:1", "status", "--supernodes", "12700.0.1:1");
     }
 

@@ -1,5 +1,7 @@
 package io.dbfs.console;
 
+import io.dbfs.common.config.SettingType;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,7 +29,7 @@ public record PageArguments(Map<String, String> values) {
 
     /** Whether it was given as true. */
     public boolean isTrue(String name) {
-        return find(name).filter("true"::equals).isPresent();
+        return find(name).flatMap(SettingType.flag()::parse).orElse(false);
     }
 
     /**
@@ -46,6 +48,19 @@ public record PageArguments(Map<String, String> values) {
             throw outside(name, text, min, max);
         }
         throw outside(name, text, min, max);
+    }
+
+    /**
+     * A duration such as {@code 12h}.
+     *
+     * @throws ConsoleRefusal if it is missing, or not within these bounds
+     */
+    public Duration duration(String name, String min, String max) {
+        SettingType<Duration> type = SettingType.duration(min, max);
+        String text = text(name);
+        return type.parse(text)
+                .orElseThrow(() ->
+                        new ConsoleRefusal(BAD_REQUEST, name + ": " + text + " (expected: " + type.expected() + ")"));
     }
 
     private static ConsoleRefusal outside(String name, String text, long min, long max) {

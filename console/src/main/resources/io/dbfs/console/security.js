@@ -36,7 +36,7 @@ function tokens(page, tools) {
   page.append(element("p", { className: "quiet" }, "Hosts use a token to join the system, and administrators use one to log in to the console."), form("New token", [
     { name: "roles", text: "Roles", options: ROLES },
     { name: "uses", text: "Uses", type: "number", value: 1, min: 1, max: 1000000 },
-    { name: "hours", text: "Lifetime in hours", type: "number", value: 1, min: 1, max: 8760 },
+    { name: "lifetime", text: "Lifetime, such as 12h", value: "1h" },
   ], "Create token", made(tools, "tokens", "create")), rows.box);
   tools.follow("tokens", {}, (data) => rows.show(data, (token) => token.id, (token) => [
     token.id, token.roles.join(", "), `${token.used} of ${token.uses}`, time(token.expires), token.creator,
@@ -67,7 +67,7 @@ function users(page, tools) {
     user.name, String(user.uid), String(user.gid),
     user.tokens.map((one) => `${one.id} until ${time(one.expires)}`).join(", "),
     once(() => [
-      button("New token", `New token for ${user.name}`, () => token({ name: user.name, hours: 90 * 24 })),
+      button("New token", `New token for ${user.name}`, () => token({ name: user.name, lifetime: "90d" })),
       button("Remove", `Remove ${user.name}`, async () => {
         if (await tools.ask(`Remove user ${user.name} and all of the user's tokens? The files are kept.`, "Remove")) {
           tools.act(order("users", "remove", { name: user.name }));

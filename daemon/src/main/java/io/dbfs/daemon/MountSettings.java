@@ -3,6 +3,7 @@ package io.dbfs.daemon;
 import io.dbfs.client.MountConfig;
 import io.dbfs.common.Version;
 import io.dbfs.common.config.MemorySetting;
+import io.dbfs.common.config.Ports;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.Setting;
@@ -24,7 +25,9 @@ public final class MountSettings {
     private static final MountConfig DEFAULTS = MountConfig.of(List.of("host:1"), "/", "host", "version");
 
     static final Setting<List<String>> SUPERNODES = Setting.required(
-            "supernodes", SettingType.listOf(SettingType.hostPort()), "The API addresses of the supernode processes.");
+            "supernodes",
+            SettingType.listOf(SettingType.hostPort(Ports.SUPERNODE)),
+            "The API addresses of the supernode processes.");
     static final Setting<Path> MOUNT_POINT = Setting.required(
             "mount_point", SettingType.absolutePath(), "The mount point, which must be an empty directory.");
     static final Setting<String> OPTIONS = Setting.of(

@@ -3,6 +3,7 @@ package io.dbfs.cli.files;
 import io.dbfs.admin.connection.Addresses;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.config.Ports;
 import io.dbfs.host.access.CallerIds;
 import io.dbfs.host.access.HostCertificate;
 import io.dbfs.host.access.HostSettings;
@@ -56,7 +57,7 @@ final class FilesOptions {
     /** Addresses of gateways, in order of preference. */
     List<String> gateways() {
         if (gateways != null) {
-            return Addresses.parse("--at", gateways);
+            return Addresses.parse("--at", gateways, Ports.NODE);
         }
         List<String> own = HostSettings.current().gateways();
         List<String> found = own.isEmpty() ? LocalGateways.find(timeout()) : own;

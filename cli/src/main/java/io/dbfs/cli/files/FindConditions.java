@@ -1,9 +1,11 @@
 package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.PathArgument;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.common.config.Timestamps;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.files.FileType;
 import io.dbfs.files.SearchOrder;
@@ -66,10 +68,17 @@ final class FindConditions {
     private @Nullable String smaller;
 
     @Option(
+            names = "--size",
+            paramLabel = "[+|-]SIZE",
+            description =
+                    "Match regular files that are larger than (+5M), smaller than (-5M) or exactly this size. Repeat the option for a range.")
+    private List<String> sizes = List.of();
+
+    @Option(
             names = "--newer",
             paramLabel = "TIME",
             description = "Match files modified since this time: an age (30s, 5m, 2h, 1d, 3w), a date (2026-01-31) or"
-                    + " a timestamp (2026-01-31T12:00:00Z).")
+                    + " a time (`2026-01-31 12:00`, local unless it has an offset).")
     private @Nullable String newer;
 
     @Option(names = "--older", paramLabel = "TIME", description = "Match files not modified since this time.")
@@ -118,6 +127,7 @@ final class FindConditions {
         if (smaller != null) {
             request.setMaxSize(size("--smaller", smaller));
         }
+        sizes.forEach(size -> limitSize(request, size));
         if (newer != null) {
             request.setModifiedFromNanos(time("--newer", newer, now));
         }
@@ -162,6 +172,22 @@ final class FindConditions {
                         .build();
     }
 
+    /** As in find(1), the suffix c means bytes. Unlike there, sizes are not rounded to the unit. */
+    private static void limitSize(SearchRequest.Builder request, String text) {
+        int sign = text.startsWith("+") ? 1 : text.startsWith("-") ? -1 : 0;
+        long limit = Quantities.bytes(text.substring(Math.abs(sign)).replaceFirst("c$", ""))
+                .map(bytes -> bytes + sign)
+                .filter(bytes -> bytes >= 0)
+                .orElseThrow(() ->
+                        ArgumentChecks.invalid("--size", text, "a size with an optional sign, such as +5M or -100K"));
+        if (sign >= 0) {
+            request.setMinSize(Math.max(request.getMinSize(), limit));
+        }
+        if (sign <= 0) {
+            request.setMaxSize(request.hasMaxSize() ? Math.min(request.getMaxSize(), limit) : limit);
+        }
+    }
+
     private static long size(String option, String text) {
         return Quantities.bytes(text)
                 .orElseThrow(() -> CommandFailure.usage(option + ": " + text + " (expected: a size, such as 10MiB)"));
@@ -169,8 +195,7 @@ final class FindConditions {
 
     private static long time(String option, String text, Instant now) {
         return PastTime.nanos(text, now)
-                .orElseThrow(() -> CommandFailure.usage(option + ": '" + text
-                        + "' (expected: an age such as 90m, a date such as 2026-01-31, or a timestamp such as"
-                        + " 2026-01-31T12:00:00Z)"));
+                .orElseThrow(() ->
+                        CommandFailure.usage(option + ": '" + text + "' (expected: " + Timestamps.EXPECTED + ")"));
     }
 }

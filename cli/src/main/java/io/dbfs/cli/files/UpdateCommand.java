@@ -128,7 +128,7 @@ public final class UpdateCommand extends FilesCommand {
     }
 
     private static long size(String option, String text) {
-        return Quantities.bytes(text.matches("[0-9]+") ? text + "B" : text)
+        return Quantities.bytes(text)
                 .orElseThrow(
                         () -> CommandFailure.usage(option + ": " + text + " (expected: a size, such as 4096 or 8MiB)"));
     }

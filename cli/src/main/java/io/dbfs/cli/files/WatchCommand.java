@@ -45,7 +45,7 @@ public final class WatchCommand extends FilesCommand {
             paramLabel = "CURSOR|TIME",
             description = {
                 "Start from an earlier point: a cursor, `oldest`, an age (90m), a date (2026-01-31) or a"
-                        + " timestamp (2026-01-31T12:00:00Z).",
+                        + " time (`2026-01-31 12:00`).",
                 "Changes are kept for three days."
             })
     private @Nullable String from;

@@ -1,6 +1,7 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.config.Timestamps;
 import io.dbfs.files.WatchRequest;
 import java.time.Instant;
 import java.util.regex.Pattern;
@@ -25,8 +26,7 @@ final class WatchStart {
         } else {
             request.setSinceNanos(PastTime.nanos(text, now)
                     .orElseThrow(() -> CommandFailure.usage("--from: '" + text
-                            + "' (expected: a cursor from --json, oldest, an age such as 90m, a date such as 2026-01-31,"
-                            + " or a timestamp such as 2026-01-31T12:00:00Z)")));
+                            + "' (expected: a cursor from --json, oldest, " + Timestamps.EXPECTED + ")")));
         }
     }
 }

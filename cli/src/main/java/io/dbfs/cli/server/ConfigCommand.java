@@ -2,6 +2,7 @@ package io.dbfs.cli.server;
 
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
+import io.dbfs.common.config.Schema;
 import io.dbfs.host.local.Servers;
 import io.dbfs.host.service.ServerUnit;
 import io.dbfs.host.setup.DataPreparation;
@@ -24,11 +25,17 @@ public final class ConfigCommand extends BaseCommand {
             name = "check",
             description = {
                 "Validates a configuration file.",
-                "Checks the keys, their values and their consistency for any role, without starting anything."
+                "Checks the keys, their values and their consistency for any role, and those of `client.yaml`, without starting anything."
             },
             footer = "dbfs config check /etc/dbfs/disk1.yaml")
-    void check(@Parameters(paramLabel = "FILE", description = "The file to check.") Path file) {
-        out().println(file + ": valid (role " + Roles.check(file).role() + ")");
+    void check(
+            @Parameters(paramLabel = "FILE", description = "The file to check.") Path file,
+            @Option(names = "--show", description = "Print the effective value of every key, including the defaults.")
+                    boolean show,
+            @Mixin Output.Document output) {
+        Schema schema = Roles.check(file);
+        EffectiveSettings effective = EffectiveSettings.of(schema, Roles.read(schema, file));
+        output.print(effective, show ? effective.yaml() : file + ": valid (role " + schema.role() + ")\n");
     }
 
     @Command(

@@ -4,6 +4,7 @@ import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.host.setup.Enrollment;
 import java.io.IOException;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -23,16 +24,18 @@ public final class JoinCommand extends BaseCommand {
 
     @Parameters(
             paramLabel = "TOKEN",
+            arity = "1..*",
+            hideParamSyntax = true,
             description =
                     "A join token from `dbfs init` or `dbfs token create`. Use `-` to read it from standard input.")
-    private String text;
+    private List<String> words;
 
     @Mixin
     private HostOptions host;
 
     @Override
     protected void run() throws IOException {
-        JoinToken token = Enrollment.read(text);
+        JoinToken token = Enrollment.read(String.join(" ", words));
         host.setup(out()).join(token);
     }
 }

@@ -86,7 +86,9 @@ record SystemOrders(AdminClient admin) {
     }
 
     private static Duration lifetime(PageArguments arguments) {
-        return Duration.ofHours(arguments.number("hours", 1, HOURS_MAX));
+        return arguments.find("lifetime").isPresent()
+                ? arguments.duration("lifetime", "1s", "365d")
+                : Duration.ofHours(arguments.number("hours", 1, HOURS_MAX));
     }
 
     private ClusterNode node(PageArguments arguments) {

@@ -61,7 +61,7 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
 
     @Override
     public ConsoleAccount open(String text) {
-        return text.strip().startsWith(USER_TOKEN) ? user(text) : administrator(text);
+        return text.contains(USER_TOKEN) ? user(text) : administrator(text);
     }
 
     private ConsoleAccount user(String text) {
@@ -72,7 +72,8 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
             throw new ConsoleRefusal(Refused.BAD_REQUEST, String.valueOf(e.getMessage()));
         }
         // Only gateways know the user's name. `dbfs user list` shows whose token has this id.
-        String name = "token-" + UserViews.id(BearerToken.hash(text.strip()));
+        String name =
+                "token-" + UserViews.id(BearerToken.hash(BearerToken.parse(text).text()));
         FilesAccount account = new FilesAccount(name, access, own::gateways);
         try {
             account.check();

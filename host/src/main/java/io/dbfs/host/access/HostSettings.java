@@ -1,5 +1,6 @@
 package io.dbfs.host.access;
 
+import io.dbfs.common.config.Ports;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.SettingType;
@@ -17,16 +18,17 @@ public final class HostSettings {
 
     private static final Setting<Optional<List<String>>> SUPERNODES = Setting.of(
             "supernodes",
-            SettingType.optional(SettingType.listOf(SettingType.hostPort())),
+            SettingType.optional(SettingType.listOf(SettingType.hostPort(Ports.SUPERNODE))),
             "",
             "The API addresses of the supernode processes.");
     private static final Setting<Optional<List<String>>> GATEWAYS = Setting.of(
             "gateways",
-            SettingType.optional(SettingType.listOf(SettingType.hostPort())),
+            SettingType.optional(SettingType.listOf(SettingType.hostPort(Ports.NODE))),
             "",
             "The gateways to connect to, in order of preference. If empty, the list is obtained from the"
                     + " supernode.");
-    private static final Schema SCHEMA = new Schema("client", List.of(SUPERNODES, GATEWAYS, SecurityDirectory.SETTING));
+    /** The keys of the file, which has no key {@code role}. */
+    public static final Schema SCHEMA = new Schema("client", List.of(SUPERNODES, GATEWAYS, SecurityDirectory.SETTING));
 
     private final Optional<Settings> settings;
 

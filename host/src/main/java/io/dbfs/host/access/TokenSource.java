@@ -1,6 +1,7 @@
 package io.dbfs.host.access;
 
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ public final class TokenSource {
             if (Files.size(file) > BYTES_MAX) {
                 throw CommandFailure.usage(file + ": too long for a token");
             }
-            return Files.readString(file);
+            return UserText.read(file);
         } catch (IOException e) {
             throw CommandFailure.failed(
                     file + ": the token cannot be read (" + e.getClass().getSimpleName() + ")");

@@ -1,6 +1,7 @@
 package io.dbfs.host.local;
 
 import io.dbfs.common.config.MemorySetting;
+import io.dbfs.common.config.Ports;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.Setting;
@@ -19,10 +20,12 @@ import java.util.Optional;
 
 /** The settings of a gateway. */
 public final class GatewaySettings {
-    static final Setting<String> ADDRESS =
-            Setting.required("address", SettingType.hostPort(), "The address to listen on, such as `0.0.0.0:7600`.");
+    static final Setting<String> ADDRESS = Setting.required(
+            "address", SettingType.listenAddress(Ports.GATEWAY), "The address to listen on, such as `0.0.0.0:7600`.");
     static final Setting<List<String>> SUPERNODES = Setting.required(
-            "supernodes", SettingType.listOf(SettingType.hostPort()), "The API addresses of the supernode processes.");
+            "supernodes",
+            SettingType.listOf(SettingType.hostPort(Ports.SUPERNODE)),
+            "The API addresses of the supernode processes.");
     static final Setting<Optional<String>> HOST = Setting.of(
             "host",
             SettingType.optional(SettingType.name()),

@@ -6,6 +6,7 @@ import io.dbfs.cluster.node.BackgroundSettings;
 import io.dbfs.cluster.node.NodeConfig;
 import io.dbfs.cluster.node.NodeDescription;
 import io.dbfs.common.config.MemorySetting;
+import io.dbfs.common.config.Ports;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.ServerAddress;
@@ -45,19 +46,21 @@ public final class NodeSettings {
                     + " on none.");
     static final Setting<ServerAddress> ADDRESS = Setting.required(
             "address",
-            SettingType.server(),
+            SettingType.server(Ports.NODE),
             "The address that other processes use to reach this node. It must not change.");
     static final Setting<Optional<String>> LISTEN = Setting.of(
             "listen",
-            SettingType.optional(SettingType.hostPort()),
+            SettingType.optional(SettingType.listenAddress(Ports.NODE)),
             "",
             "The address that the API binds to, such as `0.0.0.0:7500`. Raft binds to the next port."
                     + " Defaults to `address`.");
     static final Setting<List<String>> SUPERNODES = Setting.required(
-            "supernodes", SettingType.listOf(SettingType.hostPort()), "The API addresses of the supernode processes.");
+            "supernodes",
+            SettingType.listOf(SettingType.hostPort(Ports.SUPERNODE)),
+            "The API addresses of the supernode processes.");
     static final Setting<Optional<List<ServerAddress>>> MEMBERS = Setting.of(
             "members",
-            SettingType.optional(SettingType.listOf(SettingType.server())),
+            SettingType.optional(SettingType.listOf(SettingType.server(Ports.NODE))),
             "",
             "The initial members of a new cluster, at most 5. The list must be the same on all of them."
                     + " If empty, this node joins an existing cluster.");

@@ -2,6 +2,7 @@ package io.dbfs.host.local;
 
 import io.dbfs.common.Caller;
 import io.dbfs.common.config.MemorySetting;
+import io.dbfs.common.config.Ports;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.ServerAddress;
@@ -24,18 +25,18 @@ import java.util.Optional;
 public final class SupernodeSettings {
     static final Setting<ServerAddress> ADDRESS = Setting.required(
             "address",
-            SettingType.server(),
+            SettingType.server(Ports.SUPERNODE),
             "The address that other processes use to reach this process. It must match its entry in"
                     + " `members` exactly.");
     static final Setting<Optional<String>> LISTEN = Setting.of(
             "listen",
-            SettingType.optional(SettingType.hostPort()),
+            SettingType.optional(SettingType.listenAddress(Ports.SUPERNODE)),
             "",
             "The address that the API binds to, such as `0.0.0.0:7400`. Raft binds to the next port."
                     + " Defaults to `address`.");
     static final Setting<Optional<List<ServerAddress>>> MEMBERS = Setting.of(
             "members",
-            SettingType.optional(SettingType.listOf(SettingType.server())),
+            SettingType.optional(SettingType.listOf(SettingType.server(Ports.SUPERNODE))),
             "",
             "The 1, 3 or 5 initial members of a new supernode. The list must be the same on all of them."
                     + " If empty, this process is the only member.");
@@ -105,7 +106,7 @@ public final class SupernodeSettings {
                     + " the subdirectory `backups` of `data`.");
     public static final Setting<Optional<String>> CONSOLE = Setting.of(
             "console",
-            SettingType.optional(SettingType.hostPort()),
+            SettingType.optional(SettingType.listenAddress(Ports.CONSOLE)),
             "",
             "The address of the web console, such as `0.0.0.0:7443`. It needs its own port and requires"
                     + " `security`. If empty, the console is disabled.");

@@ -1,6 +1,7 @@
 package io.dbfs.host.persistent;
 
 import io.dbfs.admin.connection.Addresses;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.host.access.HostSettings;
@@ -21,6 +22,11 @@ public final class HostMounts {
         HostSettings host = HostSettings.current();
         // fstab(5) needs something in place of the supernodes.
         boolean fromHost = source.equals(ANY_SOURCE) && !host.supernodes().isEmpty();
+        if (source.equals(ANY_SOURCE) && !fromHost) {
+            throw CommandFailure.usage(
+                    "this host has not joined a system (expected: the addresses of the supernode in place of "
+                            + ANY_SOURCE + ", or dbfs join first)");
+        }
         List<String> options = new ArrayList<>(given);
         host.security().ifPresent(path -> options.add(0, SecurityDirectory.SETTING.key() + "=" + path));
         return MountPlan.of(

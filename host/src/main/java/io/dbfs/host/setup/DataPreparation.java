@@ -2,7 +2,6 @@ package io.dbfs.host.setup;
 
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DataDirectory;
-import io.dbfs.daemon.MountSettings;
 import io.dbfs.daemon.process.User;
 import io.dbfs.host.local.Servers;
 import io.dbfs.host.service.ServerUnit;
@@ -28,7 +27,7 @@ public final class DataPreparation {
      */
     public static ServerUnit prepare(Path file, boolean replaceLost) throws IOException {
         String role = Roles.check(file).role();
-        if (role.equals(MountSettings.SCHEMA.role()) || role.equals("gateway")) {
+        if (!role.equals("supernode") && !role.equals("node")) {
             throw CommandFailure.usage(file + ": a " + role + " has no data directory");
         }
         if (replaceLost && !role.equals("supernode")) {

@@ -10,12 +10,12 @@ import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.SystemIdentity;
+import io.dbfs.common.text.UserText;
 import io.dbfs.proto.JoinSystemReply;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +41,7 @@ public final class Enrollment {
      */
     public static JoinToken read(String text) {
         try {
-            String given = text.equals("-") ? new String(System.in.readAllBytes(), StandardCharsets.US_ASCII) : text;
+            String given = text.equals("-") ? UserText.decode(System.in.readAllBytes()) : text;
             return JoinToken.parse(given);
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(String.valueOf(e.getMessage()));

@@ -5,6 +5,7 @@ import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.YamlAddresses;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.common.text.UserText;
 import io.dbfs.daemon.process.User;
 import io.dbfs.fuse.mount.MountPoints;
 import io.dbfs.host.local.NodeSettings;
@@ -111,7 +112,7 @@ public record NewDisk(Path config, PrintWriter out) {
                     "a node of this host is already named " + called + " (expected: another --name)");
         }
         int api = choosePort(existing, port);
-        String shared = OWN_KEYS.matcher(Files.readString(nodes.get(0).path()).replace(HEADER, ""))
+        String shared = OWN_KEYS.matcher(UserText.read(nodes.get(0).path()).replace(HEADER, ""))
                 .replaceAll("")
                 .stripTrailing();
         String own = """

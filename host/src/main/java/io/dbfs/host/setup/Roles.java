@@ -2,11 +2,15 @@ package io.dbfs.host.setup;
 
 import io.dbfs.common.config.ConfigException;
 import io.dbfs.common.config.Schema;
+import io.dbfs.common.config.Setting;
+import io.dbfs.common.config.Settings;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.daemon.MountSettings;
+import io.dbfs.host.access.HostSettings;
 import io.dbfs.host.local.Servers;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +30,10 @@ public final class Roles {
      * @throws ConfigException naming the problem
      */
     public static Schema check(Path file) {
+        if (isClientFile(file)) {
+            HostSettings.SCHEMA.readWithoutRole(file);
+            return HostSettings.SCHEMA;
+        }
         String role = Schema.roleOf(file)
                 .orElseThrow(() -> new ConfigException(
                         file + ": " + Schema.ROLE_KEY + ": missing (expected: one of " + names() + ")"));
@@ -40,6 +48,22 @@ public final class Roles {
             Servers.check(role, file);
         }
         return schema;
+    }
+
+    /** Returns the values of a file that {@link #check} has accepted. */
+    public static Settings read(Schema schema, Path file) {
+        return schema == HostSettings.SCHEMA ? schema.readWithoutRole(file) : schema.read(file);
+    }
+
+    /** Such a file has no role, and either the usual name or only the keys of one. */
+    private static boolean isClientFile(Path file) {
+        Set<String> keys = Schema.textsOf(file).keySet();
+        return !keys.contains(Schema.ROLE_KEY)
+                && (file.endsWith(HostSettings.FILE.getFileName())
+                        || HostSettings.SCHEMA.settings().stream()
+                                .map(Setting::key)
+                                .toList()
+                                .containsAll(keys));
     }
 
     private static String names() {

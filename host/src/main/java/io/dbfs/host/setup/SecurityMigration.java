@@ -6,6 +6,7 @@ import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.common.text.UserText;
 import io.dbfs.daemon.process.User;
 import io.dbfs.host.local.SupernodeSettings;
 import io.dbfs.host.service.Launcher;
@@ -144,13 +145,17 @@ public final class SecurityMigration {
 
     /** Adds the key to a configuration file that does not have it. */
     private void secure(Path file, SecurityDirectory certificates) throws IOException {
-        String text = Files.readString(file);
+        String text = UserText.read(file);
         if (text.lines().anyMatch(line -> line.startsWith(KEY.strip()))) {
             out.println("kept     " + file);
             return;
         }
         String separator = text.isEmpty() || text.endsWith("\n") ? "" : "\n";
-        Files.writeString(file, separator + KEY + certificates.path() + "\n", StandardOpenOption.APPEND);
+        Files.writeString(
+                file,
+                separator + KEY + certificates.path() + "\n",
+                UserText.charsetOf(Files.readAllBytes(file)),
+                StandardOpenOption.APPEND);
         out.println("changed  " + file);
     }
 }

@@ -5,6 +5,7 @@ import io.dbfs.common.security.Role;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -22,7 +23,7 @@ public final class RoleNames {
      * @throws CommandFailure if there is none
      */
     public static Role parse(String argument, String text) {
-        return Role.of(text)
+        return Role.of(text.strip().toLowerCase(Locale.ROOT))
                 .orElseThrow(() ->
                         CommandFailure.usage(argument + ": " + text + " (expected: one of the roles " + KNOWN + ")"));
     }

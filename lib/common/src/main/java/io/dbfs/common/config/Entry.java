@@ -1,5 +1,7 @@
 package io.dbfs.common.config;
 
+import java.util.Locale;
+
 /**
  * A key and its value as configured.
  *
@@ -12,6 +14,10 @@ record Entry(String place, String key, String text, boolean list) {
             throw refuse(type.expected());
         }
         return type.parse(text).orElseThrow(() -> refuse(type.expected()));
+    }
+
+    Entry inLowerCase() {
+        return new Entry(place, key, text.toLowerCase(Locale.ROOT), list);
     }
 
     ConfigException refuse(String expected) {

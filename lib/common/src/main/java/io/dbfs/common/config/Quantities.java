@@ -1,5 +1,7 @@
 package io.dbfs.common.config;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
@@ -8,9 +10,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sizes and durations in human-readable form. Binary units only: {@code KiB} is 1024 bytes and there is no {@code KB}. */
+/** Reads and writes sizes and durations. This is their only parser, for files, options and the console. */
 public final class Quantities {
-    private static final Pattern AMOUNT = Pattern.compile("([0-9]{1,18}) ?([A-Za-z]*)");
+    private static final String AMOUNT = "([0-9]{1,19}(?:\\.[0-9]{1,9})?) *";
+    private static final Pattern SIZE = Pattern.compile("(?i)" + AMOUNT + "(?:([kmgtp])(ib?|b)?|b|bytes?)?");
+    private static final Pattern TIME_PART = Pattern.compile("\\G" + AMOUNT + "([A-Za-z]+) *");
+    private static final String SIZE_PREFIXES = "kmgtp";
+    private static final int DAYS_PER_WEEK = 7;
+
     private static final Map<String, Long> BYTES =
             Map.of("B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30, "TiB", 1L << 40, "PiB", 1L << 50);
     private static final Map<String, Duration> TIMES = Map.of(
@@ -32,16 +39,60 @@ public final class Quantities {
         }
     }
 
-    /** Bytes of a size such as {@code 8MiB} or {@code 512B}. */
+    /**
+     * Parses a size such as {@code 8MiB}, {@code 1.5G} or {@code 4096}, ignoring case. {@code KB} to {@code PB} are powers of
+     * 1000. All other units ({@code K}, {@code Ki}, {@code KiB}) are powers of 1024.
+     */
     public static Optional<Long> bytes(String text) {
-        return amount(text, BYTES).flatMap(amount -> multiply(amount.count(), amount.unit()));
+        Matcher size = SIZE.matcher(text.strip());
+        if (!size.matches() || (size.group(2) == null && size.group(1).contains("."))) {
+            return Optional.empty();
+        }
+        int power =
+                size.group(2) == null ? 0 : SIZE_PREFIXES.indexOf(size.group(2).toLowerCase(Locale.ROOT)) + 1;
+        BigDecimal unit = BigDecimal.valueOf("b".equalsIgnoreCase(size.group(3)) ? 1000 : 1024)
+                .pow(power);
+        return exactly(new BigDecimal(size.group(1)).multiply(unit).setScale(0, RoundingMode.HALF_UP));
     }
 
-    /** A time such as {@code 500ms}, {@code 30s}, {@code 10m}, {@code 1h}, {@code 7d}. */
+    /** Parses a duration such as {@code 500ms}, {@code 5min}, {@code 1.5h} or {@code 1h30m}. Only 0 needs no unit. */
     public static Optional<Duration> duration(String text) {
-        return amount(text, TIMES)
-                .flatMap(amount ->
-                        multiply(amount.count(), amount.unit().toMillis()).map(Duration::ofMillis));
+        String parts = text.strip();
+        Matcher part = TIME_PART.matcher(parts);
+        BigDecimal millis = BigDecimal.ZERO;
+        int end = 0;
+        for (; part.find(); end = part.end()) {
+            Optional<Duration> unit = timeUnit(part.group(2));
+            if (unit.isEmpty()) {
+                return Optional.empty();
+            }
+            millis = millis.add(new BigDecimal(part.group(1))
+                    .multiply(BigDecimal.valueOf(unit.get().toMillis())));
+        }
+        boolean isValid = parts.equals("0") || (end > 0 && end == parts.length());
+        return isValid ? exactly(millis).map(Duration::ofMillis) : Optional.empty();
+    }
+
+    /** An upper-case M is refused, because it means months in other programs. */
+    private static Optional<Duration> timeUnit(String name) {
+        return Optional.ofNullable(
+                switch (name.equals("M") ? "" : name.toLowerCase(Locale.ROOT)) {
+                    case "ms", "msec" -> Duration.ofMillis(1);
+                    case "s", "sec", "secs", "second", "seconds" -> Duration.ofSeconds(1);
+                    case "m", "min", "mins", "minute", "minutes" -> Duration.ofMinutes(1);
+                    case "h", "hr", "hrs", "hour", "hours" -> Duration.ofHours(1);
+                    case "d", "day", "days" -> Duration.ofDays(1);
+                    case "w", "week", "weeks" -> Duration.ofDays(DAYS_PER_WEEK);
+                    default -> null;
+                });
+    }
+
+    private static Optional<Long> exactly(BigDecimal value) {
+        try {
+            return Optional.of(value.longValueExact());
+        } catch (ArithmeticException fractionOrTooLarge) {
+            return Optional.empty();
+        }
     }
 
     /** The text of a size that {@link #bytes} reads, in the largest unit that makes it a whole number. */
@@ -86,23 +137,4 @@ public final class Quantities {
         String pattern = unit == 0 || value >= 100 ? "%.0f %s" : "%.1f %s";
         return String.format(Locale.ROOT, pattern, value, UNITS[unit]);
     }
-
-    private static <U> Optional<Amount<U>> amount(String text, Map<String, U> units) {
-        Matcher matcher = AMOUNT.matcher(text);
-        if (!matcher.matches()) {
-            return Optional.empty();
-        }
-        return Optional.ofNullable(units.get(matcher.group(2)))
-                .map(unit -> new Amount<>(Long.parseLong(matcher.group(1)), unit));
-    }
-
-    private static Optional<Long> multiply(long count, long factor) {
-        try {
-            return Optional.of(Math.multiplyExact(count, factor));
-        } catch (ArithmeticException e) {
-            return Optional.empty();
-        }
-    }
-
-    private record Amount<U>(long count, U unit) {}
 }

@@ -5,9 +5,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The type of a setting: parses its text and describes the valid values. */
 public final class SettingType<T> {
@@ -18,8 +21,15 @@ public final class SettingType<T> {
     private final String expected;
     private final boolean list;
     private final Function<String, Optional<T>> parser;
+    private final Function<T, String> formatter;
 
     private SettingType(String expected, boolean list, Function<String, Optional<T>> parser) {
+        this(expected, list, parser, String::valueOf);
+    }
+
+    private SettingType(
+            String expected, boolean list, Function<String, Optional<T>> parser, Function<T, String> formatter) {
+        this.formatter = formatter;
         this.expected = expected;
         this.list = list;
         this.parser = parser;
@@ -40,6 +50,11 @@ public final class SettingType<T> {
         return parser.apply(text);
     }
 
+    /** Returns the usual spelling of a value, which {@link #parse} reads. */
+    public String format(T value) {
+        return formatter.apply(value);
+    }
+
     /** Any text, including the empty one. */
     public static SettingType<String> text() {
         return new SettingType<>("text", false, Optional::of);
@@ -53,20 +68,20 @@ public final class SettingType<T> {
                 text -> Optional.of(text).filter(value -> NAME.matcher(value).matches()));
     }
 
-    /** One of several words. */
+    /** One of several lower-case words, in any case. */
     public static SettingType<String> oneOf(String... words) {
         List<String> known = List.of(words);
         return new SettingType<>(
                 "one of " + String.join(", ", known),
                 false,
-                text -> Optional.of(text).filter(known::contains));
+                text -> Optional.of(text.toLowerCase(Locale.ROOT)).filter(known::contains));
     }
 
-    /** {@code true} or {@code false}. */
+    /** {@code true}, {@code yes}, {@code on} or {@code 1}, or their opposites, in any case. */
     public static SettingType<Boolean> flag() {
-        return new SettingType<>("true or false", false, text -> switch (text) {
-            case "true" -> Optional.of(true);
-            case "false" -> Optional.of(false);
+        return new SettingType<>("true or false", false, text -> switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on", "1" -> Optional.of(true);
+            case "false", "no", "off", "0" -> Optional.of(false);
             default -> Optional.empty();
         });
     }
@@ -85,21 +100,32 @@ public final class SettingType<T> {
     public static SettingType<Long> size(String minimum, String maximum) {
         long minimumBytes = Quantities.bytes(minimum).orElseThrow();
         long maximumBytes = Quantities.bytes(maximum).orElseThrow();
+        Predicate<Long> fits = value -> value >= minimumBytes && value <= maximumBytes;
+        String example = Stream.of("1GiB", "1MiB")
+                .filter(text -> Quantities.bytes(text).filter(fits).isPresent())
+                .findFirst()
+                .orElse(maximum);
         return new SettingType<>(
-                "a size from " + minimum + " to " + maximum + ", such as " + minimum,
+                "a size from " + minimum + " to " + maximum + ", such as " + example,
                 false,
-                text -> Quantities.bytes(text).filter(value -> value >= minimumBytes && value <= maximumBytes));
+                text -> Quantities.bytes(text).filter(fits),
+                Quantities::text);
     }
 
     /** A duration in a range, such as {@code 30s}. */
     public static SettingType<Duration> duration(String minimum, String maximum) {
         Duration shortest = Quantities.duration(minimum).orElseThrow();
         Duration longest = Quantities.duration(maximum).orElseThrow();
+        Predicate<Duration> fits = value -> value.compareTo(shortest) >= 0 && value.compareTo(longest) <= 0;
+        String example = Stream.of("2h", "5m", "2s")
+                .filter(text -> Quantities.duration(text).filter(fits).isPresent())
+                .findFirst()
+                .orElse(maximum);
         return new SettingType<>(
-                "a time from " + minimum + " to " + maximum + ", such as " + minimum,
+                "a time from " + minimum + " to " + maximum + ", such as " + example,
                 false,
-                text -> Quantities.duration(text)
-                        .filter(value -> value.compareTo(shortest) >= 0 && value.compareTo(longest) <= 0));
+                text -> Quantities.duration(text).filter(fits),
+                Quantities::text);
     }
 
     /** An absolute path. */
@@ -113,35 +139,49 @@ public final class SettingType<T> {
         });
     }
 
-    /** A server address, {@code host:port}. */
-    public static SettingType<String> hostPort() {
+    /** The address of a server, {@code host:port}. A host alone has the given port. */
+    public static SettingType<String> hostPort(int defaultPort) {
         return new SettingType<>(
-                "host:port with a port from 1 to 65535",
+                "HOST or HOST:PORT with a port from 1 to 65535 (default: " + defaultPort + ")",
                 false,
-                text -> Optional.of(text).filter(SettingType::isHostPort));
+                text -> Optional.of(Ports.complete(text, defaultPort)).filter(SettingType::isHostPort));
+    }
+
+    /** An address to listen on. A port alone means all interfaces, and a host alone has the given port. */
+    public static SettingType<String> listenAddress(int defaultPort) {
+        return new SettingType<>(
+                "HOST:PORT, PORT for all interfaces, or HOST for port " + defaultPort,
+                false,
+                text -> Optional.of(Ports.complete(text.replaceFirst("^:?([0-9]+)$", "0.0.0.0:$1"), defaultPort))
+                        .filter(SettingType::isHostPort));
     }
 
     /** One or more of another type: a YAML list, or items joined by commas. */
     public static <T> SettingType<List<T>> listOf(SettingType<T> item) {
-        return new SettingType<>("a list of: " + item.expected, true, text -> {
-            List<T> values = new ArrayList<>();
-            for (String part : text.split(",", -1)) {
-                Optional<T> value = item.parse(part.strip());
-                if (value.isEmpty()) {
-                    return Optional.empty();
-                }
-                values.add(value.get());
-            }
-            return Optional.of(List.copyOf(values));
-        });
+        return new SettingType<>(
+                "a list of: " + item.expected,
+                true,
+                text -> {
+                    List<T> values = new ArrayList<>();
+                    for (String part : text.split(",", -1)) {
+                        Optional<T> value = item.parse(part.strip());
+                        if (value.isEmpty()) {
+                            return Optional.empty();
+                        }
+                        values.add(value.get());
+                    }
+                    return Optional.of(List.copyOf(values));
+                },
+                values -> YamlAddresses.list(values.stream().map(item::format).toList()));
     }
 
-    /** The address of a replicated server: {@code host:port}, or {@code host:port/raftport}. */
-    public static SettingType<ServerAddress> server() {
+    /** The address of a replicated server: {@code host}, {@code host:port}, or {@code host:port/raftport}. */
+    public static SettingType<ServerAddress> server(int defaultPort) {
         return new SettingType<>(
-                "host:port of the API, or host:port/raftport if the Raft port is not the next port; the host must not contain '_'",
+                "HOST or HOST:PORT of the API (default port: " + defaultPort
+                        + "), or HOST:PORT/RAFTPORT if the Raft port is not the next port; the host must not contain '_'",
                 false,
-                ServerAddress::parse);
+                text -> ServerAddress.parse(Ports.complete(text, defaultPort)));
     }
 
     /** Another type, or no value. */
@@ -153,7 +193,8 @@ public final class SettingType<T> {
                 type.list,
                 text -> text.isEmpty()
                         ? Optional.of(Optional.empty())
-                        : type.parse(text).map(Optional::of));
+                        : type.parse(text).map(Optional::of),
+                value -> value.map(type::format).orElse(""));
     }
 
     static boolean isHostPort(String text) {

@@ -25,6 +25,16 @@ public final class Settings {
         return (T) value;
     }
 
+    /** Returns the value of a key in its usual spelling, which is empty if the key has no value. */
+    public <T> String text(Setting<T> setting) {
+        return setting.type().format(get(setting));
+    }
+
+    /** Returns whether a key was given, as opposed to having its default. */
+    public boolean isGiven(Setting<?> setting) {
+        return given.containsKey(setting.key());
+    }
+
     /** The error for a value that is valid by itself but conflicts with others. */
     public ConfigException refuse(Setting<?> setting, String expected) {
         return Optional.ofNullable(given.get(setting.key()))

@@ -1,5 +1,6 @@
 package io.dbfs.common.config;
 
+import io.dbfs.common.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -36,7 +37,11 @@ final class YamlEntries {
         }
         List<Entry> entries = new ArrayList<>();
         for (NodeTuple tuple : mapping.getValue()) {
-            entries.add(entry(file, tuple));
+            Entry entry = entry(file, tuple);
+            if (entry.text().indexOf(UserText.INVALID) >= 0) {
+                throw entry.refuse("text in UTF-8; only comments may have another encoding");
+            }
+            entries.add(entry.key().equals(Schema.ROLE_KEY) ? entry.inLowerCase() : entry);
         }
         return entries;
     }
@@ -46,7 +51,7 @@ final class YamlEntries {
             if (Files.size(file) > FILE_BYTES_MAX) {
                 throw new ConfigException(file + ": " + Files.size(file) + " bytes (expected: at most 1 MiB)");
             }
-            return Files.readString(file);
+            return UserText.read(file);
         } catch (NoSuchFileException e) {
             throw new ConfigException(file + ": no such file (expected: a configuration file)");
         } catch (IOException e) {

@@ -5,23 +5,55 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class QuantitiesTest {
-    @Test
-    void sizesHaveBinaryUnits() {
-        assertEquals(Optional.of(8L << 20), Quantities.bytes("8MiB"));
-        assertEquals(Optional.of(1L << 10), Quantities.bytes("1 KiB"));
-        assertEquals(Optional.empty(), Quantities.bytes("8"));
-        assertEquals(Optional.empty(), Quantities.bytes("8MB"));
-        assertEquals(Optional.empty(), Quantities.bytes("-1B"));
-        assertEquals(Optional.empty(), Quantities.bytes("99999999999999PiB"));
+    @ParameterizedTest
+    @CsvSource({
+        "8MiB, 8388608",
+        "1 KiB, 1024",
+        "10G, 10737418240",
+        "10Gi, 10737418240",
+        "10gib, 10737418240",
+        "10GB, 10000000000",
+        "1kB, 1000",
+        "1.5GiB, 1610612736",
+        "4096, 4096",
+        "0, 0",
+        "512 bytes, 512"
+    })
+    void sizesAreReadAsPeopleTypeThem(String text, long bytes) {
+        assertEquals(Optional.of(bytes), Quantities.bytes(text));
     }
 
-    @Test
-    void durationsHaveUnits() {
-        assertEquals(Optional.of(Duration.ofMillis(500)), Quantities.duration("500ms"));
-        assertEquals(Optional.of(Duration.ofDays(7)), Quantities.duration("7d"));
-        assertEquals(Optional.empty(), Quantities.duration("30"));
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-1B", "1.5", "1,5G", "G", "10X", "1G1M", "99999999999999PiB"})
+    void otherSizesAreRefused(String text) {
+        assertEquals(Optional.empty(), Quantities.bytes(text));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "500ms, PT0.5S",
+        "7d, P7D",
+        "5min, PT5M",
+        "1h30m, PT90M",
+        "1h 30m, PT90M",
+        "1.5h, PT90M",
+        "2w, P14D",
+        "2 Hours, PT2H",
+        "0, PT0S"
+    })
+    void durationsAreReadAsPeopleTypeThem(String text, Duration time) {
+        assertEquals(Optional.of(time), Quantities.duration(text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "30", "1h30", "-5m", "1M", "1month", "0.1ms", "999999999999999999w"})
+    void ambiguousDurationsAreRefused(String text) {
+        assertEquals(Optional.empty(), Quantities.duration(text));
     }
 
     @Test

@@ -16,13 +16,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class SchemaTest {
-    private static final Setting<String> LISTEN = Setting.required("listen", SettingType.hostPort(), "Where.");
+    private static final Setting<String> LISTEN = Setting.required("listen", SettingType.hostPort(7400), "Where.");
     private static final Setting<Long> CHUNK =
             Setting.of("chunk_size", SettingType.size("64KiB", "64MiB"), "8MiB", "How big.");
     private static final Setting<Duration> TIMEOUT =
             Setting.of("op_timeout", SettingType.duration("1s", "1h"), "30s", "How long.");
     private static final Setting<List<String>> PEERS =
-            Setting.of("peers", SettingType.listOf(SettingType.hostPort()), "localhost:1", "Who.");
+            Setting.of("peers", SettingType.listOf(SettingType.hostPort(7400)), "localhost:1", "Who.");
     private static final Setting<Path> DATA = Setting.of("data", SettingType.absolutePath(), "/var/lib/x", "Place.");
     private static final Setting<Integer> REPLICAS = Setting.of("replicas", SettingType.integer(1, 5), "2", "Copies.");
     private static final Setting<Boolean> SYNC = Setting.of("sync", SettingType.flag(), "true", "Whether.");
@@ -52,17 +52,16 @@ final class SchemaTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            chunk_size: 3MB    | chunk_size: 3MB (expected: a size from 64KiB to 64MiB, such as 64KiB)
-            chunk_size: 1KiB   | chunk_size: 1KiB (expected: a size from 64KiB to 64MiB, such as 64KiB)
-            op_timeout: 30     | op_timeout: 30 (expected: a time from 1s to 1h, such as 1s)
-            op_timeout: 2h     | op_timeout: 2h (expected: a time from 1s to 1h, such as 1s)
+            chunk_size: 3MX    | chunk_size: 3MX (expected: a size from 64KiB to 64MiB, such as 1MiB)
+            chunk_size: 1KiB   | chunk_size: 1KiB (expected: a size from 64KiB to 64MiB, such as 1MiB)
+            op_timeout: 30     | op_timeout: 30 (expected: a time from 1s to 1h, such as 5m)
+            op_timeout: 2h     | op_timeout: 2h (expected: a time from 1s to 1h, such as 5m)
             replicas: 6        | replicas: 6 (expected: a whole number from 1 to 5)
             replicas: two      | replicas: two (expected: a whole number from 1 to 5)
             replicas: [1]      | replicas: 1 (expected: a whole number from 1 to 5)
             data: here         | data: here (expected: an absolute path)
-            sync: yes          | sync: yes (expected: true or false)
-            peers: [a]         | peers: a (expected: a list of: host:port with a port from 1 to 65535)
-            peers: [a:99999]   | peers: a:99999 (expected: a list of: host:port with a port from 1 to 65535)
+            sync: maybe          | sync: maybe (expected: true or false)
+            peers: [a:99999]   | peers: a:99999 (expected: a list of: HOST or HOST:PORT with a port from 1 to 65535 (default: 7400))
             peers: {a: 1}      | peers: nested (expected: a value or a list of values)
             replica: 2         | replica: unknown key (expected: replicas?)
             listen: b:2        | listen: given twice (expected: once)
@@ -76,7 +75,9 @@ final class SchemaTest {
     @Test
     void aMissingRequiredKeyIsNamed() throws IOException {
         Path file = file("role: node\n");
-        assertEquals(file + ": listen: missing (expected: host:port with a port from 1 to 65535)", complaint(file));
+        assertEquals(
+                file + ": listen: missing (expected: HOST or HOST:PORT with a port from 1 to 65535 (default: 7400))",
+                complaint(file));
     }
 
     @Test
@@ -126,12 +127,12 @@ final class SchemaTest {
 
     @Test
     void aServersRaftPortIsTheNextOneUnlessItIsTold() {
-        SettingType<ServerAddress> type = SettingType.server();
+        SettingType<ServerAddress> type = SettingType.server(7400);
         assertEquals(Optional.of(new ServerAddress("a:7400", "a:7401")), type.parse("a:7400"));
         assertEquals(Optional.of(new ServerAddress("a:7400", "a:7500")), type.parse("a:7400/7500"));
         assertEquals(Optional.of(new ServerAddress("[::1]:7400", "[::1]:7401")), type.parse("[::1]:7400"));
         assertEquals("a:7400/7500", new ServerAddress("a:7400", "a:7500").toString());
-        assertEquals(Optional.empty(), type.parse("a"));
+        assertEquals(type.parse("a:7400"), type.parse("a"));
         assertEquals(Optional.empty(), type.parse("a:65535"));
         assertEquals(Optional.empty(), type.parse("a:7400/x"));
     }

@@ -21,7 +21,7 @@ public record BearerToken(String authority, String secret) {
      * @throws IllegalArgumentException if it is none; the message does not repeat it
      */
     public static BearerToken parse(String text) {
-        Matcher parts = TEXT.matcher(text.strip());
+        Matcher parts = TEXT.matcher(text.replaceAll("[\\s'\"]", ""));
         if (!parts.matches()) {
             throw new IllegalArgumentException(
                     "not a user token (expected: DBFSU1-HASH-SECRET, as printed by dbfs user token)");

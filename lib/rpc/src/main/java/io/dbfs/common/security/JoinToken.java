@@ -31,6 +31,7 @@ public record JoinToken(String authority, Set<Role> roles, String secret, List<S
 
     private static final String FORMAT = "DBFS1-HASH-ROLES-SECRET@HOST:PORT,...";
     private static final Pattern TEXT = Pattern.compile("DBFS1-([^-@]*)-([^-@]*)-([^-@]*)@(.*)");
+    private static final Pattern COMPLETE = Pattern.compile(".*@(.*,)?(\\[.*]|[^\\[:]*):[0-9]+");
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
     private static final Pattern SECRET = Pattern.compile("[0-9a-f]{" + 2 * SECRET_BYTES + "}");
     private static final Pattern SERVER =
@@ -49,12 +50,12 @@ public record JoinToken(String authority, Set<Role> roles, String secret, List<S
     }
 
     /**
-     * Reads a token.
+     * Reads a token, which may be quoted, broken into lines, or surrounded by the command that was printed with it.
      *
      * @throws IllegalArgumentException with what is wrong, but without the secret
      */
     public static JoinToken parse(String text) {
-        Matcher parts = TEXT.matcher(text.length() > LENGTH_MAX ? "" : text.strip());
+        Matcher parts = TEXT.matcher(text.length() > LENGTH_MAX ? "" : extract(text));
         require(parts.matches(), "it is malformed or truncated");
         Set<Role> roles = EnumSet.noneOf(Role.class);
         for (String role : parts.group(2).split("\\+", -1)) {
@@ -67,6 +68,19 @@ public record JoinToken(String authority, Set<Role> roles, String secret, List<S
                 roles,
                 parts.group(3),
                 Arrays.asList(parts.group(4).split(",", -1)));
+    }
+
+    private static String extract(String pasted) {
+        StringBuilder token = new StringBuilder();
+        for (String word :
+                pasted.substring(Math.max(0, pasted.indexOf("DBFS1-"))).split("[\\s\\\\'\"`\\p{Pi}\\p{Pf}]+", -1)) {
+            // After a complete address, only the rest of its port or a further address can follow.
+            if (COMPLETE.matcher(token).matches() && !word.matches("[0-9]+(,.*)?|,.*")) {
+                break;
+            }
+            token.append(word);
+        }
+        return token.toString();
     }
 
     private static void require(boolean valid, String problem) {

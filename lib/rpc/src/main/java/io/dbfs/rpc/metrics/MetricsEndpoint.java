@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsExchange;
 import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.common.config.Ports;
 import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.SettingType;
 import io.dbfs.common.metrics.Metrics;
@@ -28,7 +29,7 @@ public final class MetricsEndpoint implements Closeable {
     /** The setting of all roles. */
     public static final Setting<Optional<String>> SETTING = Setting.of(
             "metrics",
-            SettingType.optional(SettingType.hostPort()),
+            SettingType.optional(SettingType.listenAddress(Ports.METRICS)),
             "",
             "The address of the Prometheus metrics endpoint, such as `0.0.0.0:9400`. It needs its own"
                     + " port. If empty, the endpoint is disabled.");

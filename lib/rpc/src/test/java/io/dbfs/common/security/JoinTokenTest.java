@@ -28,6 +28,17 @@ class JoinTokenTest {
         assertEquals(TOKEN, JoinToken.parse(" " + TEXT + "\n"), "as copied from a terminal");
     }
 
+    @Test
+    void aTokenIsFoundInWhatPeoplePaste() {
+        assertEquals(TOKEN, JoinToken.parse("\"" + TEXT + "\""));
+        assertEquals(
+                TOKEN, JoinToken.parse("  sudo dbfs join '" + TEXT + "' --mount /mnt/dbfs\nKeep this command secret."));
+        for (int at = 1; at < TEXT.length(); at++) {
+            assertEquals(
+                    TOKEN, JoinToken.parse(TEXT.substring(0, at) + "\r\n  " + TEXT.substring(at)), "break at " + at);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "DBFS1, DBFS2, malformed",
