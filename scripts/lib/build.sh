@@ -35,6 +35,9 @@ require_build() {
 # Compile-time annotations: dependencies of libraries that are not needed at run time.
 annotation_jars=error_prone_annotations,jspecify,annotations,animal-sniffer-annotations,j2objc-annotations,jsr305,checker-qual
 
+# annotation_path: the annotations that sources need and a build leaves out, as a prefix for a class path. Maven has fetched them.
+annotation_path() { find "$HOME/.m2/repository" \( -name 'jspecify-*.jar' -o -name 'error_prone_annotations-*.jar' \) -printf '%p:'; }
+
 make_build() {
   local stamp log=$build_home/build.log next
   say "building; the first build fetches libraries and takes some minutes (whole output: $log)"

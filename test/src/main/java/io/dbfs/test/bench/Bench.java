@@ -16,6 +16,7 @@ import io.dbfs.test.bench.side.Side;
 import io.dbfs.test.bench.side.WarmUp;
 import io.dbfs.test.bench.side.Workspace;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -69,7 +70,8 @@ final class Bench {
         try {
             new Bench(options, progress).measureAll();
             return 0;
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException | AssertionError e) {
+            // The harness reports a process that fails with an AssertionError.
             progress.end();
             System.err.println("bench: " + e.getMessage());
             return FAILED;

@@ -6,45 +6,50 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** One mount of a system that runs elsewhere, served by a process of its own. */
 public final class MountProcess implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
-    private static final int HEAP_MEGABYTES = 192;
 
     private final Path mountPoint;
     private final ServerProcess process;
 
-    private MountProcess(Path mountPoint, ServerProcess process) {
-        this.mountPoint = mountPoint;
-        this.process = process;
-    }
-
-    /** Mounts on a new directory and waits until it is usable. */
-    public static MountProcess start(List<String> supernodes, Path mountPoint, List<String> options, Path log)
-            throws IOException {
-        Files.createDirectories(mountPoint);
-        MountProcess mount = of("mount", supernodes, mountPoint, options, log);
-        mount.start();
-        return mount;
-    }
-
-    /** Not yet started; {@code options} as after -o. */
-    static MountProcess of(String name, List<String> supernodes, Path mountPoint, List<String> options, Path log) {
+    /** Prepares a mount without starting it; {@code options} as after -o. */
+    MountProcess(Launcher launcher, List<String> supernodes, Path mountPoint, List<String> options, Path log) {
         List<String> arguments = new ArrayList<>(List.of("mount", String.join(",", supernodes), mountPoint.toString()));
         if (!options.isEmpty()) {
             arguments.addAll(List.of("-o", String.join(",", options)));
         }
-        return new MountProcess(mountPoint, new ServerProcess(name, log, HEAP_MEGABYTES, arguments));
+        this.mountPoint = mountPoint;
+        this.process = new ServerProcess("mount", log, () -> launcher.command(arguments));
+    }
+
+    /** Mounts on a new directory and waits until it is usable. */
+    public static MountProcess start(
+            Launcher launcher, List<String> supernodes, Path mountPoint, List<String> options, Path log)
+            throws IOException {
+        MountProcess mount = new MountProcess(launcher, supernodes, Files.createDirectories(mountPoint), options, log);
+        mount.start();
+        return mount;
     }
 
     /** Starts it, or starts it again, and waits until it is usable. */
-    void start() {
+    public void start() {
+        start(List.of());
+    }
+
+    /** As {@link #start()}, but also fails as soon as one of these servers exits. */
+    public void start(List<ServerProcess> servers) {
         process.start();
+        List<ServerProcess> needed =
+                Stream.concat(servers.stream(), Stream.of(process)).toList();
         Await.until(
                 "mounted",
                 START_TIMEOUT,
-                () -> Files.readString(Path.of("/proc/self/mounts")).contains(" " + mountPoint + " fuse"));
+                () -> !needed.stream().allMatch(ServerProcess::isAlive)
+                        || Files.readString(Path.of("/proc/self/mounts")).contains(" " + mountPoint + " fuse"));
+        needed.forEach(ServerProcess::requireAlive);
     }
 
     /** The mounted directory. */

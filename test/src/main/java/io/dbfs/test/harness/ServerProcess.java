@@ -14,14 +14,12 @@ import org.jspecify.annotations.Nullable;
 public final class ServerProcess implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(3);
 
+    private static final int LOG_END_LINES = 15;
+
     private final String name;
     private final Supplier<ProcessBuilder> command;
     private final Path log;
     private @Nullable Process process;
-
-    ServerProcess(String name, Path log, int heapMegabytes, List<String> arguments) {
-        this(name, log, () -> DbfsCommand.builder(heapMegabytes, arguments));
-    }
 
     ServerProcess(String name, Path log, Supplier<ProcessBuilder> command) {
         this.name = name;
@@ -84,12 +82,18 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
+    /** Returns the last lines of the log, for a failure's message. */
+    public String logEnd() {
+        List<String> lines = log().lines().toList();
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_END_LINES), lines.size()));
+    }
+
     private void signal(String signal) {
         Shell.run(Path.of("/"), "kill -" + signal + " " + requireAlive().pid());
     }
 
     /** Fails with the exit status and the log if the process has exited although the test did not stop it. */
-    private Process requireAlive() {
+    public Process requireAlive() {
         Process current = running();
         if (!current.isAlive()) {
             throw new AssertionError(

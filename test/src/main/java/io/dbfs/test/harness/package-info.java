@@ -1,4 +1,4 @@
-/** Real processes, real mounts, real faults. */
+/** Starts real processes and mounts, for tests and benchmarks. The test sources add faults and fixtures. */
 @NullMarked
 package io.dbfs.test.harness;
 

@@ -23,7 +23,7 @@ final class BannedCallsTest {
     @ArchTest
     static final ArchRule theMonotonicClockIsInjected = noClasses()
             .that()
-            .resideOutsideOfPackages("io.dbfs.test.bench..", "io.dbfs.testing")
+            .resideOutsideOfPackages("io.dbfs.test.bench..", "io.dbfs.test.harness", "io.dbfs.testing")
             .should()
             .callMethod(System.class, "nanoTime");
 

@@ -67,6 +67,7 @@ final class SampleSystem implements AutoCloseable {
         Files.delete(unwritableLog);
         servers.start(configureNode("copy", "b", TestPorts.nextLoopback()));
         mount = MountProcess.start(
+                DbfsCommand.DAEMONS,
                 List.of(supernode),
                 mountPoint(),
                 List.of("security=" + security.path(), "metrics=" + nextMetricsAddress()),

@@ -22,6 +22,13 @@ public final class DbfsCommand {
 
     private static final int HOST_HEAP_MEGABYTES = 192;
 
+    static final int SERVER_HEAP_MEGABYTES = 128;
+    private static final int MOUNT_HEAP_MEGABYTES = 192;
+
+    /** Runs servers and mounts with small heaps. */
+    public static final Launcher DAEMONS = arguments ->
+            builder(arguments.get(0).equals("mount") ? MOUNT_HEAP_MEGABYTES : SERVER_HEAP_MEGABYTES, arguments);
+
     private DbfsCommand() {}
 
     /** How it ended and what it printed. */

@@ -15,6 +15,8 @@ import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.rpc.Channels;
+import io.dbfs.test.harness.LoopbackSystem.GatewayProcess;
+import io.dbfs.test.harness.LoopbackSystem.Server;
 import io.dbfs.testing.TestPorts;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -26,9 +28,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -38,25 +40,17 @@ import picocli.CommandLine;
  */
 public final class Deployment implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
-    private static final int SERVER_HEAP_MEGABYTES = 128;
 
     private final Path directory;
     private final Path certificates;
     private final Channels channels;
-    /** A line of every server's configuration. */
-    private final String security;
-    /** host:port where each process shows its metrics; empty unless it has certificates. */
-    private final List<String> metrics = new ArrayList<>();
     /** host:port of the console of the first supernode process; empty unless it has certificates. */
     private final String console;
 
-    private final List<Server> supernodes;
-    private final List<Server> nodes;
+    private final LoopbackSystem system;
     private final MountProcess mount;
 
     private final List<String> mountOptions;
-
-    private record Server(String api, ServerProcess process) {}
 
     private Deployment(
             Path directory,
@@ -71,24 +65,19 @@ public final class Deployment implements AutoCloseable {
         channels = secured
                 ? new Channels(TestSecurity.create(certificates, Instant.now()).open(Role.ADMIN))
                 : new Channels();
-        security = secured ? "security: " + certificates : "";
         console = secured ? TestPorts.nextLoopback() : "";
-        this.mountOptions = new ArrayList<>(mountOptions);
-        if (secured) {
-            this.mountOptions.add("security=" + certificates);
-        }
-        Path mountPoint = Files.createDirectories(directory.resolve("mnt"));
-        Files.createDirectories(directory.resolve("log"));
-        supernodes = supernodes(supernodeCount);
-        nodes = new ArrayList<>();
+        this.mountOptions = mountOptions;
+        system = new LoopbackSystem(
+                directory,
+                DbfsCommand.DAEMONS,
+                TestPorts::nextLoopback,
+                secured ? Optional.of(certificates) : Optional.empty(),
+                secured);
+        system.addSupernodes(supernodeCount, secured ? "console: " + YamlAddresses.value(console) : "");
         for (String cluster : clusters) {
-            nodes.addAll(nodes(cluster, nodesPerCluster));
+            system.addCluster(cluster, nodesPerCluster, "");
         }
-        List<String> ownOptions = new ArrayList<>(this.mountOptions);
-        if (secured) {
-            ownOptions.add("metrics=" + nextMetrics());
-        }
-        mount = MountProcess.of("mount", supernodeAddresses(), mountPoint, ownOptions, log("mount"));
+        mount = system.mainMount("mnt", mountOptions);
     }
 
     /** Starts everything for one cluster, every mount with these options, and waits until the mount is usable. */
@@ -127,20 +116,9 @@ public final class Deployment implements AutoCloseable {
         List<String> all = new ArrayList<>(List.of(arguments));
         if (command.getCommandSpec().findOption("--supernodes") != null
                 && Collections.disjoint(all, List.of("--supernodes", "--at"))) {
-            all.addAll(List.of("--supernodes", addresses()));
+            all.addAll(List.of("--supernodes", String.join(",", supernodeAddresses())));
         }
         return DbfsCommand.runInProcess(certificates, all.toArray(String[]::new));
-    }
-
-    private String nextMetrics() throws IOException {
-        String address = TestPorts.nextLoopback();
-        metrics.add(address);
-        return address;
-    }
-
-    /** Lines of a server's configuration that are not about its role. */
-    private String common() throws IOException {
-        return security.isEmpty() ? "" : security + "\nmetrics: " + YamlAddresses.value(nextMetrics());
     }
 
     private static Deployment started(Deployment deployment) {
@@ -160,7 +138,7 @@ public final class Deployment implements AutoCloseable {
 
     /** "host:port" of the metrics of each process; only of a system with certificates. */
     public List<String> metrics() {
-        return List.copyOf(metrics);
+        return system.metrics();
     }
 
     /** "host:port" of the web console; only of a system with certificates. */
@@ -170,7 +148,7 @@ public final class Deployment implements AutoCloseable {
 
     /** "host:port" of each supernode process. */
     public List<String> supernodeAddresses() {
-        return supernodes.stream().map(Server::api).toList();
+        return system.supernodeAddresses();
     }
 
     /** Runs a command that makes a token, and returns that. */
@@ -192,53 +170,33 @@ public final class Deployment implements AutoCloseable {
     public MountProcess anotherMount(String name, String... options) throws IOException {
         List<String> all =
                 Stream.concat(mountOptions.stream(), Stream.of(options)).toList();
-        return MountProcess.start(supernodeAddresses(), directory.resolve(name), all, log(name));
+        MountProcess another = system.mount(name, all);
+        another.start();
+        return another;
     }
 
     /** Starts one more supernode process, which waits to be added; returns its address. Not known to nodes and mounts. */
     public String startSupernode(String name) throws IOException {
-        String api = TestPorts.nextLoopback();
-        Path config = directory.resolve(name + ".yaml");
-        Files.writeString(
-                config, """
-                role: supernode
-                address: %s
-                data: %s
-                join: true
-                %s
-                """.formatted(member(api, TestPorts.nextLoopback()), directory.resolve(name), security));
-        Server server = new Server(api, server(name, "supernode", config));
-        supernodes.add(server);
+        Server server = system.addJoiningSupernode(name);
         server.process().start();
-        return api;
+        return server.api();
     }
 
     /** Starts the nodes of one more cluster and returns them. */
     public List<ServerProcess> startCluster(String name, int count) throws IOException {
-        List<Server> added = nodes(name, count);
-        nodes.addAll(added);
+        List<Server> added = system.addCluster(name, count, "");
         added.forEach(node -> node.process().start());
         return added.stream().map(Server::process).toList();
     }
 
     /** The supernode process at an address. */
     public ServerProcess supernode(String api) {
-        return find(supernodes, api);
+        return find(system.supernodes(), api);
     }
 
     /** A gateway's process with these lines in its configuration, not started; close it. */
     public GatewayProcess gateway(String name, String... settings) throws IOException {
-        String address = TestPorts.nextLoopback();
-        Path config = directory.resolve(name + ".yaml");
-        Files.writeString(config, """
-                role: gateway
-                address: %s
-                supernodes: %s
-                %s
-                %s
-                """.formatted(
-                        YamlAddresses.value(address), addressList(), security, String.join("\n", settings)));
-        return new GatewayProcess(address, server(name, "gateway", config));
+        return system.gateway(name, DbfsCommand.DAEMONS, String.join("\n", settings));
     }
 
     /** The storage driver of an orchestrator, not started; close it. */
@@ -247,7 +205,7 @@ public final class Deployment implements AutoCloseable {
         Path home = directory.resolve("csi-home");
         Files.writeString(
                 Files.createDirectories(home.resolve(".config/dbfs")).resolve("client.yaml"),
-                "supernodes: " + addressList() + "\n" + security + "\n");
+                system.supernodesLine() + "\n" + system.securityLine() + "\n");
         List<String> flags = new ArrayList<>(SharedClasses.flags());
         flags.add("-Duser.home=" + home);
         List<String> arguments = List.of(
@@ -260,11 +218,11 @@ public final class Deployment implements AutoCloseable {
                 node,
                 "--kubelet-plugins",
                 socket.resolveSibling("").toString());
-        return new ServerProcess("csi", log("csi"), () -> DbfsCommand.builder(flags, SERVER_HEAP_MEGABYTES, arguments));
+        return new ServerProcess(
+                "csi",
+                system.log("csi"),
+                () -> DbfsCommand.builder(flags, DbfsCommand.SERVER_HEAP_MEGABYTES, arguments));
     }
-
-    /** A gateway at host:port. */
-    public record GatewayProcess(String address, ServerProcess process) {}
 
     /** The supernode process that leads now. */
     public ServerProcess leadingSupernode() {
@@ -273,20 +231,20 @@ public final class Deployment implements AutoCloseable {
                 () -> status().getSupernodesList().stream()
                         .filter(SupernodeStatus::getLeads)
                         .map(SupernodeStatus::getAddress));
-        return find(supernodes, leader);
+        return find(system.supernodes(), leader);
     }
 
     /** The node that leads the first cluster now. */
     public ServerProcess leadingNode() {
         return find(
-                nodes,
+                system.nodes(),
                 awaitLeader(
                         "the cluster has a leader", () -> Stream.of(cluster().getLeader())));
     }
 
     /** The storage node of this name. */
     public ServerProcess node(String name) {
-        return nodes.stream()
+        return system.nodes().stream()
                 .map(Server::process)
                 .filter(node -> node.name().equals(name))
                 .findFirst()
@@ -301,7 +259,7 @@ public final class Deployment implements AutoCloseable {
     /** Every node of the first cluster that does not lead it. */
     public List<ServerProcess> followingNodes() {
         ServerProcess leader = leadingNode();
-        return nodes.stream()
+        return system.nodes().stream()
                 .map(Server::process)
                 .filter(node -> node != leader)
                 .toList();
@@ -309,15 +267,13 @@ public final class Deployment implements AutoCloseable {
 
     /** Every supernode and node. */
     public List<ServerProcess> servers() {
-        return Stream.concat(supernodes.stream(), nodes.stream())
-                .map(Server::process)
-                .toList();
+        return system.servers();
     }
 
     /** What the supernode's leader tells. */
     public GetStatusReply status() {
         StatusRuntimeException last = null;
-        for (Server supernode : supernodes) {
+        for (Server supernode : system.supernodes()) {
             try {
                 GetStatusReply reply = RegistryGrpc.newBlockingStub(channels.control(supernode.api()))
                         .withDeadlineAfter(2, TimeUnit.SECONDS)
@@ -339,7 +295,7 @@ public final class Deployment implements AutoCloseable {
             List<NodeStatus> seen = status.getClustersList().stream()
                     .flatMap(cluster -> cluster.getNodesList().stream())
                     .toList();
-            return seen.size() == nodes.size()
+            return seen.size() == system.nodes().size()
                     && seen.stream().allMatch(node -> node.getHealth() == Health.HEALTHY)
                     && status.getClustersList().stream()
                             .allMatch(cluster -> !cluster.getLeader().isEmpty()
@@ -394,19 +350,15 @@ public final class Deployment implements AutoCloseable {
 
     /** The end of every process's log, for a failure's message. */
     public String logs() {
-        return all().map(process -> "--- " + process.name() + "\n" + tail(process.log()))
+        return all().map(process -> "--- " + process.name() + "\n" + process.logEnd())
                 .collect(Collectors.joining("\n"));
-    }
-
-    private static String tail(String log) {
-        List<String> lines = log.lines().toList();
-        return String.join("\n", lines.subList(Math.max(0, lines.size() - 15), lines.size()));
     }
 
     private Stream<ServerProcess> all() {
         return Stream.concat(
                 Stream.of(mount.process()),
-                Stream.concat(nodes.stream(), supernodes.stream()).map(Server::process));
+                Stream.concat(system.nodes().stream(), system.supernodes().stream())
+                        .map(Server::process));
     }
 
     private ClusterStatus cluster() {
@@ -432,93 +384,5 @@ public final class Deployment implements AutoCloseable {
                 .map(Server::process)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no process serves " + api));
-    }
-
-    private String addresses() {
-        return supernodes.stream().map(Server::api).collect(Collectors.joining(","));
-    }
-
-    private String addressList() {
-        return YamlAddresses.list(supernodeAddresses());
-    }
-
-    private List<Server> supernodes(int count) throws IOException {
-        List<String> apis = loopback(count);
-        List<String> rafts = loopback(count);
-        String members = IntStream.range(0, count)
-                .mapToObj(i -> "  - " + member(apis.get(i), rafts.get(i)))
-                .collect(Collectors.joining("\n"));
-        List<Server> result = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            String name = "supernode" + (i + 1);
-            Path config = directory.resolve(name + ".yaml");
-            Files.writeString(config, """
-                        role: supernode
-                        address: %s
-                        data: %s
-                        members:
-                        %s
-                        %s
-                        """.formatted(
-                    member(apis.get(i), rafts.get(i)),
-                    directory.resolve(name),
-                    members,
-                    common() + (i == 0 && !console.isEmpty() ? "\nconsole: " + YamlAddresses.value(console) : "")));
-            result.add(new Server(apis.get(i), server(name, "supernode", config)));
-        }
-        return result;
-    }
-
-    private List<Server> nodes(String cluster, int count) throws IOException {
-        List<String> apis = loopback(count);
-        List<String> rafts = loopback(count);
-        String members = IntStream.range(0, count)
-                .mapToObj(i -> "  - " + member(apis.get(i), rafts.get(i)))
-                .collect(Collectors.joining("\n"));
-        List<Server> result = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            String name = cluster + (i + 1);
-            Path config = directory.resolve(name + ".yaml");
-            Files.writeString(config, """
-                role: node
-                cluster: %s
-                name: %s
-                address: %s
-                supernodes: %s
-                data: %s
-                members:
-                %s
-                %s
-                """.formatted(
-                            cluster,
-                            name,
-                            member(apis.get(i), rafts.get(i)),
-                            addressList(),
-                            directory.resolve(name),
-                            members,
-                            common()));
-            result.add(new Server(apis.get(i), server(name, "node", config)));
-        }
-        return result;
-    }
-
-    private static String member(String api, String raft) {
-        return YamlAddresses.value(api + "/" + raft.substring(raft.lastIndexOf(':') + 1));
-    }
-
-    private static List<String> loopback(int count) throws IOException {
-        List<String> addresses = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            addresses.add(TestPorts.nextLoopback());
-        }
-        return addresses;
-    }
-
-    private ServerProcess server(String name, String role, Path config) {
-        return new ServerProcess(name, log(name), SERVER_HEAP_MEGABYTES, List.of(role, "-c", config.toString()));
-    }
-
-    private Path log(String name) {
-        return directory.resolve("log").resolve(name + ".log");
     }
 }

@@ -50,7 +50,8 @@ record ExportMount(String name, Path exported, MountProcess process) implements 
         List<String> all = new ArrayList<>(List.of(options));
         all.add("security=" + host + "/security");
         Path log = Path.of(host + ".log");
-        MountProcess process = MountProcess.start(system.supernodeAddresses(), Path.of(host + "-mount"), all, log);
+        MountProcess process = MountProcess.start(
+                DbfsCommand.DAEMONS, system.supernodeAddresses(), Path.of(host + "-mount"), all, log);
         // The mount table lists a mount before it is ready, and until then the kernel may refuse users other than root.
         Await.until(
                 "the mount is ready",

@@ -18,11 +18,16 @@ import io.dbfs.proto.SearchIndexGrpc;
 import io.dbfs.proto.SessionsGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.ReplyFuture;
+import io.dbfs.test.harness.Launcher;
+import io.dbfs.test.harness.LoopbackSystem;
+import io.dbfs.test.harness.ServerProcess;
+import io.dbfs.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -31,47 +36,31 @@ final class IndexedSupernode implements AutoCloseable {
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(20);
     private static final long LOOK_MILLIS = 50;
 
-    private final Path launcher;
-    private final Path config;
     private final String address;
     private final Channels channels = new Channels();
-    private Process process;
+    private final ServerProcess process;
     private long session;
     private long sequence;
 
-    IndexedSupernode(Path launcher, Path directory, String address, String raftAddress) throws IOException {
-        this.launcher = launcher;
-        this.address = address;
-        config = directory.resolve("supernode.yaml");
-        String member = address + "/" + raftAddress.substring(raftAddress.indexOf(':') + 1);
-        Files.writeString(config, """
-                role: supernode
-                address: %s
-                data: %s
-                members:
-                  - %s
-                """.formatted(member, directory.resolve("supernode"), member));
-        process = launch();
-    }
-
-    private Process launch() throws IOException {
-        return new ProcessBuilder(launcher.toString(), "supernode", "-c", config.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        config.resolveSibling("supernode.log").toFile()))
-                .start();
+    IndexedSupernode(Path launcher, Path directory) throws IOException {
+        LoopbackSystem.Server server = new LoopbackSystem(
+                        directory, Launcher.of(launcher), TestPorts::nextLoopback, Optional.empty(), false)
+                .addSupernodes(1, "")
+                .get(0);
+        address = server.api();
+        process = server.process();
+        process.start();
     }
 
     /** Ends it, and starts it again without its index. */
-    void restartWithoutIndex(Path index) throws IOException, InterruptedException {
-        process.destroy();
-        process.waitFor();
+    void restartWithoutIndex(Path index) throws IOException {
+        process.stop();
         try (var files = Files.list(index)) {
             for (Path file : files.toList()) {
                 Files.delete(file);
             }
         }
-        process = launch();
+        process.start();
     }
 
     /** Asks until there is an answer. */
@@ -166,7 +155,7 @@ final class IndexedSupernode implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroy();
+        process.close();
         channels.close();
     }
 }

@@ -6,7 +6,6 @@ import io.dbfs.proto.FindQuery;
 import io.dbfs.proto.FindRequest;
 import io.dbfs.proto.InodeType;
 import io.dbfs.test.search.IndexedSupernode.Entry;
-import io.dbfs.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,9 +47,8 @@ final class SearchBenchmark {
         Path data = Path.of(arguments[1]);
         SearchBenchmark benchmark =
                 new SearchBenchmark(data, Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]));
-        try (IndexedSupernode supernode =
-                new IndexedSupernode(Path.of(arguments[0]), data, TestPorts.nextLoopback(), TestPorts.nextLoopback())) {
-            benchmark.run(supernode, data.resolve("supernode/search"));
+        try (IndexedSupernode supernode = new IndexedSupernode(Path.of(arguments[0]), data)) {
+            benchmark.run(supernode, data.resolve("supernode1/search"));
         }
     }
 

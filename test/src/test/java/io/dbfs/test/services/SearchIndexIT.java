@@ -15,7 +15,7 @@ import io.dbfs.rpc.Channels;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
-import io.dbfs.test.harness.Deployment.GatewayProcess;
+import io.dbfs.test.harness.LoopbackSystem.GatewayProcess;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
 import io.grpc.StatusRuntimeException;

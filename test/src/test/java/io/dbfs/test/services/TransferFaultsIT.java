@@ -10,7 +10,7 @@ import io.dbfs.files.FileInfo;
 import io.dbfs.services.client.ClientAccess;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.test.harness.Deployment;
-import io.dbfs.test.harness.Deployment.GatewayProcess;
+import io.dbfs.test.harness.LoopbackSystem.GatewayProcess;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.testing.Seeds;
 import io.grpc.Status;

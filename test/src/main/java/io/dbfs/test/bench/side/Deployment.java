@@ -1,46 +1,44 @@
 package io.dbfs.test.bench.side;
 
+import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.host.FreePorts;
 import io.dbfs.test.bench.report.MemoryRow;
 import io.dbfs.test.bench.report.Report;
-import io.dbfs.test.bench.workload.Pace;
+import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.Launcher;
+import io.dbfs.test.harness.LoopbackSystem;
+import io.dbfs.test.harness.LoopbackSystem.GatewayProcess;
+import io.dbfs.test.harness.LoopbackSystem.Server;
+import io.dbfs.test.harness.MountProcess;
+import io.dbfs.test.harness.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
-/** A supernode, three nodes and a mount on loopback, each a process of its own, as on several hosts. */
+/** A supernode, three nodes and a mount on loopback, started by the launcher that users run, and their resource usage. */
 public final class Deployment implements Side, AutoCloseable {
     private static final int NODES = 3;
     private static final String HOST = "127.0.0.1";
-    private static final double START_SECONDS = 90;
-    private static final long POLL_NANOS = 50_000_000;
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Path launcher;
+    private final Launcher launcher;
     private final Path home;
-    private final Path mountPoint;
-
     private final PageCache pageCache;
-    private final FreePorts ports;
     private final Optional<Path> security;
-    private final boolean hasMetrics;
-    /** Where processes show them, by name. */
-    private final Map<String, String> metrics = new TreeMap<>();
-
-    private final List<String> nodes = new ArrayList<>();
-    private final List<Daemon> servers = new ArrayList<>();
-    private final String supernode;
-    private Daemon mount;
-    private final Map<Path, Daemon> furtherMounts = new LinkedHashMap<>();
+    private final LoopbackSystem system;
+    private final MountProcess mount;
+    private final List<MountProcess> mounts = new ArrayList<>();
+    /** The servers by their names in reports, in the order in which they are stopped. */
+    private final List<Map.Entry<String, ServerProcess>> servers = new ArrayList<>();
+    /** The most resident memory of the main mount's earlier processes. */
+    private double earlierPeakMebibytes;
 
     private Deployment(
             Path launcher,
@@ -51,20 +49,22 @@ public final class Deployment implements Side, AutoCloseable {
             Optional<Path> security,
             boolean hasMetrics)
             throws IOException {
-        this.security = security;
-        this.hasMetrics = hasMetrics;
-        this.launcher = launcher;
-        this.home = Files.createDirectories(home);
+        this.launcher = Launcher.of(launcher);
+        this.home = home;
         this.pageCache = pageCache;
-        this.ports = ports;
-        mountPoint = Files.createDirectory(home.resolve("mount"));
-
-        supernode = address(ports);
+        this.security = security;
+        system = new LoopbackSystem(home, this.launcher, ports::nextLoopback, security, hasMetrics);
+        servers.add(Map.entry("supernode", system.addSupernodes(1, "").get(0).process()));
+        for (Server node : system.addCluster("bench", NODES, "replicas: " + copies + "\nmin_replicas: " + copies)) {
+            servers.add(Map.entry("node" + servers.size(), node.process()));
+        }
+        mount = system.mainMount("mount", List.of());
+        mounts.add(mount);
         try {
-            startServers(copies, ports);
-            mount = startMount("mount", mountPoint);
-        } catch (IOException | RuntimeException e) {
-            servers.forEach(Daemon::kill);
+            system.servers().forEach(ServerProcess::start);
+            mount.start(system.servers());
+        } catch (AssertionError | RuntimeException e) {
+            close();
             throw e;
         }
     }
@@ -107,15 +107,7 @@ public final class Deployment implements Side, AutoCloseable {
 
     /** "host:port" where each process shows its metrics; none if it was started without. */
     public List<String> metrics() {
-        return List.copyOf(metrics.values());
-    }
-
-    /** Stays when the process is restarted. */
-    private Optional<String> metricsOf(String name) throws IOException {
-        if (hasMetrics && !metrics.containsKey(name)) {
-            metrics.put(name, HOST + ":" + ports.next());
-        }
-        return Optional.ofNullable(metrics.get(name));
+        return system.metrics();
     }
 
     /** Directory of the certificates; empty if it has none. */
@@ -125,85 +117,20 @@ public final class Deployment implements Side, AutoCloseable {
 
     /** "host:port" where a node takes connections of mounts. */
     public String firstNodeWire() {
-        String node = nodes.get(0);
-        return HOST + ":" + node.substring(node.indexOf('/') + 1);
+        return system.nodes().get(0).wire();
     }
 
     /** Resident memory of that node. */
     public double firstNodeMebibytes() throws IOException {
-        return servers.get(1).memory().residentMebibytes();
-    }
-
-    /** Where a server is asked and where its group talks to it, as configuration files write it. */
-    private static String address(FreePorts ports) throws IOException {
-        return HOST + ":" + ports.next() + "/" + ports.next();
-    }
-
-    private void startServers(int copies, FreePorts ports) throws IOException {
-        servers.add(server("supernode", supernodeConfig()));
-        for (int i = 0; i < NODES; i++) {
-            nodes.add(address(ports));
-        }
-        for (int i = 0; i < NODES; i++) {
-            servers.add(server(nodeName(i), nodeConfig(i, copies)));
-        }
-    }
-
-    private Daemon server(String name, String config) throws IOException {
-        Path file = home.resolve(name + ".yaml");
-        Files.writeString(
-                file,
-                config
-                        + security.map(path -> "security: " + path + "\n").orElse("")
-                        + metricsOf(name)
-                                .map(address -> "metrics: " + address + "\n")
-                                .orElse(""));
-        String role = name.startsWith("node") ? "node" : name;
-        return Daemon.start(launcher, name, home, List.of(role, "-c", file.toString()));
-    }
-
-    private String supernodeConfig() {
-        return """
-                role: supernode
-                address: %s
-                data: %s
-                """.formatted(supernode, home.resolve("supernode"));
-    }
-
-    private String nodeConfig(int index, int copies) {
-        return """
-                role: node
-                cluster: bench
-                name: %s
-                supernodes: [%s]
-                address: %s
-                members: [%s]
-                data: %s
-                replicas: %d
-                min_replicas: %d
-                """.formatted(
-                        nodeName(index),
-                        supernodeApi(),
-                        nodes.get(index),
-                        String.join(", ", nodes),
-                        home.resolve(nodeName(index)),
-                        copies,
-                        copies);
-    }
-
-    private static String nodeName(int index) {
-        return "node" + (index + 1);
-    }
-
-    private String supernodeApi() {
-        return supernode.substring(0, supernode.indexOf('/'));
+        return ProcessFigures.memory(system.nodes().get(0).process().pid()).residentMebibytes();
     }
 
     /** Mounts the same system on another directory as well, which is returned. */
     public Path mountAgain(String name, String... options) throws IOException {
-        Path directory = Files.createDirectory(home.resolve(name));
-        furtherMounts.put(directory, startMount(name, directory, options));
-        return directory;
+        MountProcess another = system.mount(name, List.of(options));
+        mounts.add(0, another);
+        another.start(system.servers());
+        return another.path();
     }
 
     /**
@@ -213,130 +140,71 @@ public final class Deployment implements Side, AutoCloseable {
      * @param javaFlags further flags for its JVM
      */
     public String startGateway(String name, String settings, String javaFlags) throws IOException {
-        int port = ports.next();
-        String address = HOST + ":" + port;
-        Path file = home.resolve(name + ".yaml");
-        Files.writeString(file, """
-                role: gateway
-                address: %s
-                supernodes: [%s]
-                services: %s
-                %s
-                """.formatted(address, supernodeApi(), home.resolve("services.d"), settings));
-        Daemon gateway = Daemon.start(launcher, name, home, List.of("gateway", "-c", file.toString()), javaFlags);
-        servers.add(0, gateway);
-        long start = System.nanoTime();
-        while (!listens(port)) {
-            gateway.requireRunning();
-            if (Pace.seconds(start) > START_SECONDS) {
-                throw new IOException("not serving within " + START_SECONDS + " s:\n" + gateway.logEnd());
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
-        return address;
+        GatewayProcess gateway = system.gateway(
+                name,
+                javaFlags.isEmpty() ? launcher : launcher.with("DBFS_JAVA_OPTS", javaFlags),
+                "services: " + home.resolve("services.d") + "\n" + settings);
+        ServerProcess process = gateway.process();
+        servers.add(0, Map.entry(name, process));
+        process.start();
+        Await.until(name + " serves", START_TIMEOUT, () -> !process.isAlive() || listens(gateway.address()));
+        process.requireAlive();
+        return gateway.address();
     }
 
-    private static boolean listens(int port) {
-        try (Socket connected = new Socket(InetAddress.getLoopbackAddress(), port)) {
+    private static boolean listens(String address) throws IOException {
+        try (Socket connected = new Socket(
+                InetAddress.getLoopbackAddress(), HostPort.parse(address).port())) {
             return connected.isConnected();
-        } catch (IOException e) {
-            return false;
         }
-    }
-
-    private Daemon startMount(String name, Path directory, String... options) throws IOException {
-        List<String> command = new ArrayList<>(List.of("mount", supernodeApi(), directory.toString()));
-        List.of(options).forEach(option -> command.addAll(List.of("-o", option)));
-        security.ifPresent(path -> command.addAll(List.of("-o", "security=" + path)));
-        metricsOf(name).ifPresent(address -> command.addAll(List.of("-o", "metrics=" + address)));
-        Daemon daemon = Daemon.start(launcher, name, home, command);
-        try {
-            awaitMounted(daemon, directory);
-        } catch (IOException e) {
-            daemon.kill();
-            throw e;
-        }
-        return daemon;
-    }
-
-    private void awaitMounted(Daemon daemon, Path directory) throws IOException {
-        long start = System.nanoTime();
-        while (!isMounted(directory)) {
-            daemon.requireRunning();
-            for (Daemon server : servers) {
-                server.requireRunning();
-            }
-            if (Pace.seconds(start) > START_SECONDS) {
-                throw new IOException("not mounted within " + START_SECONDS + " s:\n" + daemon.logEnd());
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
-    }
-
-    private static boolean isMounted(Path directory) throws IOException {
-        return Files.readString(Path.of("/proc/self/mounts")).contains(" " + directory + " ");
     }
 
     @Override
     public Path directory() {
-        return mountPoint;
+        return mount.path();
     }
 
     /** Starts another daemon on the mount point: the one before took its caches with it. */
     @Override
     public void goCold() throws IOException {
-        double peak = mount.memory().peakMebibytes();
-        mount.stop();
-        mount = startMount("mount", mountPoint);
-        mount.inheritPeak(peak);
-        WarmUp.mount(mountPoint);
+        earlierPeakMebibytes = Math.max(
+                earlierPeakMebibytes,
+                ProcessFigures.memory(mount.process().pid()).peakMebibytes());
+        mount.process().stop();
+        mount.start(system.servers());
+        WarmUp.mount(mount.path());
         pageCache.drop();
     }
 
     @Override
     public List<Watched> processes() {
-        List<Watched> processes = new ArrayList<>();
-        processes.add(mount.identity());
-        servers.forEach(server -> processes.add(server.identity()));
+        List<Watched> processes =
+                new ArrayList<>(List.of(new Watched("mount", mount.process().pid())));
+        servers.forEach(server ->
+                processes.add(new Watched(server.getKey(), server.getValue().pid())));
         return processes;
     }
 
     /** Adds what each process has in memory. */
     public void reportMemory(String suite, Report report) throws IOException {
-        List<Daemon> all = new ArrayList<>(List.of(mount));
-        all.addAll(servers);
-        for (Daemon daemon : all) {
-            ProcessFigures.Memory memory = daemon.memory();
-            report.add(new MemoryRow(
-                    suite,
-                    daemon.identity().name(),
-                    daemon.identity().role(),
-                    memory.residentMebibytes(),
-                    memory.peakMebibytes()));
+        for (Watched process : processes()) {
+            ProcessFigures.Memory memory = ProcessFigures.memory(process.pid());
+            double peak = Math.max(memory.peakMebibytes(), process.name().equals("mount") ? earlierPeakMebibytes : 0);
+            report.add(new MemoryRow(suite, process.name(), process.role(), memory.residentMebibytes(), peak));
         }
     }
 
-    /** Stops everything; kills what does not stop. */
+    /** Stops everything, mounts first; kills what does not stop. */
     @Override
-    public void close() throws IOException {
+    public void close() {
         try {
-            for (Daemon further : furtherMounts.values()) {
-                further.stop();
-            }
-            mount.stop();
-            for (Daemon server : servers) {
-                server.stop();
-            }
+            mounts.forEach(MountProcess::close);
+            servers.stream()
+                    .map(Map.Entry::getValue)
+                    .filter(ServerProcess::isAlive)
+                    .forEach(ServerProcess::stop);
         } finally {
-            furtherMounts.values().forEach(Daemon::kill);
-            mount.kill();
-            servers.forEach(Daemon::kill);
-            for (Path directory : Stream.concat(furtherMounts.keySet().stream(), Stream.of(mountPoint))
-                    .toList()) {
-                if (isMounted(directory)) {
-                    ShortCommands.run("umount", "-l", directory.toString());
-                }
-            }
+            servers.forEach(server -> server.getValue().close());
         }
     }
 }

@@ -80,7 +80,7 @@ public final class Workspace implements AutoCloseable {
     private void clearAtExit() {
         try {
             clear();
-        } catch (IOException e) {
+        } catch (IOException | AssertionError e) {
             System.err.println("bench: left behind: " + home + ": " + e);
         }
     }
