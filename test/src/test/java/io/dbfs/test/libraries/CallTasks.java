@@ -20,8 +20,8 @@ final class CallTasks implements Part {
     private static final long TIMEOUT_SECONDS = 30;
     private static final LookupRequest REQUEST = LookupRequest.getDefaultInstance();
 
-    private final RpcServer server = RpcServer.start("127.0.0.1:0", List.of(new Names().bindService()), Runnable::run);
-    private final Channels channels = new Channels();
+    private final RpcServer server;
+    private final Channels channels;
     private final NamesGrpc.NamesBlockingStub ours;
     private final NamesGrpc.NamesBlockingStub library;
 
@@ -43,7 +43,10 @@ final class CallTasks implements Part {
         }
     }
 
-    CallTasks() throws IOException {
+    CallTasks(Ends ends) throws IOException {
+        server = RpcServer.start(
+                "127.0.0.1:0", List.of(new Names().bindService()), List.of(), ends.server(), Runnable::run);
+        channels = new Channels(ends.client());
         String address = "127.0.0.1:" + server.port();
         ours = NamesGrpc.newBlockingStub(channels.calls(address));
         library = NamesGrpc.newBlockingStub(channels.control(address));

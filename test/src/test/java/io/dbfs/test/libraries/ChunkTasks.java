@@ -24,14 +24,19 @@ final class ChunkTasks implements Part {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final SampleChunk chunk = new SampleChunk();
-    private final GrpcChunks library = new GrpcChunks(chunk);
-    private final RpcServer server =
-            RpcServer.start("127.0.0.1:0", List.of(), List.of(new SampleChunkService(chunk)), Runnable::run);
-    private final Channels channels = new Channels();
-    private final String address = "127.0.0.1:" + server.port();
+    private final GrpcChunks library;
+    private final RpcServer server;
+    private final Channels channels;
+    private final String address;
     private final ByteBuffer received = ByteBuffer.allocateDirect(SampleChunk.BYTES);
 
-    ChunkTasks() throws IOException {}
+    ChunkTasks(Ends ends) throws IOException {
+        library = new GrpcChunks(chunk, ends);
+        server = RpcServer.start(
+                "127.0.0.1:0", List.of(), List.of(new SampleChunkService(chunk)), ends.server(), Runnable::run);
+        channels = new Channels(ends.client());
+        address = "127.0.0.1:" + server.port();
+    }
 
     @Override
     public List<PairedTask> tasks() {

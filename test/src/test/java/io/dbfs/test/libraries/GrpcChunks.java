@@ -2,6 +2,7 @@ package io.dbfs.test.libraries;
 
 import io.dbfs.proto.ChunkReadRequest;
 import io.dbfs.proto.ChunkWriteReply;
+import io.dbfs.rpc.ClientNegotiator;
 import io.dbfs.rpc.bulk.BlockChecksums;
 import io.dbfs.rpc.bulk.ChunkWrite;
 import io.grpc.CallOptions;
@@ -43,7 +44,7 @@ final class GrpcChunks implements AutoCloseable {
     private final Server server;
     private final ManagedChannel channel;
 
-    GrpcChunks(SampleChunk chunk) throws IOException {
+    GrpcChunks(SampleChunk chunk, Ends ends) throws IOException {
         this.chunk = chunk;
         write = MethodDescriptor.newBuilder(
                         new PieceMarshaller(chunk), ProtoUtils.marshaller(ChunkWriteReply.getDefaultInstance()))
@@ -56,6 +57,7 @@ final class GrpcChunks implements AutoCloseable {
                 .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Read"))
                 .build();
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .sslContext(ends.server().server().orElse(null))
                 .directExecutor()
                 .flowControlWindow(WINDOW_BYTES)
                 .addService(ServerServiceDefinition.builder(SERVICE)
@@ -64,9 +66,10 @@ final class GrpcChunks implements AutoCloseable {
                         .build())
                 .build()
                 .start();
-        channel = NettyChannelBuilder.forAddress(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort()))
-                .usePlaintext()
+        channel = ClientNegotiator.protect(
+                        NettyChannelBuilder.forAddress(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort())),
+                        ends.client())
                 .directExecutor()
                 .flowControlWindow(WINDOW_BYTES)
                 .build();

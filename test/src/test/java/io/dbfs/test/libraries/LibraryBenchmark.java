@@ -5,10 +5,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * Measures our replacements of libraries beside these. Both do the same work in turn for several rounds, and medians are printed.
- * Arguments: a directory for data, rounds, seconds for each figure, names of {@link Subject}s. Run by {@code
+ * Arguments: a directory for data, rounds, seconds for each figure, whether connections use TLS, names of {@link Subject}s. Run by {@code
  * scripts/benchmarks/libraries}.
  */
 final class LibraryBenchmark {
@@ -23,11 +24,11 @@ final class LibraryBenchmark {
         CALLS,
         CHUNKS;
 
-        Part open(Path directory) throws IOException {
+        Part open(Path directory, Ends ends) throws IOException {
             return switch (this) {
                 case LOG -> new LogTasks(directory);
-                case CALLS -> new CallTasks();
-                case CHUNKS -> new ChunkTasks();
+                case CALLS -> new CallTasks(ends);
+                case CHUNKS -> new ChunkTasks(ends);
             };
         }
     }
@@ -41,15 +42,21 @@ final class LibraryBenchmark {
         Path directory = Path.of(arguments[0]);
         int rounds = Integer.parseInt(arguments[1]);
         long nanos = (long) (Double.parseDouble(arguments[2]) * NANOS_PER_SECOND);
+        boolean tls = Boolean.parseBoolean(arguments[3]);
+        Ends ends = tls ? Ends.withTls(directory.resolve("security")) : Ends.plain();
         try (Sampler sampler = new Sampler(nanos)) {
             LibraryBenchmark benchmark = new LibraryBenchmark(rounds, sampler);
-            System.out.printf(Locale.ROOT, "medians of %d rounds, for each operation%n", rounds);
+            System.out.printf(
+                    Locale.ROOT,
+                    "medians of %d rounds, for each operation; connections %s TLS%n",
+                    rounds,
+                    tls ? "with" : "without");
             System.out.printf(
                     "%-30s %-8s %10s %10s %10s %10s %10s%n",
                     "", "", "median us", "p99 us", "CPU us", "written B", "heap B");
-            for (String name : List.of(arguments).subList(3, arguments.length)) {
+            for (String name : List.of(arguments).subList(4, arguments.length)) {
                 Subject subject = Subject.valueOf(name.toUpperCase(Locale.ROOT));
-                try (Part part = subject.open(directory.resolve(name))) {
+                try (Part part = subject.open(directory.resolve(name), ends)) {
                     for (PairedTask task : part.tasks()) {
                         benchmark.measure(task);
                     }
@@ -73,6 +80,24 @@ final class LibraryBenchmark {
         }
         print(task.title(), "DBFS", Sample.medianOf(ours));
         print("", "library", Sample.medianOf(library));
+        printRatios(ours, library);
+    }
+
+    /** Compares the two turns of each round, which ran under a similar load of the host. */
+    private static void printRatios(List<Sample> ours, List<Sample> library) {
+        double[] ratios = IntStream.range(0, ours.size())
+                .mapToDouble(round ->
+                        library.get(round).cpuMicros() / ours.get(round).cpuMicros())
+                .sorted()
+                .toArray();
+        int last = ratios.length - 1;
+        System.out.printf(
+                Locale.ROOT,
+                "%-30s CPU time of the library / DBFS: %.2f (rounds: %.2f to %.2f)%n",
+                "",
+                (ratios[last / 2] + ratios[(last + 1) / 2]) / 2,
+                ratios[0],
+                ratios[last]);
     }
 
     private static void print(String title, String side, Sample sample) {
