@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public final class LoopbackSystem {
     private final Path directory;
-    private final Launcher launcher;
+    private final DbfsLauncher launcher;
     private final Addresses addresses;
     private final Optional<Path> security;
     private final List<Server> supernodes = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class LoopbackSystem {
      * @param hasMetrics whether the initial supernode processes, the nodes and the main mount serve metrics
      */
     public LoopbackSystem(
-            Path directory, Launcher launcher, Addresses addresses, Optional<Path> security, boolean hasMetrics)
+            Path directory, DbfsLauncher launcher, Addresses addresses, Optional<Path> security, boolean hasMetrics)
             throws IOException {
         this.directory = directory;
         this.launcher = launcher;
@@ -97,7 +97,7 @@ public final class LoopbackSystem {
     }
 
     /** Configures a gateway with these additional lines. */
-    public GatewayProcess gateway(String name, Launcher own, String settings) throws IOException {
+    public GatewayProcess gateway(String name, DbfsLauncher own, String settings) throws IOException {
         String address = addresses.next();
         write(name, "gateway", "address: " + YamlAddresses.value(address), supernodesLine(), settings);
         return new GatewayProcess(address, process(own, "gateway", name));
@@ -188,7 +188,7 @@ public final class LoopbackSystem {
         return new Server(addresses.next(), addresses.next(), process(launcher, role, name));
     }
 
-    private ServerProcess process(Launcher own, String role, String name) {
+    private ServerProcess process(DbfsLauncher own, String role, String name) {
         List<String> arguments = List.of(role, "-c", configuration(name).toString());
         return new ServerProcess(name, log(name), () -> own.command(arguments));
     }

@@ -1,22 +1,21 @@
 package io.dbfs.test.harness;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** One mount of a system that runs elsewhere, served by a process of its own. */
 public final class MountProcess implements AutoCloseable {
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
     private final Path mountPoint;
     private final ServerProcess process;
 
     /** Prepares a mount without starting it; {@code options} as after -o. */
-    MountProcess(Launcher launcher, List<String> supernodes, Path mountPoint, List<String> options, Path log) {
+    MountProcess(DbfsLauncher launcher, List<String> supernodes, Path mountPoint, List<String> options, Path log) {
         List<String> arguments = new ArrayList<>(List.of("mount", String.join(",", supernodes), mountPoint.toString()));
         if (!options.isEmpty()) {
             arguments.addAll(List.of("-o", String.join(",", options)));
@@ -27,7 +26,7 @@ public final class MountProcess implements AutoCloseable {
 
     /** Mounts on a new directory and waits until it is usable. */
     public static MountProcess start(
-            Launcher launcher, List<String> supernodes, Path mountPoint, List<String> options, Path log)
+            DbfsLauncher launcher, List<String> supernodes, Path mountPoint, List<String> options, Path log)
             throws IOException {
         MountProcess mount = new MountProcess(launcher, supernodes, Files.createDirectories(mountPoint), options, log);
         mount.start();
@@ -42,14 +41,15 @@ public final class MountProcess implements AutoCloseable {
     /** As {@link #start()}, but also fails as soon as one of these servers exits. */
     public void start(List<ServerProcess> servers) {
         process.start();
-        List<ServerProcess> needed =
-                Stream.concat(servers.stream(), Stream.of(process)).toList();
-        Await.until(
-                "mounted",
-                START_TIMEOUT,
-                () -> !needed.stream().allMatch(ServerProcess::isAlive)
-                        || Files.readString(Path.of("/proc/self/mounts")).contains(" " + mountPoint + " fuse"));
-        needed.forEach(ServerProcess::requireAlive);
+        process.awaitReady(this::isMounted, servers);
+    }
+
+    private boolean isMounted() {
+        try {
+            return Files.readString(Path.of("/proc/self/mounts")).contains(" " + mountPoint + " fuse");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The mounted directory. */

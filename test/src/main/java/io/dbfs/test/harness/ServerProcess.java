@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class ServerProcess implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(3);
 
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final int LOG_END_LINES = 15;
 
     private final String name;
@@ -39,6 +43,20 @@ public final class ServerProcess implements AutoCloseable {
             process = builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Waits until it is ready, and fails as soon as it or one of the servers that it needs exits. */
+    public void awaitReady(BooleanSupplier ready, List<ServerProcess> needed) {
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        while (!ready.getAsBoolean()) {
+            requireAlive();
+            needed.forEach(ServerProcess::requireAlive);
+            if (System.nanoTime() - deadline > 0) {
+                throw new AssertionError(
+                        name + " was not ready within " + START_TIMEOUT.toSeconds() + " s; its log ends:\n" + logEnd());
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
@@ -93,7 +111,7 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /** Fails with the exit status and the log if the process has exited although the test did not stop it. */
-    public Process requireAlive() {
+    private Process requireAlive() {
         Process current = running();
         if (!current.isAlive()) {
             throw new AssertionError(

@@ -26,7 +26,7 @@ public final class DbfsCommand {
     private static final int MOUNT_HEAP_MEGABYTES = 192;
 
     /** Runs servers and mounts with small heaps. */
-    public static final Launcher DAEMONS = arguments ->
+    public static final DbfsLauncher DAEMONS = arguments ->
             builder(arguments.get(0).equals("mount") ? MOUNT_HEAP_MEGABYTES : SERVER_HEAP_MEGABYTES, arguments);
 
     private DbfsCommand() {}

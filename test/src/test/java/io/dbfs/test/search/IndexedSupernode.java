@@ -18,7 +18,7 @@ import io.dbfs.proto.SearchIndexGrpc;
 import io.dbfs.proto.SessionsGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.ReplyFuture;
-import io.dbfs.test.harness.Launcher;
+import io.dbfs.test.harness.DbfsLauncher;
 import io.dbfs.test.harness.LoopbackSystem;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.testing.TestPorts;
@@ -44,7 +44,7 @@ final class IndexedSupernode implements AutoCloseable {
 
     IndexedSupernode(Path launcher, Path directory) throws IOException {
         LoopbackSystem.Server server = new LoopbackSystem(
-                        directory, Launcher.of(launcher), TestPorts::nextLoopback, Optional.empty(), false)
+                        directory, DbfsLauncher.of(launcher), TestPorts::nextLoopback, Optional.empty(), false)
                 .addSupernodes(1, "")
                 .get(0);
         address = server.api();

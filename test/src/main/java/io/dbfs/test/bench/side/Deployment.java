@@ -4,8 +4,7 @@ import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.host.FreePorts;
 import io.dbfs.test.bench.report.MemoryRow;
 import io.dbfs.test.bench.report.Report;
-import io.dbfs.test.harness.Await;
-import io.dbfs.test.harness.Launcher;
+import io.dbfs.test.harness.DbfsLauncher;
 import io.dbfs.test.harness.LoopbackSystem;
 import io.dbfs.test.harness.LoopbackSystem.GatewayProcess;
 import io.dbfs.test.harness.LoopbackSystem.Server;
@@ -16,7 +15,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +24,8 @@ import java.util.Optional;
 public final class Deployment implements Side, AutoCloseable {
     private static final int NODES = 3;
     private static final String HOST = "127.0.0.1";
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Launcher launcher;
+    private final DbfsLauncher launcher;
     private final Path home;
     private final PageCache pageCache;
     private final Optional<Path> security;
@@ -49,7 +46,7 @@ public final class Deployment implements Side, AutoCloseable {
             Optional<Path> security,
             boolean hasMetrics)
             throws IOException {
-        this.launcher = Launcher.of(launcher);
+        this.launcher = DbfsLauncher.of(launcher);
         this.home = home;
         this.pageCache = pageCache;
         this.security = security;
@@ -147,15 +144,16 @@ public final class Deployment implements Side, AutoCloseable {
         ServerProcess process = gateway.process();
         servers.add(0, Map.entry(name, process));
         process.start();
-        Await.until(name + " serves", START_TIMEOUT, () -> !process.isAlive() || listens(gateway.address()));
-        process.requireAlive();
+        process.awaitReady(() -> listens(gateway.address()), List.of());
         return gateway.address();
     }
 
-    private static boolean listens(String address) throws IOException {
+    private static boolean listens(String address) {
         try (Socket connected = new Socket(
                 InetAddress.getLoopbackAddress(), HostPort.parse(address).port())) {
             return connected.isConnected();
+        } catch (IOException e) {
+            return false;
         }
     }
 
