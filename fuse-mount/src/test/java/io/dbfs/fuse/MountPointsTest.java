@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.fuse.libfuse.Unmounter;
 import io.dbfs.fuse.mount.MountPoints;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,6 +49,20 @@ final class MountPointsTest {
     void aMountPointHoldsNothing() throws IOException {
         Files.createFile(temporary.resolve("file"));
         assertEquals("mount point " + temporary + " is not empty", refusal(temporary));
+    }
+
+    @Test
+    void aPersistentMountCoversFilesWithEitherAdapter() throws IOException {
+        Files.createFile(temporary.resolve("file"));
+        for (Adapter adapter : Adapter.values()) {
+            MountOptions options = MountOptions.DEFAULTS.withAdapter(adapter);
+            try (Mount mount = Mounts.mountPersistently(
+                    new MemoryFileSystem(0, false), temporary, options, new CallTimes(System::nanoTime))) {
+                assertEquals(Optional.of(MountPoints.DBFS), MountPoints.typeAt(temporary));
+                Mounts.unmount(temporary, false);
+                mount.awaitUnmounted();
+            }
+        }
     }
 
     @Test
