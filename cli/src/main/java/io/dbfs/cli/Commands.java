@@ -1,5 +1,8 @@
 package io.dbfs.cli;
 
+import io.dbfs.cli.files.MakeDirectoryCommand;
+import io.dbfs.cli.files.MoveCommand;
+import io.dbfs.cli.files.CatCommand;
 import static io.dbfs.cli.manual.CommandGroup.FILES;
 import static io.dbfs.cli.manual.CommandGroup.GETTING_STARTED;
 import static io.dbfs.cli.manual.CommandGroup.MONITORING;
@@ -90,7 +93,7 @@ final class Commands {
             new Entry("info", InfoCommand.class, FILES),
             new Entry("put", PutCommand.class, FILES),
             new Entry("get", GetCommand.class, FILES),
-            new Entry("update", UpdateCommand.class, FILES),
+            new Entry("cat", CatCommand.class, FILES), new Entry("mkdir", MakeDirectoryCommand.class, FILES), new Entry("mv", MoveCommand.class, FILES), new Entry("update", UpdateCommand.class, FILES),
             new Entry("rm", RemoveCommand.class, FILES),
             new Entry("tag", TagCommand.class, FILES),
             new Entry("watch", WatchCommand.class, FILES),

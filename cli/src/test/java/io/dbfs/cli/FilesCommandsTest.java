@@ -1,5 +1,6 @@
 package io.dbfs.cli;
 
+import java.nio.charset.StandardCharsets;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -376,4 +377,57 @@ final class FilesCommandsTest {
         random.nextBytes(bytes);
         return bytes;
     }
+
+
+    @Test
+    void mkdirCreatesParentsOnlyOnRequest() {
+        refused(1, "/a: no such directory; use -p to create it", "mkdir", "/a/b");
+        run("mkdir", "-p", "-m", "0700", "/a/b");
+        run("mkdir", "-p", "/a/b");
+        refused(1, "/a/b: already exists", "mkdir", "/a/b");
+        refused(2, "--mode: 9", "mkdir", "-m", "9", "/c");
+        assertTrue(run("stat", "--json", "/a/b").contains("0700"));
+        assertEquals("/a\n", run("ls", "/"));
+    }
+
+    @Test
+    void mvRenamesOrMovesIntoADirectory() throws IOException {
+        Path local = Files.writeString(directory.resolve("local"), "text");
+        run("mkdir", "/d");
+        run("put", local.toString(), "/one");
+        run("put", local.toString(), "/two");
+        refused(1, "/missing is not a directory", "mv", "/one", "/two", "/missing");
+        refused(1, "/missing is not a directory", "mv", "/one", "/missing/");
+        refused(1, "/missing is not a directory", "mv", "/*o*", "/missing");
+        run("mv", "/one", "/once");
+        run("mv", "/*o*", "/d");
+        assertEquals("/d/once\n/d/two\n", run("ls", "/d"));
+        run("mkdir", "/e");
+        run("put", local.toString(), "/e/two");
+        refused(1, "will not overwrite /two", "mv", "/d/two", "/e/two", "/");
+        assertEquals("/e/two\n", run("ls", "/e"));
+    }
+
+    @Test
+    void catPrintsFilesInOrder() throws IOException {
+        run("put", Files.writeString(directory.resolve("a"), "first ").toString(), "/a");
+        run("put", Files.writeString(directory.resolve("b"), "second").toString(), "/b");
+        PrintStream terminal = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        try {
+            System.setOut(new PrintStream(printed));
+            run("cat", "/b", "/a");
+        } finally {
+            System.setOut(terminal);
+        }
+        assertEquals("secondfirst ", printed.toString(StandardCharsets.UTF_8));
+        refused(1, "no such file or directory", "cat", "/c");
+    }
+
+    @Test
+    void rmSaysHowToRemoveADirectoryWithEntries() throws IOException {
+        run("put", Files.writeString(directory.resolve("a"), "text").toString(), "/d/a");
+        refused(1, "ENOTEMPTY: cannot remove /d: directory not empty; use -r to remove its contents too", "rm", "/d");
+    }
+
 }

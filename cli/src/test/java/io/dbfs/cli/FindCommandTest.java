@@ -194,4 +194,24 @@ final class FindCommandTest {
         assertEquals(1, run.err().size(), run.err().toString());
         assertTrue(run.err().get(0).contains(part), run.err().get(0));
     }
+
+
+    @Test
+    void anOperandWithWildcardsIsAPatternAndAPathIsADirectory() {
+        find("*.csv");
+        find("/reports", "--name", "a*");
+        assertEquals("*.csv", requests.get(0).getName().toStringUtf8());
+        assertTrue(requests.get(0).getIgnoreCase() && requests.get(0).getText().isEmpty());
+        assertEquals("/reports", requests.get(1).getBelow().toStringUtf8());
+        assertTrue(requests.get(1).getText().isEmpty());
+        assertEquals(2, find("reports/2026").status());
+    }
+
+    @Test
+    void sizeTakesASignAsInFind() {
+        find("--size", "+5K", "--size=-1M");
+        assertEquals(5 * 1024 + 1, requests.get(0).getMinSize());
+        assertEquals(1024 * 1024 - 1, requests.get(0).getMaxSize());
+    }
+
 }

@@ -1,5 +1,7 @@
 package io.dbfs.cli;
 
+import io.dbfs.testing.Await;
+import io.dbfs.rpc.host.HostName;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -88,4 +90,21 @@ class ProfileCommandTest {
                 List.of("dbfs: --for: 2h (expected: a time up to 1h, such as 10s)"),
                 supernode.run("profile", "--for", "2h").err());
     }
+
+
+    @Test
+    void aMountPointMeansTheMountOfThisHost() {
+        mount("another");
+        long own = mount(HostName.current());
+        CompletableFuture<CommandRun> command =
+                CompletableFuture.supplyAsync(() -> supernode.run("profile", "/mnt/", "--for", "100ms"));
+        AtomicReference<ProfileReport> report = new AtomicReference<>(ProfileReport.getDefaultInstance());
+        Await.until("the command ends", Duration.ofMinutes(2), () -> {
+            KeepAliveReply reply = supernode.sessions().keepAlive(KeepAliveRequest.newBuilder().setSession(own).setProfile(report.get()).build());
+            report.set(ProfileReport.newBuilder().setId(reply.getProfile().getId()).setComplete(reply.hasProfile()).build());
+            return command.isDone();
+        });
+        assertEquals(new CommandRun(0, "no operations were recorded\n", List.of()), command.join());
+    }
+
 }

@@ -1,5 +1,6 @@
 package io.dbfs.cli;
 
+import io.dbfs.common.ExitCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -179,4 +180,21 @@ final class SystemChecksTest {
         assertTrue(succeed("info", "/projects").contains("3 files"));
         assertTrue(succeed("info", "/projects/deep/link").contains("symlink"));
     }
+
+
+    @Test
+    void whatifCountsTheQuorumOfTheSupernode() {
+        CommandRun run = run("whatif", "--lose", supernode);
+        assertEquals(ExitCode.DEGRADED, run.status(), run.err().toString());
+        assertTrue(run.out().contains("unavailable: 0 of its 1 voting processes remain"), run.out());
+    }
+
+    @Test
+    void aBackupNeedsItsParentDirectory(@TempDir Path directory) {
+        Path parent = directory.resolve("missing");
+        assertEquals(
+                List.of("dbfs: " + parent + ": no such directory; create it with: mkdir -p " + parent),
+                run("backup", "create", parent.resolve("monday").toString()).err());
+    }
+
 }

@@ -27,7 +27,7 @@ public final class Failures {
     /** An expected failure, or a bug, which is logged and becomes EIO. */
     public static StatusRuntimeException of(RuntimeException failure) {
         if (failure instanceof FsException expected) {
-            return status(code(expected.errno()), expected.errno(), String.valueOf(expected.getMessage()));
+            return status(code(expected.errno()), expected.errno(), expected.explanation());
         }
         LOG.error("a file service failed", failure);
         return status(Status.INTERNAL, Errno.EIO, "the gateway failed; see its log");

@@ -58,4 +58,14 @@ public final class ArgumentChecks {
             throw CommandFailure.usage("invalid token ID (expected: 16 hexadecimal digits, see: " + listCommand + ")");
         }
     }
+
+
+    /** Parses the permission bits of the option --mode. */
+    public static int mode(String text) {
+        if (!text.matches("0?[0-7]{1,4}")) {
+            throw invalid("--mode", text, "octal digits, such as 0640");
+        }
+        return Integer.parseInt(text, 8);
+    }
+
 }

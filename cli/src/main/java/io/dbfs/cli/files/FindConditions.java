@@ -1,5 +1,6 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.host.path.SystemPath;
 import com.google.protobuf.ByteString;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.PathArgument;
@@ -22,7 +23,8 @@ import picocli.CommandLine.Parameters;
 
 /** What {@code dbfs find} searches for, and in which order. */
 final class FindConditions {
-    @Parameters(paramLabel = "TEXT", arity = "0..1", description = "Match names that contain this text, ignoring case.")
+    @Parameters(paramLabel = "TEXT", arity = "0..1", description = "Match names that contain this text, ignoring case. With the wildcards `*` or `?`, it must match the"
+ + " whole name. A path that begins with `/` is the same as --below.")
     private @Nullable String text;
 
     @Option(
@@ -107,12 +109,13 @@ final class FindConditions {
     SearchRequest.Builder request(Instant now) throws IOException {
         SearchRequest.Builder request = SearchRequest.newBuilder()
                 .setBelow(FilePath.parse(ByteText.encode(below)).toBytes())
-                .setText(bytes(text))
+                
                 .setName(bytes(name))
                 .setIgnoreCase(ignoresCase)
                 .setOrder(order())
                 .setDescending(descends)
                 .setFresh(fresh);
+ if (text != null) { addOperand(request, text); }
         types.forEach(type -> request.addTypes(type(type)));
         tags.forEach(tag -> request.addTags(tag(tag)));
         if (owner != null) {
@@ -135,6 +138,19 @@ final class FindConditions {
             request.setModifiedToNanos(time("--older", older, now));
         }
         return request;
+    }
+
+    /** No name contains a slash and hardly any contains a wildcard, so such operands are read as find(1) users mean them. */
+    private void addOperand(SearchRequest.Builder request, String operand) {
+        if (operand.startsWith("/") && below.equals("/")) {
+            request.setBelow(FilePath.parse(ByteText.encode(SystemPath.fromRoot(operand))).toBytes());
+        } else if (operand.contains("/")) {
+            throw ArgumentChecks.invalid("TEXT", operand, "a part of a name; select a directory with --below DIR");
+        } else if (name == null && (operand.contains("*") || operand.contains("?"))) {
+            request.setName(bytes(operand)).setIgnoreCase(true);
+        } else {
+            request.setText(bytes(operand));
+        }
     }
 
     private static ByteString bytes(@Nullable String text) {

@@ -47,7 +47,7 @@ public final class GetCommand extends FilesCommand {
         List<String> sources = paths.subList(0, paths.size() - 1);
         String target = paths.get(paths.size() - 1);
         if (StandardStreams.isMeant(target)) {
-            print(client, sources, printer);
+            CatCommand.print(client, sources, glob, printer);
             return;
         }
         if (target.isEmpty()) {
@@ -63,16 +63,4 @@ public final class GetCommand extends FilesCommand {
         }
     }
 
-    private void print(FilesClient client, List<String> sources, FilePrinter printer) throws IOException {
-        Outcomes outcomes = new Outcomes(printer.err()::println);
-        try (OutputStream out = StandardStreams.output()) {
-            for (String source : sources) {
-                outcomes.attempt(() -> new RemotePaths(client)
-                        .expand(
-                                glob.pattern(source),
-                                file -> outcomes.count(() -> client.download(file.toBytes(), 0, out, bytes -> {}))));
-            }
-        }
-        outcomes.finish("files were not copied");
-    }
 }

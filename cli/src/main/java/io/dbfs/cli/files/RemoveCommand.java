@@ -1,5 +1,7 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.host.error.CommandError;
+import io.grpc.StatusRuntimeException;
 import io.dbfs.admin.json.JsonText;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
@@ -66,6 +68,14 @@ public final class RemoveCommand extends FilesCommand {
         if (mustBeDirectory && client.stat(path.toBytes(), false).getType() != FileType.DIRECTORY) {
             throw new FsException(Errno.ENOTDIR, path + " is a symbolic link; omit the final slash to remove it");
         }
-        printer.deleted(JsonText.path(path.toBytes()), client.delete(path.toBytes(), recursive));
+        try {
+            printer.deleted(JsonText.path(path.toBytes()), client.delete(path.toBytes(), recursive));
+        } catch (StatusRuntimeException e) {
+            CommandError error = CommandError.about(e);
+            if (!recursive && error.line().startsWith(Errno.ENOTEMPTY.name())) {
+                throw CommandFailure.failed(error.line() + "; use -r to remove its contents too");
+            }
+            throw e;
+        }
     }
 }

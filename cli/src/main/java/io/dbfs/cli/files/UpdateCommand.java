@@ -1,5 +1,6 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.base.ArgumentChecks;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.dbfs.cli.base.PathArgument;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class UpdateCommand extends FilesCommand {
     private static final int PIECE_BYTES = 1 << 20;
-    private static final int OCTAL = 8;
+    
 
     @Parameters(
             paramLabel = "PATH",
@@ -103,7 +104,7 @@ public final class UpdateCommand extends FilesCommand {
         } else if (change.newPath != null) {
             request.setRename(ByteText.encode(change.newPath));
         } else {
-            request.setMode(mode(String.valueOf(change.mode)));
+            request.setMode(ArgumentChecks.mode(String.valueOf(change.mode)));
         }
         return client.update(request.build());
     }
@@ -133,11 +134,4 @@ public final class UpdateCommand extends FilesCommand {
                         () -> CommandFailure.usage(option + ": " + text + " (expected: a size, such as 4096 or 8MiB)"));
     }
 
-    private static int mode(String text) {
-        return Optional.of(text)
-                .filter(digits -> digits.matches("[0-7]{1,5}"))
-                .map(digits -> Integer.parseInt(digits, OCTAL))
-                .filter(mode -> mode <= 07777)
-                .orElseThrow(() -> CommandFailure.usage("--mode: " + text + " (expected: octal digits, such as 0640)"));
-    }
 }

@@ -1,5 +1,7 @@
 package io.dbfs.cli.monitor;
 
+import io.dbfs.host.path.LocalPaths;
+import io.dbfs.rpc.host.HostName;
 import io.dbfs.admin.health.ProfiledView;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
@@ -41,8 +43,7 @@ public final class ProfileCommand extends BaseCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "MOUNT",
-            description = "The mount point, or HOST:DIRECTORY as shown by `dbfs top`. Not required if there is only"
-                    + " one mount.")
+            description = "A mount point of this host, or HOST:DIRECTORY as shown by `dbfs top`. Default: the only mount of this host.")
     private @Nullable String mount;
 
     @Option(
@@ -62,15 +63,21 @@ public final class ProfileCommand extends BaseCommand {
     }
 
     private MountStatus choose(List<MountStatus> mounts) {
-        List<MountStatus> chosen = mounts.stream()
-                .filter(found -> mount == null || mount.equals(found.getMountPoint()) || mount.equals(name(found)))
-                .toList();
+        List<MountStatus> named = mounts.stream().filter(this::isNamed).toList();
+        List<MountStatus> own = named.stream().filter(found -> found.getHost().equals(HostName.current())).toList();
+        List<MountStatus> chosen = own.isEmpty() ? named : own;
         if (chosen.size() != 1) {
             String known = mounts.stream().map(ProfileCommand::name).sorted().collect(Collectors.joining(", "));
             throw CommandFailure.usage((chosen.isEmpty() ? "no such mount" : "specify a mount")
                     + (known.isEmpty() ? ": the system has no mounts" : " (expected one of: " + known + ")"));
         }
         return chosen.get(0);
+    }
+
+    private boolean isNamed(MountStatus candidate) {
+        return mount == null
+                || mount.equals(name(candidate))
+                || LocalPaths.of(mount).toAbsolutePath().normalize().toString().equals(candidate.getMountPoint());
     }
 
     private static String name(MountStatus mount) {

@@ -44,7 +44,7 @@ public record StatusText(Ansi colours) {
         StringBuilder text = new StringBuilder();
         if (led && !status.getPartial()) {
             text.append("Health: ")
-                    .append(summary(status.getFindingsList(), colours))
+                    .append(summary(status))
                     .append("\n\n");
         }
         text.append("Supernodes\n").append(supernodes(status.getSupernodesList()));
@@ -253,18 +253,25 @@ public record StatusText(Ansi colours) {
         };
     }
 
-    /** Returns the codes that are not muted, in one line. */
-    private static String summary(List<HealthFinding> findings, Ansi colours) {
-        String codes = findings.stream()
+    /** A fault becomes a finding only after a delay, and a local system without security never does, but the text shows both at once. */
+    private String summary(GetStatusReply status) {
+        String codes = status.getFindingsList().stream()
                 .map(FindingView::of)
                 .filter(finding -> finding.mutedUntil() == null)
-                .map(finding -> Colours.paint(finding.verdict(), finding.code(), colours)
-                        .toString())
+                .map(finding -> Colours.paint(finding.verdict(), finding.code(), colours).toString())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return codes.isEmpty()
-                ? Colours.paint(Verdict.OK, "no problems found", colours).toString()
-                : codes + " (see: dbfs health)";
+        if (!codes.isEmpty()) {
+            return codes + " (see: dbfs health)";
+        }
+        boolean warns = !warning(status.getProtection()).isEmpty()
+                || !Replicas.notRunning(status).isEmpty()
+                || status.getClustersList().stream()
+                        .flatMap(cluster -> cluster.getNodesList().stream())
+                        .anyMatch(node -> verdict(node) != Verdict.OK);
+        return warns
+                ? Colours.paint(Verdict.WARNING, "see the warnings below", colours).toString()
+                : Colours.paint(Verdict.OK, "no problems found", colours).toString();
     }
 
     /** A table with its heading; empty if there is none. */

@@ -1,5 +1,7 @@
 package io.dbfs.cli.storage;
 
+import io.dbfs.admin.replica.Forecast;
+import io.dbfs.admin.replica.SupernodeLoss;
 import io.dbfs.admin.replica.LossReport;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
@@ -20,7 +22,7 @@ import picocli.CommandLine.Option;
             "Predicts the effect of losing nodes, hosts, zones or clusters.",
             "Shows which files would be lost, how much data would have to be re-replicated, and whether"
                     + " it would fit on the remaining nodes. Nothing is changed.",
-            "Exits with status 4 if a file would be lost or a cluster would become unavailable."
+            "Exits with status 4 if a file would be lost, or a cluster or the supernode would become unavailable."
         },
         footer = "dbfs whatif --lose host2,host3")
 public final class WhatIfCommand extends BaseCommand {
@@ -35,16 +37,17 @@ public final class WhatIfCommand extends BaseCommand {
             paramLabel = "NAME[,...]",
             split = ",",
             required = true,
-            description = "The nodes, hosts, zones or clusters that fail at the same time.")
+            description = "The nodes, hosts, zones, clusters or supernode addresses that fail at the same time.")
     private List<String> names;
 
     @Override
     protected void run() {
-        List<LossReport> reports = system.admin().replicas().forecast(names, progress());
-        output.print(reports, (all, out) -> all.forEach(report -> print(report, out)));
-        if (reports.stream().anyMatch(LossReport::isHarmful)) {
-            throw CommandFailure.of(ExitCode.DEGRADED, "files would be lost, or a cluster would become unavailable");
-        }
+        Forecast forecast = system.admin().replicas().forecast(names, progress());
+ output.print(forecast.clusters(), (all, out) -> { all.forEach(report -> print(report, out)); print(forecast.supernode(), out); });
+ if (forecast.isHarmful()) {
+   throw CommandFailure.of(ExitCode.DEGRADED, forecast.supernode().keepsQuorum() ? "files would be lost, or a cluster would become unavailable"
+     : "the supernode would lose its quorum, so all files would become unavailable");
+ }
     }
 
     private static void print(LossReport report, PrintWriter out) {
@@ -63,4 +66,14 @@ public final class WhatIfCommand extends BaseCommand {
                 + (report.bytesToCopy() <= report.freeBytes() ? "which fits" : "which does not fit")
                 + ": the remaining nodes have room for " + Quantities.describeBytes(report.freeBytes()));
     }
+
+
+    private static void print(SupernodeLoss loss, PrintWriter out) {
+        if (!loss.lost().isEmpty()) {
+            out.println("Supernode without " + String.join(", ", loss.lost()));
+            out.println((loss.keepsQuorum() ? "  available: " : "  unavailable: ") + loss.votersLeft() + " of its "
+                    + loss.voters() + " voting processes remain");
+        }
+    }
+
 }

@@ -115,7 +115,7 @@ public final class MountPoints {
             // Even lstat(2) blocks on a mount whose daemon does not respond.
             return typeAt(direct).isEmpty() && Files.isSymbolicLink(direct) ? direct.toRealPath() : direct;
         } catch (NoSuchFileException e) {
-            throw new MountException("mount point " + mountPoint + " does not exist", e);
+            throw new MountException(missing(mountPoint), e);
         } catch (IOException e) {
             throw new MountException("mount point " + mountPoint + ": " + e.getMessage(), e);
         }
@@ -152,7 +152,7 @@ public final class MountPoints {
     /** @throws MountException if the path is not a readable directory */
     static boolean isEmptyDirectory(Path directory) {
         if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
-            throw new MountException("mount point " + directory + " does not exist");
+            throw new MountException(missing(directory));
         }
         if (!Files.isDirectory(directory)) {
             throw new MountException("mount point " + directory + " is not a directory");
@@ -203,4 +203,10 @@ public final class MountPoints {
             return false;
         }
     }
+
+
+    private static String missing(Path mountPoint) {
+        return "mount point " + mountPoint + " does not exist; create it with: mkdir -p " + mountPoint;
+    }
+
 }

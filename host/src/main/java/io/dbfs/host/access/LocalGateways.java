@@ -1,5 +1,6 @@
 package io.dbfs.host.access;
 
+import io.dbfs.common.config.Quantities;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
 import io.dbfs.daemon.process.Run;
@@ -18,7 +19,11 @@ import java.util.Optional;
 public final class LocalGateways {
     private LocalGateways() {}
 
-    /** Addresses, the least busy gateway first; none unless daemons of this user serve exactly one system, which answers. */
+    /**
+     * Returns the addresses, the least busy gateway first. There are none unless this host has joined a system or mounts exactly one.
+     *
+     * @throws CommandFailure if the supernode does not respond or knows no gateway
+     */
     public static List<String> find(Duration timeout) {
         List<List<String>> systems;
         try {
@@ -39,16 +44,16 @@ public final class LocalGateways {
     private static List<String> ask(List<String> supernodes, Duration timeout) {
         HostCertificate certificate = HostCertificate.select(supernodes);
         try (Channels channels = new Channels(certificate.security())) {
-            return new SystemGroups(() -> supernodes, channels::control, RetryPolicy.of(timeout))
+            List<String> gateways = new SystemGroups(() -> supernodes, channels::control, RetryPolicy.of(timeout))
                     .supernode()
                     .call(RegistryGrpc.getGetGatewaysMethod(), GetGatewaysRequest.getDefaultInstance())
                     .getAddressesList();
+ if (gateways.isEmpty()) { throw CommandFailure.unavailable("no storage node or gateway is running; see: dbfs status"); }
+ return gateways;
         } catch (FsException e) {
-            Optional<String> cause = certificate.explainUnreachable();
-            if (cause.isPresent()) {
-                throw CommandFailure.unavailable(cause.get());
-            }
-            return List.of();
+            throw CommandFailure.unavailable(certificate.explainUnreachable()
+ .orElse("the supernode at " + String.join(", ", supernodes) + " did not respond within " + Quantities.text(timeout)
+ + "; check `dbfs status`, or raise --timeout"));
         }
     }
 }

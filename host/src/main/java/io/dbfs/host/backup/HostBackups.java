@@ -1,5 +1,7 @@
 package io.dbfs.host.backup;
 
+import io.dbfs.common.text.Quoting;
+import java.nio.file.NoSuchFileException;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Progress;
@@ -55,6 +57,9 @@ public final class HostBackups {
         try {
             return Files.createDirectory(
                     unfinished, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        } catch (NoSuchFileException e) {
+            String parent = Quoting.name(String.valueOf(target.getParent()));
+            throw CommandFailure.failed(parent + ": no such directory; create it with: mkdir -p " + parent);
         } catch (FileAlreadyExistsException e) {
             throw CommandFailure.failed(unfinished
                     + ": already exists; another backup is running or was interrupted; if it was interrupted,"

@@ -1,5 +1,7 @@
 package io.dbfs.host.doctor;
 
+import io.dbfs.rpc.HostPort;
+import io.dbfs.rpc.host.HostName;
 import io.dbfs.common.Version;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.daemon.process.User;
@@ -20,7 +22,8 @@ final class HostCheck {
     private static final long DESCRIPTORS_MIN = 65_536;
     private static final long BYTES_PER_KILOBYTE = 1024;
     /** The first with FUSE 7.31. */
-    private static final int KERNEL_MAJOR = 5;
+    private static final String ENABLED_UNITS = "etc/systemd/system/multi-user.target.wants";
+private static final int KERNEL_MAJOR = 5;
 
     private static final int KERNEL_MINOR = 4;
     private static final Pattern KERNEL = Pattern.compile("(\\d+)\\.(\\d+).*");
@@ -34,8 +37,8 @@ final class HostCheck {
         this.root = root;
     }
 
-    List<Diagnosis> run() {
-        return List.of(version(), clock(), name(), memory(), descriptors(), fuseDevice(), fuseKernel(), fuseMounter());
+    List<Diagnosis> run(List<ConfiguredServer> servers) {
+        return List.of(version(), clock(), name(servers), memory(), descriptors(), fuseDevice(), fuseKernel(), fuseMounter());
     }
 
     private static Diagnosis version() {
@@ -51,18 +54,26 @@ final class HostCheck {
                         "file timestamps will differ between hosts; install chrony or systemd-timesyncd");
     }
 
-    private static Diagnosis name() {
+    /** The host name matters only to servers that use it as their address. `dbfs init` and `dbfs join` configure an IP address. */
+    private static Diagnosis name(List<ConfiguredServer> servers) {
+        String name = HostName.current();
+        if (!servers.isEmpty()
+                && servers.stream().noneMatch(server -> HostPort.parse(server.address().api()).host().equals(name))) {
+            return Diagnosis.ok("host name", name + "; the servers of this host do not listen on that name");
+        }
         try {
             InetAddress self = InetAddress.getLocalHost();
-            return self.isLoopbackAddress()
-                    ? Diagnosis.warning(
+            if (!self.isLoopbackAddress()) {
+                return Diagnosis.ok("host name", name + " is " + self.getHostAddress());
+            }
+            return servers.isEmpty()
+                    ? Diagnosis.ok("host name", name + " is " + self.getHostAddress() + ", so `dbfs init` and `dbfs join` use an IP address")
+                    : Diagnosis.warning(
                             "host name",
-                            self.getHostName() + " resolves to " + self.getHostAddress(),
-                            "remove that entry from /etc/hosts, or set `listen` in the server configuration")
-                    : Diagnosis.ok("host name", self.getHostName() + " is " + self.getHostAddress());
+                            name + " resolves to " + self.getHostAddress(),
+                            "remove that entry from /etc/hosts, or set `listen` in the server configuration");
         } catch (UnknownHostException e) {
-            return Diagnosis.warning(
-                    "host name", "it does not resolve", "add it to DNS, or to /etc/hosts on all hosts");
+            return Diagnosis.warning("host name", "it does not resolve", "add it to DNS, or to /etc/hosts on all hosts");
         }
     }
 
@@ -80,6 +91,9 @@ final class HostCheck {
     }
 
     private Diagnosis descriptors() {
+ if (Stream.of("dbfs-supernode.service", "dbfs-node@disk1.service").map(root.resolve(ENABLED_UNITS)::resolve).anyMatch(Files::isSymbolicLink)) {
+   return Diagnosis.ok("open files", "the systemd units set the limit");
+ }
         return find("proc/self/limits", DESCRIPTORS)
                 .map(limit -> limit.equals("unlimited") || Long.parseLong(limit) >= DESCRIPTORS_MIN
                         ? Diagnosis.ok("open files", "at most " + limit)

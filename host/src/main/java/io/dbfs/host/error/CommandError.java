@@ -1,5 +1,12 @@
 package io.dbfs.host.error;
 
+import java.util.Map;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.NotLinkException;
+import java.nio.file.FileSystemLoopException;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.ExitCode;
@@ -30,6 +37,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record CommandError(String line, int exitCode, boolean expected) {
     private static final int CAUSES_MAX = 16;
+    private static final Map<Class<?>, String> FILE_PROBLEMS = Map.of(
+            AccessDeniedException.class, "permission denied",
+            NoSuchFileException.class, "no such file or directory",
+            FileAlreadyExistsException.class, "already exists",
+            NotDirectoryException.class, "not a directory",
+            DirectoryNotEmptyException.class, "directory not empty",
+            NotLinkException.class, "not a symbolic link",
+            FileSystemLoopException.class, "too many levels of symbolic links");
 
     public CommandError {
         line = Quoting.line(line);
@@ -63,7 +78,7 @@ public record CommandError(String line, int exitCode, boolean expected) {
             return transport(rpc);
         }
         if (thrown instanceof FsException refused) {
-            return new CommandError(refused.errno() + ": " + message(refused), ExitCode.FAILED, true);
+            return new CommandError(refused.errno() + ": " + firstLine(refused.explanation()), ExitCode.FAILED, true);
         }
         if (thrown instanceof FileSystemException file) {
             return new CommandError(fileProblem(file), ExitCode.FAILED, true);
@@ -111,11 +126,10 @@ public record CommandError(String line, int exitCode, boolean expected) {
                 : "a port to listen on is in use by another process: " + message;
     }
 
+    /** The common kinds of this exception have no reason, only a class. */
     private static String fileProblem(FileSystemException file) {
-        String what = file instanceof AccessDeniedException
-                ? "permission denied"
-                : Objects.requireNonNullElse(
-                        file.getReason(), file.getClass().getSimpleName().replace("Exception", ""));
+        String what = FILE_PROBLEMS.getOrDefault(
+                file.getClass(), Objects.requireNonNullElse(file.getReason(), "the operation failed"));
         return Quoting.name(String.valueOf(file.getFile())) + ": " + what;
     }
 

@@ -63,7 +63,7 @@ final class DoctorChecksTest {
                 directory.resolve("proc/self/limits"),
                 "Max open files            1024                 4096     files\n");
         Files.writeString(directory.resolve("proc/sys/kernel/osrelease"), "4.19.0-27-amd64\n");
-        List<Diagnosis> results = new HostCheck(directory).run();
+        List<Diagnosis> results = new HostCheck(directory).run(List.of());
         for (Diagnosis result : results) {
             assertEquals(
                     1,
@@ -105,4 +105,17 @@ final class DoctorChecksTest {
         assertEquals(List.of(Verdict.PROBLEM), verdicts(wrong));
         assertEquals(new ServerAddress("0.0.0.0:7400", "b:7401"), servers.get(0).address());
     }
+
+
+    @Test
+    void nothingIsAdvisedThatInitHasDone() throws IOException {
+        Path units = Files.createDirectories(directory.resolve("etc/systemd/system/multi-user.target.wants"));
+        Files.createSymbolicLink(units.resolve("dbfs-node@disk1.service"), Path.of("unit"));
+        ConfiguredServer node = new ConfiguredServer("disk1", new ServerAddress("192.0.2.1:7500", "192.0.2.1:7501"), directory);
+        List<Diagnosis> results = new HostCheck(directory).run(List.of(node)).stream()
+                .filter(result -> List.of("host name", "open files").contains(result.subject()))
+                .toList();
+        assertEquals(List.of(Verdict.OK, Verdict.OK), verdicts(results));
+    }
+
 }

@@ -41,7 +41,7 @@ public final class Removal {
             try {
                 remove(user, place.directory(), name, found);
             } catch (FsException e) {
-                throw new FsException(e.errno(), "cannot remove " + path + ": " + e.getMessage(), e);
+                throw new FsException(e.errno(), "cannot remove " + path + ": " + e.explanation(), e);
             }
             return below + 1;
         }
@@ -106,7 +106,7 @@ public final class Removal {
                 if (REFUSALS.contains(e.errno())) {
                     if (remaining++ == 0) {
                         firstRefusal =
-                                new FsException(e.errno(), "cannot remove " + tree.path(child) + ": " + e.getMessage());
+                                new FsException(e.errno(), "cannot remove " + tree.path(child) + ": " + e.explanation());
                     }
                 } else if (e.errno() != Errno.ENOENT) {
                     throw e;

@@ -57,7 +57,9 @@ final class ClusterRules {
         List<NodeStatus> nodes = healthy(cluster);
         long taking =
                 nodes.stream().filter(node -> node.getUsableFreeBytes() > 0).count();
-        if (!cluster.getLeader().isEmpty() && cluster.getFreeBytes() == 0) {
+        // With fewer nodes than replicas, the free space counts as zero even if the disks are empty.
+ boolean lacksOnlyNodes = taking == nodes.size() && taking < cluster.getReplicas();
+ if (!cluster.getLeader().isEmpty() && cluster.getFreeBytes() == 0 && !lacksOnlyNodes) {
             found.accept(new Finding(HealthCode.CLUSTER_FULL, subject, "0 bytes free"));
         } else if (taking < cluster.getReplicas()) {
             found.accept(new Finding(

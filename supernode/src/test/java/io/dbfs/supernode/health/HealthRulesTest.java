@@ -325,4 +325,11 @@ class HealthRulesTest {
         cluster().getNodesBuilderList().forEach(node -> node.setHost("here"));
         assertEquals(Set.of(), find());
     }
+
+
+    @Test
+    void aClusterThatWaitsForItsNodesIsNotFull() {
+        finds(HealthCode.CLUSTER_SHORT_OF_NODES, () -> cluster().setReplicas(4).setFreeBytes(0));
+    }
+
 }

@@ -1,5 +1,7 @@
 package io.dbfs.admin.replica;
 
+import io.dbfs.proto.FileAttributes;
+import java.time.Instant;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.tree.SystemTree;
 import io.dbfs.common.CommandFailure;
@@ -28,10 +30,7 @@ import java.util.Optional;
  */
 public record FileChunks(
         long inode,
-        long version,
-        ClusterStatus cluster,
-        Optional<ClusterStatus> mirror,
-        long inlineBytes,
+        long version, Instant written, ClusterStatus cluster, Optional<ClusterStatus> mirror, long inlineBytes,
         List<ChunkInfo> chunks) {
     /**
      * Asks the supernode and the file's cluster.
@@ -56,14 +55,13 @@ public record FileChunks(
                 .findFirst();
         boolean isReplaced = partner.isPresent() && !home.getPair().getServes();
         return read(
-                system,
-                inode.getId(),
+                system, inode,
                 isReplaced ? partner.get() : home,
                 partner.filter(other -> !home.getPair().getDetached()).map(other -> isReplaced ? home : other));
     }
 
     private static FileChunks read(
-            SystemAccess system, long inode, ClusterStatus cluster, Optional<ClusterStatus> mirror) {
+            SystemAccess system, Inode inode, ClusterStatus cluster, Optional<ClusterStatus> mirror) {
         Map<Long, ChunkInfo> chunks = new LinkedHashMap<>();
         long inlineBytes = 0;
         long offset = 0;
@@ -73,7 +71,7 @@ public record FileChunks(
                     cluster,
                     ContentsGrpc.getGetExtentsMethod(),
                     GetExtentsRequest.newBuilder()
-                            .setInode(inode)
+                            .setInode(inode.getId())
                             .setLocatePacks(true)
                             .setOffset(offset)
                             .setLength(Long.MAX_VALUE - offset)
@@ -85,7 +83,9 @@ public record FileChunks(
             page.getChunksList().forEach(chunk -> chunks.putIfAbsent(chunk.getId(), chunk));
             offset = page.getCompleteTo();
         } while (offset < page.getAttributes().getSize());
-        return new FileChunks(
-                inode, page.getAttributes().getVersion(), cluster, mirror, inlineBytes, List.copyOf(chunks.values()));
+        FileAttributes file = page.getAttributes();
+ // Programs can set any modification time, but the write happened between the creation and the last change.
+ long written = Math.max(inode.getBirthNanos(), Math.min(file.getMtimeNanos(), file.getCtimeNanos()));
+ return new FileChunks(inode.getId(), file.getVersion(), Instant.EPOCH.plusNanos(written), cluster, mirror, inlineBytes, List.copyOf(chunks.values()));
     }
 }

@@ -1,5 +1,6 @@
 package io.dbfs.admin.replica;
 
+import java.time.Instant;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.CommandFailure;
@@ -33,7 +34,7 @@ public record FileLocator(SystemAccess system) {
                 .forEach(node -> nodes.put(node.node().getRecord().getNodeId(), node));
         Map<List<List<String>>, CopyGroup> groups = new HashMap<>();
         for (ChunkInfo chunk : file.chunks()) {
-            CopyGroup group = group(chunk, nodes);
+            CopyGroup group = group(chunk, file.written(), nodes);
             groups.merge(List.of(group.nodes(), group.missing(), group.damaged()), group, CopyGroup::and);
         }
         FileCopyReport report = new FileCopyReport(
@@ -91,7 +92,7 @@ public record FileLocator(SystemAccess system) {
         return zones;
     }
 
-    private static CopyGroup group(ChunkInfo chunk, Map<Integer, NodeScrub> nodes) {
+    private static CopyGroup group(ChunkInfo chunk, Instant written, Map<Integer, NodeScrub> nodes) {
         List<NodeScrub> listed = chunk.getReplicasList().stream()
                 .map(nodes::get)
                 .filter(Objects::nonNull)
@@ -107,7 +108,7 @@ public record FileLocator(SystemAccess system) {
         good.removeAll(damaged);
         Map<String, String> verified = new TreeMap<>();
         good.forEach(node -> verified.put(
-                name(node), node.verifiedSince(id).map(String::valueOf).orElse(CopyGroup.NOT_YET)));
+                name(node), node.verifiedSince(id, written).map(String::valueOf).orElse(CopyGroup.NOT_YET)));
         return new CopyGroup(
                 names(good),
                 good.stream()

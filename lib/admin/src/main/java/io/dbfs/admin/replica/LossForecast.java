@@ -1,5 +1,7 @@
 package io.dbfs.admin.replica;
 
+import io.dbfs.proto.SupernodeStatus;
+import io.dbfs.rpc.HostPort;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.node.ClusterNode;
 import io.dbfs.admin.node.NodeAdmin;
@@ -25,15 +27,15 @@ import java.util.stream.Stream;
 /** Asks clusters what the loss of some nodes would do. */
 public record LossForecast(SystemAccess system, Progress progress) {
     /**
-     * One report for each cluster that would lose nodes.
+     * Predicts the effect of losing all of these at once.
      *
      * @param names of nodes, hosts, zones or clusters
      * @throws CommandFailure if one of them is unknown
      */
-    List<LossReport> of(List<String> names) {
-        List<ClusterNode> all = new NodeAdmin(system).list();
+    Forecast of(List<String> names) { List<ClusterNode> all = new NodeAdmin(system).list();
+ List<SupernodeStatus> processes = system.status().getSupernodesList();
         for (String name : names) {
-            if (all.stream().noneMatch(node -> isNamed(node, name))) {
+            if (all.stream().noneMatch(node -> isNamed(node, name)) && processes.stream().noneMatch(process -> isNamed(process, name, all))) {
                 throw CommandFailure.failed("no node, host, zone or cluster is named " + name + " (available: "
                         + all.stream()
                                 .flatMap(LossForecast::namesOf)
@@ -51,9 +53,8 @@ public record LossForecast(SystemAccess system, Progress progress) {
         List<ClusterNode> left = all.stream()
                 .filter(node -> names.stream().noneMatch(name -> isNamed(node, name)))
                 .toList();
-        return lost.entrySet().stream()
-                .map(entry -> report(entry.getKey(), entry.getValue(), left, false))
-                .toList();
+        SupernodeLoss supernode = SupernodeLoss.of(processes, process -> names.stream().anyMatch(name -> isNamed(process, name, all)));
+ return new Forecast(supernode, lost.entrySet().stream().map(entry -> report(entry.getKey(), entry.getValue(), left, false, supernode.keepsQuorum())).toList());
     }
 
     /** What a node's removal would do, if nothing was copied before. It may be dead: the files that it alone has are lost then. */
@@ -62,8 +63,7 @@ public record LossForecast(SystemAccess system, Progress progress) {
                 node.cluster(),
                 List.of(node),
                 new NodeAdmin(system)
-                        .list().stream().filter(other -> !isSame(other, node)).toList(),
-                true);
+                        .list().stream().filter(other -> !isSame(other, node)).toList(), true, true);
     }
 
     /** Their figures may be of different moments. */
@@ -85,8 +85,19 @@ public record LossForecast(SystemAccess system, Progress progress) {
         return namesOf(node).anyMatch(name::equals);
     }
 
+    /** A supernode process is known only by its address, so its host name and zone are those of the nodes with the same IP address. */
+    private static boolean isNamed(SupernodeStatus process, String name, List<ClusterNode> nodes) {
+        String host = HostPort.parse(process.getAddress()).host();
+        return name.equals(process.getAddress())
+                || name.equals(host)
+                || nodes.stream()
+                        .map(ClusterNode::listed)
+                        .filter(node -> HostPort.parse(node.getRecord().getAddress()).host().equals(host))
+                        .anyMatch(node -> name.equals(node.getHost()) || name.equals(node.getRecord().getZone()));
+    }
+
     /** @param left nodes of all clusters that would not be lost */
-    private LossReport report(ClusterStatus cluster, List<ClusterNode> lost, List<ClusterNode> left, boolean forGood) {
+    private LossReport report(ClusterStatus cluster, List<ClusterNode> lost, List<ClusterNode> left, boolean forGood, boolean supernodeKeepsQuorum) {
         List<ClusterNode> others = left.stream()
                 .filter(node -> node.cluster().getClusterId() == cluster.getClusterId())
                 .filter(node -> node.listed().getHealth() != Health.DEAD)
@@ -121,7 +132,7 @@ public record LossForecast(SystemAccess system, Progress progress) {
                 others.stream()
                         .mapToLong(node -> node.listed().getUsableFreeBytes())
                         .sum(),
-                mirror(cluster, left).orElse(null));
+                mirror(cluster, left).orElse(null), supernodeKeepsQuorum);
     }
 
     /** The name of a cluster that has copies of all files and would not be lost. */

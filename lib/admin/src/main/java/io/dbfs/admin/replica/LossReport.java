@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytesToCopy that would have to be copied for as many copies as before
  * @param freeBytes that the other nodes have room for
  * @param mirror a cluster that has copies of all files and can replace this one; null: there is none
+ * @param supernodeKeepsQuorum whether a majority of the supernode processes would remain
  */
 // Not grouped: one component per JSON field.
 public record LossReport(
@@ -29,7 +30,7 @@ public record LossReport(
         long lastCopies,
         long bytesToCopy,
         long freeBytes,
-        @Nullable String mirror) {
+        @Nullable String mirror, boolean supernodeKeepsQuorum) {
     static final int FILES_MAX = 1000;
 
     /** Whether a file would be lost, or the cluster would stand still. */

@@ -41,12 +41,14 @@ public record NodeScrub(ListedNode node, Optional<GetScrubReply> reply) {
     }
 
     /**
-     * A time since which the node has verified its copy of a chunk, or written it. Empty: it does not answer, or has not come to the
-     * chunk yet.
+     * Returns the start of the scrub that has verified the node's replica of a chunk. It is empty if the node does not respond, or no scrub
+     * that began after the write has reached the chunk.
      */
-    public Optional<Instant> verifiedSince(ChunkId chunk) {
+    public Optional<Instant> verifiedSince(ChunkId chunk, Instant written) {
         return reply.flatMap(known -> passOf(chunk, known))
-                .map(pass -> Instant.ofEpochMilli(pass.getBeganMillis()).truncatedTo(ChronoUnit.SECONDS));
+                .map(pass -> Instant.ofEpochMilli(pass.getBeganMillis()))
+                .filter(began -> !began.isBefore(written.truncatedTo(ChronoUnit.MILLIS)))
+                .map(began -> began.truncatedTo(ChronoUnit.SECONDS));
     }
 
     private static Optional<ScrubPass> passOf(ChunkId chunk, GetScrubReply known) {

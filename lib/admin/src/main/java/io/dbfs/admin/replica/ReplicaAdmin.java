@@ -75,8 +75,8 @@ public record ReplicaAdmin(SystemAccess access) {
         return LostClient.ask(access, clusters, progress);
     }
 
-    /** Predicts, for each affected cluster, the effect of losing these nodes, hosts, zones or clusters. */
-    public List<LossReport> forecast(List<String> names, Progress progress) {
+    /** Predicts the effect of losing these nodes, hosts, zones or clusters. */
+    public Forecast forecast(List<String> names, Progress progress) {
         return new LossForecast(access, progress).of(names);
     }
 

@@ -29,7 +29,7 @@ public enum HealthCode {
             Severity.SEVERITY_WARNING,
             Duration.ofSeconds(30),
             "a cluster will lose quorum if one more voting node fails",
-            "start the unreachable nodes, or add a node on a third host"),
+            "add a node on a third host; if `dbfs status` shows a node that is down, start it"),
     CLUSTER_ON_ONE_HOST(
             Severity.SEVERITY_WARNING,
             Duration.ofSeconds(30),
@@ -39,7 +39,7 @@ public enum HealthCode {
             Severity.SEVERITY_WARNING,
             Duration.ofSeconds(30),
             "a cluster has too few nodes with free space to store all replicas of new data",
-            "start the unreachable nodes, or add nodes or disks"),
+            "add hosts or disks; if `dbfs status` shows a node that is down, start it"),
     CLUSTER_FULL(
             Severity.SEVERITY_ERROR,
             Duration.ofSeconds(10),
