@@ -1,8 +1,5 @@
 package io.dbfs.cli;
 
-import io.dbfs.cli.files.MakeDirectoryCommand;
-import io.dbfs.cli.files.MoveCommand;
-import io.dbfs.cli.files.CatCommand;
 import static io.dbfs.cli.manual.CommandGroup.FILES;
 import static io.dbfs.cli.manual.CommandGroup.GETTING_STARTED;
 import static io.dbfs.cli.manual.CommandGroup.MONITORING;
@@ -10,12 +7,15 @@ import static io.dbfs.cli.manual.CommandGroup.SECURITY;
 import static io.dbfs.cli.manual.CommandGroup.SERVERS;
 import static io.dbfs.cli.manual.CommandGroup.STORAGE;
 
+import io.dbfs.cli.files.CatCommand;
 import io.dbfs.cli.files.ConnectionCommand;
 import io.dbfs.cli.files.DuCommand;
 import io.dbfs.cli.files.FindCommand;
 import io.dbfs.cli.files.GetCommand;
 import io.dbfs.cli.files.InfoCommand;
 import io.dbfs.cli.files.ListCommand;
+import io.dbfs.cli.files.MakeDirectoryCommand;
+import io.dbfs.cli.files.MoveCommand;
 import io.dbfs.cli.files.PutCommand;
 import io.dbfs.cli.files.RemoveCommand;
 import io.dbfs.cli.files.StatCommand;
@@ -93,7 +93,10 @@ final class Commands {
             new Entry("info", InfoCommand.class, FILES),
             new Entry("put", PutCommand.class, FILES),
             new Entry("get", GetCommand.class, FILES),
-            new Entry("cat", CatCommand.class, FILES), new Entry("mkdir", MakeDirectoryCommand.class, FILES), new Entry("mv", MoveCommand.class, FILES), new Entry("update", UpdateCommand.class, FILES),
+            new Entry("cat", CatCommand.class, FILES),
+            new Entry("mkdir", MakeDirectoryCommand.class, FILES),
+            new Entry("mv", MoveCommand.class, FILES),
+            new Entry("update", UpdateCommand.class, FILES),
             new Entry("rm", RemoveCommand.class, FILES),
             new Entry("tag", TagCommand.class, FILES),
             new Entry("watch", WatchCommand.class, FILES),

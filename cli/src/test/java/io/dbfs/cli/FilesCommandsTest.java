@@ -1,6 +1,5 @@
 package io.dbfs.cli;
 
-import java.nio.charset.StandardCharsets;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -25,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.SequenceInputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -293,7 +293,7 @@ final class FilesCommandsTest {
         refused(ExitCode.FAILED, "EINVAL: path: 'relative' (expected: a path that begins with /)", "ls", "relative");
         refused(ExitCode.USAGE, "is a directory: copy it with -r", "put", local, "/x");
         refused(ExitCode.USAGE, "is a directory: copy it with -r", "get", "/", local);
-        refused(ExitCode.FAILED, local + "/gone: NoSuchFile", "put", local + "/gone", "/x");
+        refused(ExitCode.FAILED, local + "/gone: no such file or directory", "put", local + "/gone", "/x");
         refused(ExitCode.USAGE, "--mode: 9 (expected: octal digits", "update", "/", "--mode", "9");
         refused(ExitCode.USAGE, "tag: x (expected: NAME=VALUE)", "tag", "/", "x");
         CommandRun nobody = CommandRun.of("ls", "/", "--timeout", "1ms", "--at", "127.0.0.1:1");
@@ -378,7 +378,6 @@ final class FilesCommandsTest {
         return bytes;
     }
 
-
     @Test
     void mkdirCreatesParentsOnlyOnRequest() {
         refused(1, "/a: no such directory; use -p to create it", "mkdir", "/a/b");
@@ -401,7 +400,8 @@ final class FilesCommandsTest {
         refused(1, "/missing is not a directory", "mv", "/*o*", "/missing");
         run("mv", "/one", "/once");
         run("mv", "/*o*", "/d");
-        assertEquals("/d/once\n/d/two\n", run("ls", "/d"));
+        assertEquals(
+                List.of("/d/once", "/d/two"), run("ls", "/d").lines().sorted().toList());
         run("mkdir", "/e");
         run("put", local.toString(), "/e/two");
         refused(1, "will not overwrite /two", "mv", "/d/two", "/e/two", "/");
@@ -429,5 +429,4 @@ final class FilesCommandsTest {
         run("put", Files.writeString(directory.resolve("a"), "text").toString(), "/d/a");
         refused(1, "ENOTEMPTY: cannot remove /d: directory not empty; use -r to remove its contents too", "rm", "/d");
     }
-
 }

@@ -195,7 +195,6 @@ final class FindCommandTest {
         assertTrue(run.err().get(0).contains(part), run.err().get(0));
     }
 
-
     @Test
     void anOperandWithWildcardsIsAPatternAndAPathIsADirectory() {
         find("*.csv");
@@ -213,5 +212,4 @@ final class FindCommandTest {
         assertEquals(5 * 1024 + 1, requests.get(0).getMinSize());
         assertEquals(1024 * 1024 - 1, requests.get(0).getMaxSize());
     }
-
 }

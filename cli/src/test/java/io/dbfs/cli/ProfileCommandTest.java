@@ -1,7 +1,5 @@
 package io.dbfs.cli;
 
-import io.dbfs.testing.Await;
-import io.dbfs.rpc.host.HostName;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +9,8 @@ import io.dbfs.proto.KeepAliveRequest;
 import io.dbfs.proto.OpenSessionRequest;
 import io.dbfs.proto.ProfileReport;
 import io.dbfs.proto.ProfiledOperation;
+import io.dbfs.rpc.host.HostName;
+import io.dbfs.testing.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -91,7 +91,6 @@ class ProfileCommandTest {
                 supernode.run("profile", "--for", "2h").err());
     }
 
-
     @Test
     void aMountPointMeansTheMountOfThisHost() {
         mount("another");
@@ -100,11 +99,18 @@ class ProfileCommandTest {
                 CompletableFuture.supplyAsync(() -> supernode.run("profile", "/mnt/", "--for", "100ms"));
         AtomicReference<ProfileReport> report = new AtomicReference<>(ProfileReport.getDefaultInstance());
         Await.until("the command ends", Duration.ofMinutes(2), () -> {
-            KeepAliveReply reply = supernode.sessions().keepAlive(KeepAliveRequest.newBuilder().setSession(own).setProfile(report.get()).build());
-            report.set(ProfileReport.newBuilder().setId(reply.getProfile().getId()).setComplete(reply.hasProfile()).build());
+            KeepAliveReply reply = supernode
+                    .sessions()
+                    .keepAlive(KeepAliveRequest.newBuilder()
+                            .setSession(own)
+                            .setProfile(report.get())
+                            .build());
+            report.set(ProfileReport.newBuilder()
+                    .setId(reply.getProfile().getId())
+                    .setComplete(reply.hasProfile())
+                    .build());
             return command.isDone();
         });
         assertEquals(new CommandRun(0, "no operations were recorded\n", List.of()), command.join());
     }
-
 }

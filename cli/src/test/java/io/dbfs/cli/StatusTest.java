@@ -290,6 +290,6 @@ class StatusTest {
         GetStatusReply required =
                 STATUS.toBuilder().setProtection(Protection.PROTECTION_REQUIRED).build();
         assertFalse(new StatusText(Ansi.OFF).render(required).contains("WARNING"));
-assertTrue(new StatusText(Ansi.OFF).render(off).startsWith("Health: see the warnings below"));
+        assertTrue(new StatusText(Ansi.OFF).render(off).startsWith("Health: see the warnings below"));
     }
 }

@@ -1,6 +1,5 @@
 package io.dbfs.cli;
 
-import io.dbfs.common.ExitCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +10,7 @@ import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.MountConfig;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.Caller;
+import io.dbfs.common.ExitCode;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem.Created;
@@ -181,7 +181,6 @@ final class SystemChecksTest {
         assertTrue(succeed("info", "/projects/deep/link").contains("symlink"));
     }
 
-
     @Test
     void whatifCountsTheQuorumOfTheSupernode() {
         CommandRun run = run("whatif", "--lose", supernode);
@@ -196,5 +195,4 @@ final class SystemChecksTest {
                 List.of("dbfs: " + parent + ": no such directory; create it with: mkdir -p " + parent),
                 run("backup", "create", parent.resolve("monday").toString()).err());
     }
-
 }

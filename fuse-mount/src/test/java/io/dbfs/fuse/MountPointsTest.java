@@ -34,9 +34,13 @@ final class MountPointsTest {
     @Test
     void aMissingMountPointIsNamed() {
         assertEquals(
-                "mount point " + temporary.resolve("missing") + " does not exist; create it with: mkdir -p " + temporary.resolve("missing"),
+                "mount point " + temporary.resolve("missing") + " does not exist; create it with: mkdir -p "
+                        + temporary.resolve("missing"),
                 refusal(temporary.resolve("missing")));
-        assertEquals("mount point " + temporary.resolve("a/b") + " does not exist; create it with: mkdir -p " + temporary.resolve("a/b"), refusal(temporary.resolve("a/b")));
+        assertEquals(
+                "mount point " + temporary.resolve("a/b") + " does not exist; create it with: mkdir -p "
+                        + temporary.resolve("a/b"),
+                refusal(temporary.resolve("a/b")));
     }
 
     @Test

@@ -59,7 +59,6 @@ public final class ArgumentChecks {
         }
     }
 
-
     /** Parses the permission bits of the option --mode. */
     public static int mode(String text) {
         if (!text.matches("0?[0-7]{1,4}")) {
@@ -67,5 +66,4 @@ public final class ArgumentChecks {
         }
         return Integer.parseInt(text, 8);
     }
-
 }

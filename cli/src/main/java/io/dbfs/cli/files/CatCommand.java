@@ -2,19 +2,25 @@ package io.dbfs.cli.files;
 
 import io.dbfs.host.files.Outcomes;
 import io.dbfs.host.files.RemotePaths;
-import java.io.IOException;
-import java.util.List;
-import picocli.CommandLine.Parameters;
-import java.io.OutputStream;
-import picocli.CommandLine.Command;
-import io.dbfs.services.client.FilesClient;
 import io.dbfs.host.files.StandardStreams;
+import io.dbfs.services.client.FilesClient;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 /** {@code dbfs cat}. */
-@Command(name = "cat", description = "Writes the contents of files to standard output.", footer = "dbfs cat /reports/today.csv")
+@Command(
+        name = "cat",
+        description = "Writes the contents of files to standard output.",
+        footer = "dbfs cat /reports/today.csv")
 public final class CatCommand extends FilesCommand {
-    @Parameters(paramLabel = "PATH", arity = "1..*", description = "The files. Quote the wildcards `*`, `?` and `[...]`.")
+    @Parameters(
+            paramLabel = "PATH",
+            arity = "1..*",
+            description = "The files. Quote the wildcards `*`, `?` and `[...]`.")
     private List<String> paths;
 
     @Mixin
@@ -26,12 +32,15 @@ public final class CatCommand extends FilesCommand {
     }
 
     /** Writes the files to standard output in order, and continues after one that cannot be read. */
-    static void print(FilesClient client, List<String> sources, GlobOption glob, FilePrinter printer) throws IOException {
+    static void print(FilesClient client, List<String> sources, GlobOption glob, FilePrinter printer)
+            throws IOException {
         Outcomes outcomes = new Outcomes(printer.err()::println);
         try (OutputStream out = StandardStreams.output()) {
             for (String source : sources) {
                 outcomes.attempt(() -> new RemotePaths(client)
-                        .expand(glob.pattern(source), file -> outcomes.count(() -> client.download(file.toBytes(), 0, out, bytes -> {}))));
+                        .expand(
+                                glob.pattern(source),
+                                file -> outcomes.count(() -> client.download(file.toBytes(), 0, out, bytes -> {}))));
             }
         }
         outcomes.finish("files were not copied");

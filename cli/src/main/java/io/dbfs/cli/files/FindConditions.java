@@ -1,6 +1,5 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.host.path.SystemPath;
 import com.google.protobuf.ByteString;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.PathArgument;
@@ -13,6 +12,7 @@ import io.dbfs.files.SearchOrder;
 import io.dbfs.files.SearchRequest;
 import io.dbfs.files.SearchedTag;
 import io.dbfs.host.access.UserIds;
+import io.dbfs.host.path.SystemPath;
 import io.dbfs.services.path.FilePath;
 import java.io.IOException;
 import java.time.Instant;
@@ -23,8 +23,12 @@ import picocli.CommandLine.Parameters;
 
 /** What {@code dbfs find} searches for, and in which order. */
 final class FindConditions {
-    @Parameters(paramLabel = "TEXT", arity = "0..1", description = "Match names that contain this text, ignoring case. With the wildcards `*` or `?`, it must match the"
- + " whole name. A path that begins with `/` is the same as --below.")
+    @Parameters(
+            paramLabel = "TEXT",
+            arity = "0..1",
+            description =
+                    "Match names that contain this text, ignoring case. With the wildcards `*` or `?`, it must match the"
+                            + " whole name. A path that begins with `/` is the same as --below.")
     private @Nullable String text;
 
     @Option(
@@ -109,13 +113,14 @@ final class FindConditions {
     SearchRequest.Builder request(Instant now) throws IOException {
         SearchRequest.Builder request = SearchRequest.newBuilder()
                 .setBelow(FilePath.parse(ByteText.encode(below)).toBytes())
-                
                 .setName(bytes(name))
                 .setIgnoreCase(ignoresCase)
                 .setOrder(order())
                 .setDescending(descends)
                 .setFresh(fresh);
- if (text != null) { addOperand(request, text); }
+        if (text != null) {
+            addOperand(request, text);
+        }
         types.forEach(type -> request.addTypes(type(type)));
         tags.forEach(tag -> request.addTags(tag(tag)));
         if (owner != null) {
@@ -143,7 +148,8 @@ final class FindConditions {
     /** No name contains a slash and hardly any contains a wildcard, so such operands are read as find(1) users mean them. */
     private void addOperand(SearchRequest.Builder request, String operand) {
         if (operand.startsWith("/") && below.equals("/")) {
-            request.setBelow(FilePath.parse(ByteText.encode(SystemPath.fromRoot(operand))).toBytes());
+            request.setBelow(FilePath.parse(ByteText.encode(SystemPath.fromRoot(operand)))
+                    .toBytes());
         } else if (operand.contains("/")) {
             throw ArgumentChecks.invalid("TEXT", operand, "a part of a name; select a directory with --below DIR");
         } else if (name == null && (operand.contains("*") || operand.contains("?"))) {

@@ -4,12 +4,9 @@ import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.host.copy.DownloadOperands;
 import io.dbfs.host.copy.ParallelCopies;
-import io.dbfs.host.files.Outcomes;
-import io.dbfs.host.files.RemotePaths;
 import io.dbfs.host.files.StandardStreams;
 import io.dbfs.services.client.FilesClient;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,5 +59,4 @@ public final class GetCommand extends FilesCommand {
             copies.finish();
         }
     }
-
 }

@@ -1,29 +1,39 @@
 package io.dbfs.cli.files;
 
-import picocli.CommandLine.Command;
 import io.dbfs.cli.base.ArgumentChecks;
-import picocli.CommandLine.Option;
-import io.dbfs.host.files.Outcomes;
-import io.dbfs.common.Errno;
-import io.dbfs.services.path.FilePath;
-import io.dbfs.services.client.FileLocation;
-import io.dbfs.host.files.RemotePaths;
-import java.util.List;
-import picocli.CommandLine.Parameters;
-import io.dbfs.common.FsException;
 import io.dbfs.cli.base.PathArgument;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.host.files.Outcomes;
+import io.dbfs.host.files.RemotePaths;
+import io.dbfs.services.client.FileLocation;
 import io.dbfs.services.client.FilesClient;
+import io.dbfs.services.path.FilePath;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code dbfs mkdir}. */
 @Command(name = "mkdir", description = "Creates directories.", footer = "dbfs mkdir -p /reports/2026")
 public final class MakeDirectoryCommand extends FilesCommand {
-    @Parameters(paramLabel = "PATH", arity = "1..*", converter = PathArgument.class, description = "The directories to create.")
+    @Parameters(
+            paramLabel = "PATH",
+            arity = "1..*",
+            converter = PathArgument.class,
+            description = "The directories to create.")
     private List<String> paths;
 
-    @Option(names = {"-p", "--parents"}, description = "Create missing parent directories, and accept directories that exist.")
+    @Option(
+            names = {"-p", "--parents"},
+            description = "Create missing parent directories, and accept directories that exist.")
     private boolean parents;
 
-    @Option(names = {"-m", "--mode"}, paramLabel = "OCTAL", defaultValue = "0755", description = "The permission bits (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = {"-m", "--mode"},
+            paramLabel = "OCTAL",
+            defaultValue = "0755",
+            description = "The permission bits (default: ${DEFAULT-VALUE}).")
     private String mode;
 
     @Override

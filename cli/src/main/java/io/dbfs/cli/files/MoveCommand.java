@@ -1,31 +1,39 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.host.files.Outcomes;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.services.path.FilePath;
 import io.dbfs.files.UpdateRequest;
+import io.dbfs.host.files.Outcomes;
 import io.dbfs.host.files.RemotePaths;
+import io.dbfs.host.path.SystemPath;
+import io.dbfs.services.client.FilesClient;
+import io.dbfs.services.path.FilePath;
+import java.util.ArrayList;
 import java.util.HashSet;
-import picocli.CommandLine.Parameters;
 import java.util.List;
 import java.util.Set;
-import picocli.CommandLine.Mixin;
-import java.util.ArrayList;
 import picocli.CommandLine.Command;
-import io.dbfs.common.CommandFailure;
-import io.dbfs.common.FsException;
-import io.dbfs.services.client.FilesClient;
-import io.dbfs.host.path.SystemPath;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 /** {@code dbfs mv}. */
-@Command(name = "mv",
-        description = {"Renames a file or directory, or moves several into a directory.", "Each move is atomic and replaces an existing file."},
+@Command(
+        name = "mv",
+        description = {
+            "Renames a file or directory, or moves several into a directory.",
+            "Each move is atomic and replaces an existing file."
+        },
         footer = {"dbfs mv /reports/draft.csv /reports/final.csv", "dbfs mv '/reports/*.csv' /archive"})
 public final class MoveCommand extends FilesCommand {
-    @Parameters(paramLabel = "SOURCE... TARGET", arity = "2..*", hideParamSyntax = true,
-            description = "The files or directories to move, followed by the new path or an existing directory. Quote the wildcards"
-                    + " `*`, `?` and `[...]`.")
+    @Parameters(
+            paramLabel = "SOURCE... TARGET",
+            arity = "2..*",
+            hideParamSyntax = true,
+            description =
+                    "The files or directories to move, followed by the new path or an existing directory. Quote the wildcards"
+                            + " `*`, `?` and `[...]`.")
     private List<String> paths;
 
     @Mixin
@@ -45,7 +53,9 @@ public final class MoveCommand extends FilesCommand {
         boolean isDirectory = remote.directory(target).isPresent();
         boolean needsDirectory = paths.size() > 2
                 || sources.size() > 1
-                || (operand.endsWith("/") && sources.stream().anyMatch(source -> remote.directory(source).isEmpty()));
+                || (operand.endsWith("/")
+                        && sources.stream()
+                                .anyMatch(source -> remote.directory(source).isEmpty()));
         if (needsDirectory && !isDirectory) {
             throw new FsException(Errno.ENOTDIR, target + " is not a directory; create it with: dbfs mkdir " + target);
         }
@@ -55,11 +65,17 @@ public final class MoveCommand extends FilesCommand {
                 if (source.isRoot()) {
                     throw CommandFailure.failed("the root directory cannot be moved");
                 }
-                FilePath destination = isDirectory ? target.resolve(source.names().get(source.names().size() - 1)) : target;
+                FilePath destination = isDirectory
+                        ? target.resolve(source.names().get(source.names().size() - 1))
+                        : target;
                 if (moved.contains(destination)) {
-                    throw CommandFailure.failed("will not overwrite " + destination + ", which was just moved there, with " + source);
+                    throw CommandFailure.failed(
+                            "will not overwrite " + destination + ", which was just moved there, with " + source);
                 }
-                printer.file(client.update(UpdateRequest.newBuilder().setPath(source.toBytes()).setRename(destination.toBytes()).build()));
+                printer.file(client.update(UpdateRequest.newBuilder()
+                        .setPath(source.toBytes())
+                        .setRename(destination.toBytes())
+                        .build()));
                 moved.add(destination);
             });
         }
@@ -68,7 +84,8 @@ public final class MoveCommand extends FilesCommand {
 
     private String pattern(String operand) {
         if (SystemPath.endsWithDots(operand)) {
-            throw CommandFailure.failed(Quoting.name(operand) + ": refusing to move '.' or '..'; name the directory instead");
+            throw CommandFailure.failed(
+                    Quoting.name(operand) + ": refusing to move '.' or '..'; name the directory instead");
         }
         return glob.pattern(operand);
     }

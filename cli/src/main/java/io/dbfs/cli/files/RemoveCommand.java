@@ -1,18 +1,18 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.host.error.CommandError;
-import io.grpc.StatusRuntimeException;
 import io.dbfs.admin.json.JsonText;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.files.FileType;
+import io.dbfs.host.error.CommandError;
 import io.dbfs.host.files.Outcomes;
 import io.dbfs.host.files.RemotePaths;
 import io.dbfs.host.path.SystemPath;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.path.FilePath;
+import io.grpc.StatusRuntimeException;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,8 +1,8 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.cli.base.ArgumentChecks;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.PathArgument;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
@@ -14,7 +14,6 @@ import io.dbfs.host.files.StandardStreams;
 import io.dbfs.services.client.FilesClient;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -32,7 +31,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class UpdateCommand extends FilesCommand {
     private static final int PIECE_BYTES = 1 << 20;
-    
 
     @Parameters(
             paramLabel = "PATH",
@@ -133,5 +131,4 @@ public final class UpdateCommand extends FilesCommand {
                 .orElseThrow(
                         () -> CommandFailure.usage(option + ": " + text + " (expected: a size, such as 4096 or 8MiB)"));
     }
-
 }

@@ -1,7 +1,5 @@
 package io.dbfs.cli.monitor;
 
-import io.dbfs.host.path.LocalPaths;
-import io.dbfs.rpc.host.HostName;
 import io.dbfs.admin.health.ProfiledView;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
@@ -9,7 +7,9 @@ import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemOptions;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.host.path.LocalPaths;
 import io.dbfs.proto.MountStatus;
+import io.dbfs.rpc.host.HostName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +43,8 @@ public final class ProfileCommand extends BaseCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "MOUNT",
-            description = "A mount point of this host, or HOST:DIRECTORY as shown by `dbfs top`. Default: the only mount of this host.")
+            description =
+                    "A mount point of this host, or HOST:DIRECTORY as shown by `dbfs top`. Default: the only mount of this host.")
     private @Nullable String mount;
 
     @Option(
@@ -64,7 +65,9 @@ public final class ProfileCommand extends BaseCommand {
 
     private MountStatus choose(List<MountStatus> mounts) {
         List<MountStatus> named = mounts.stream().filter(this::isNamed).toList();
-        List<MountStatus> own = named.stream().filter(found -> found.getHost().equals(HostName.current())).toList();
+        List<MountStatus> own = named.stream()
+                .filter(found -> found.getHost().equals(HostName.current()))
+                .toList();
         List<MountStatus> chosen = own.isEmpty() ? named : own;
         if (chosen.size() != 1) {
             String known = mounts.stream().map(ProfileCommand::name).sorted().collect(Collectors.joining(", "));

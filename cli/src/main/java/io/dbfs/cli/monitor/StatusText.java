@@ -13,7 +13,6 @@ import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;
-import io.dbfs.proto.HealthFinding;
 import io.dbfs.proto.HostLoad;
 import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.NodeStatus;
@@ -43,9 +42,7 @@ public record StatusText(Ansi colours) {
         boolean led = !Refusals.refused(status.getRefusal());
         StringBuilder text = new StringBuilder();
         if (led && !status.getPartial()) {
-            text.append("Health: ")
-                    .append(summary(status))
-                    .append("\n\n");
+            text.append("Health: ").append(summary(status)).append("\n\n");
         }
         text.append("Supernodes\n").append(supernodes(status.getSupernodesList()));
         if (!StatusMerge.isKnown(status)) {
@@ -258,7 +255,8 @@ public record StatusText(Ansi colours) {
         String codes = status.getFindingsList().stream()
                 .map(FindingView::of)
                 .filter(finding -> finding.mutedUntil() == null)
-                .map(finding -> Colours.paint(finding.verdict(), finding.code(), colours).toString())
+                .map(finding -> Colours.paint(finding.verdict(), finding.code(), colours)
+                        .toString())
                 .distinct()
                 .collect(Collectors.joining(", "));
         if (!codes.isEmpty()) {
@@ -270,7 +268,8 @@ public record StatusText(Ansi colours) {
                         .flatMap(cluster -> cluster.getNodesList().stream())
                         .anyMatch(node -> verdict(node) != Verdict.OK);
         return warns
-                ? Colours.paint(Verdict.WARNING, "see the warnings below", colours).toString()
+                ? Colours.paint(Verdict.WARNING, "see the warnings below", colours)
+                        .toString()
                 : Colours.paint(Verdict.OK, "no problems found", colours).toString();
     }
 

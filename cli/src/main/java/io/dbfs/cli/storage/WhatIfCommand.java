@@ -1,8 +1,8 @@
 package io.dbfs.cli.storage;
 
 import io.dbfs.admin.replica.Forecast;
-import io.dbfs.admin.replica.SupernodeLoss;
 import io.dbfs.admin.replica.LossReport;
+import io.dbfs.admin.replica.SupernodeLoss;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
 import io.dbfs.cli.base.Output;
@@ -43,11 +43,17 @@ public final class WhatIfCommand extends BaseCommand {
     @Override
     protected void run() {
         Forecast forecast = system.admin().replicas().forecast(names, progress());
- output.print(forecast.clusters(), (all, out) -> { all.forEach(report -> print(report, out)); print(forecast.supernode(), out); });
- if (forecast.isHarmful()) {
-   throw CommandFailure.of(ExitCode.DEGRADED, forecast.supernode().keepsQuorum() ? "files would be lost, or a cluster would become unavailable"
-     : "the supernode would lose its quorum, so all files would become unavailable");
- }
+        output.print(forecast.clusters(), (all, out) -> {
+            all.forEach(report -> print(report, out));
+            print(forecast.supernode(), out);
+        });
+        if (forecast.isHarmful()) {
+            throw CommandFailure.of(
+                    ExitCode.DEGRADED,
+                    forecast.supernode().keepsQuorum()
+                            ? "files would be lost, or a cluster would become unavailable"
+                            : "the supernode would lose its quorum, so all files would become unavailable");
+        }
     }
 
     private static void print(LossReport report, PrintWriter out) {
@@ -67,7 +73,6 @@ public final class WhatIfCommand extends BaseCommand {
                 + ": the remaining nodes have room for " + Quantities.describeBytes(report.freeBytes()));
     }
 
-
     private static void print(SupernodeLoss loss, PrintWriter out) {
         if (!loss.lost().isEmpty()) {
             out.println("Supernode without " + String.join(", ", loss.lost()));
@@ -75,5 +80,4 @@ public final class WhatIfCommand extends BaseCommand {
                     + loss.voters() + " voting processes remain");
         }
     }
-
 }

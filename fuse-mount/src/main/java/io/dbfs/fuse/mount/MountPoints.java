@@ -204,9 +204,7 @@ public final class MountPoints {
         }
     }
 
-
     private static String missing(Path mountPoint) {
         return "mount point " + mountPoint + " does not exist; create it with: mkdir -p " + mountPoint;
     }
-
 }

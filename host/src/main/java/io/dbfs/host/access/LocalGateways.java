@@ -1,8 +1,8 @@
 package io.dbfs.host.access;
 
-import io.dbfs.common.config.Quantities;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
+import io.dbfs.common.config.Quantities;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
 import io.dbfs.proto.GetGatewaysRequest;
@@ -13,7 +13,6 @@ import io.dbfs.rpc.leader.SystemGroups;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** Finds the gateways of the system that this host has mounted or joined. */
 public final class LocalGateways {
@@ -48,12 +47,15 @@ public final class LocalGateways {
                     .supernode()
                     .call(RegistryGrpc.getGetGatewaysMethod(), GetGatewaysRequest.getDefaultInstance())
                     .getAddressesList();
- if (gateways.isEmpty()) { throw CommandFailure.unavailable("no storage node or gateway is running; see: dbfs status"); }
- return gateways;
+            if (gateways.isEmpty()) {
+                throw CommandFailure.unavailable("no storage node or gateway is running; see: dbfs status");
+            }
+            return gateways;
         } catch (FsException e) {
-            throw CommandFailure.unavailable(certificate.explainUnreachable()
- .orElse("the supernode at " + String.join(", ", supernodes) + " did not respond within " + Quantities.text(timeout)
- + "; check `dbfs status`, or raise --timeout"));
+            throw CommandFailure.unavailable(certificate
+                    .explainUnreachable()
+                    .orElse("the supernode at " + String.join(", ", supernodes) + " did not respond within "
+                            + Quantities.text(timeout) + "; check `dbfs status`, or raise --timeout"));
         }
     }
 }

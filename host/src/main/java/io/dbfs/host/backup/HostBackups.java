@@ -1,19 +1,19 @@
 package io.dbfs.host.backup;
 
-import io.dbfs.common.text.Quoting;
-import java.nio.file.NoSuchFileException;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Progress;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.host.local.Servers;
 import io.dbfs.host.service.UnitUser;
 import io.dbfs.raft.backup.BackupDownload;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -13,9 +13,9 @@ public final class Doctor {
     /** Checks the host, the servers that are configured in a directory, and their system. */
     public static List<Diagnosis> examine(Path config) throws IOException {
         List<Diagnosis> invalid = new ArrayList<>();
- List<ConfiguredServer> servers = ConfiguredServer.in(config, invalid);
- List<Diagnosis> results = new ArrayList<>(new HostCheck(Path.of("/")).run(servers));
- results.addAll(invalid);
+        List<ConfiguredServer> servers = ConfiguredServer.in(config, invalid);
+        List<Diagnosis> results = new ArrayList<>(new HostCheck(Path.of("/")).run(servers));
+        results.addAll(invalid);
         PortCheck ports = new PortCheck(SystemCheck::answers);
         DataDirectoryCheck directories = new DataDirectoryCheck(System::nanoTime);
         for (ConfiguredServer server : servers.isEmpty() ? ConfiguredServer.USUAL : servers) {

@@ -1,11 +1,11 @@
 package io.dbfs.host.doctor;
 
-import io.dbfs.rpc.HostPort;
-import io.dbfs.rpc.host.HostName;
 import io.dbfs.common.Version;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.daemon.process.User;
 import io.dbfs.natives.KernelClock;
+import io.dbfs.rpc.HostPort;
+import io.dbfs.rpc.host.HostName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -23,7 +23,8 @@ final class HostCheck {
     private static final long BYTES_PER_KILOBYTE = 1024;
     /** The first with FUSE 7.31. */
     private static final String ENABLED_UNITS = "etc/systemd/system/multi-user.target.wants";
-private static final int KERNEL_MAJOR = 5;
+
+    private static final int KERNEL_MAJOR = 5;
 
     private static final int KERNEL_MINOR = 4;
     private static final Pattern KERNEL = Pattern.compile("(\\d+)\\.(\\d+).*");
@@ -38,7 +39,8 @@ private static final int KERNEL_MAJOR = 5;
     }
 
     List<Diagnosis> run(List<ConfiguredServer> servers) {
-        return List.of(version(), clock(), name(servers), memory(), descriptors(), fuseDevice(), fuseKernel(), fuseMounter());
+        return List.of(
+                version(), clock(), name(servers), memory(), descriptors(), fuseDevice(), fuseKernel(), fuseMounter());
     }
 
     private static Diagnosis version() {
@@ -58,7 +60,9 @@ private static final int KERNEL_MAJOR = 5;
     private static Diagnosis name(List<ConfiguredServer> servers) {
         String name = HostName.current();
         if (!servers.isEmpty()
-                && servers.stream().noneMatch(server -> HostPort.parse(server.address().api()).host().equals(name))) {
+                && servers.stream()
+                        .noneMatch(server ->
+                                HostPort.parse(server.address().api()).host().equals(name))) {
             return Diagnosis.ok("host name", name + "; the servers of this host do not listen on that name");
         }
         try {
@@ -67,13 +71,17 @@ private static final int KERNEL_MAJOR = 5;
                 return Diagnosis.ok("host name", name + " is " + self.getHostAddress());
             }
             return servers.isEmpty()
-                    ? Diagnosis.ok("host name", name + " is " + self.getHostAddress() + ", so `dbfs init` and `dbfs join` use an IP address")
+                    ? Diagnosis.ok(
+                            "host name",
+                            name + " is " + self.getHostAddress()
+                                    + ", so `dbfs init` and `dbfs join` use an IP address")
                     : Diagnosis.warning(
                             "host name",
                             name + " resolves to " + self.getHostAddress(),
                             "remove that entry from /etc/hosts, or set `listen` in the server configuration");
         } catch (UnknownHostException e) {
-            return Diagnosis.warning("host name", "it does not resolve", "add it to DNS, or to /etc/hosts on all hosts");
+            return Diagnosis.warning(
+                    "host name", "it does not resolve", "add it to DNS, or to /etc/hosts on all hosts");
         }
     }
 
@@ -91,9 +99,11 @@ private static final int KERNEL_MAJOR = 5;
     }
 
     private Diagnosis descriptors() {
- if (Stream.of("dbfs-supernode.service", "dbfs-node@disk1.service").map(root.resolve(ENABLED_UNITS)::resolve).anyMatch(Files::isSymbolicLink)) {
-   return Diagnosis.ok("open files", "the systemd units set the limit");
- }
+        if (Stream.of("dbfs-supernode.service", "dbfs-node@disk1.service")
+                .map(root.resolve(ENABLED_UNITS)::resolve)
+                .anyMatch(Files::isSymbolicLink)) {
+            return Diagnosis.ok("open files", "the systemd units set the limit");
+        }
         return find("proc/self/limits", DESCRIPTORS)
                 .map(limit -> limit.equals("unlimited") || Long.parseLong(limit) >= DESCRIPTORS_MIN
                         ? Diagnosis.ok("open files", "at most " + limit)

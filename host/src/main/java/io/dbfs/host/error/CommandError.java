@@ -1,12 +1,5 @@
 package io.dbfs.host.error;
 
-import java.util.Map;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.NotDirectoryException;
-import java.nio.file.DirectoryNotEmptyException;
-import java.nio.file.NotLinkException;
-import java.nio.file.FileSystemLoopException;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.ExitCode;
@@ -21,8 +14,15 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.FileSystemLoopException;
 import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.NotLinkException;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;

@@ -97,7 +97,7 @@ final class DoctorChecksTest {
 
     @Test
     void aWrongFileIsADiagnosisAndTheOthersAreRead() throws IOException {
-        Files.writeString(directory.resolve("a.yaml"), "role: supernode\naddress: nowhere\n");
+        Files.writeString(directory.resolve("a.yaml"), "role: supernode\naddress: a:port\n");
         Files.writeString(directory.resolve("b.yaml"), "role: supernode\naddress: b:7400\nlisten: 0.0.0.0:7400\n");
         Files.writeString(directory.resolve("client.yaml"), "supernodes: [b:7400]\n");
         List<Diagnosis> wrong = new ArrayList<>();
@@ -106,16 +106,16 @@ final class DoctorChecksTest {
         assertEquals(new ServerAddress("0.0.0.0:7400", "b:7401"), servers.get(0).address());
     }
 
-
     @Test
     void nothingIsAdvisedThatInitHasDone() throws IOException {
         Path units = Files.createDirectories(directory.resolve("etc/systemd/system/multi-user.target.wants"));
         Files.createSymbolicLink(units.resolve("dbfs-node@disk1.service"), Path.of("unit"));
-        ConfiguredServer node = new ConfiguredServer("disk1", new ServerAddress("192.0.2.1:7500", "192.0.2.1:7501"), directory);
-        List<Diagnosis> results = new HostCheck(directory).run(List.of(node)).stream()
-                .filter(result -> List.of("host name", "open files").contains(result.subject()))
-                .toList();
+        ConfiguredServer node =
+                new ConfiguredServer("disk1", new ServerAddress("192.0.2.1:7500", "192.0.2.1:7501"), directory);
+        List<Diagnosis> results = new HostCheck(directory)
+                .run(List.of(node)).stream()
+                        .filter(result -> List.of("host name", "open files").contains(result.subject()))
+                        .toList();
         assertEquals(List.of(Verdict.OK, Verdict.OK), verdicts(results));
     }
-
 }

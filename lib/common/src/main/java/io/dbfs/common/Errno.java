@@ -104,9 +104,11 @@ public enum Errno {
     }
 
     private final int code;
-private final String description;
+    private final String description;
 
-    Errno(int code, String description) { this.code = code; this.description = description;
+    Errno(int code, String description) {
+        this.code = code;
+        this.description = description;
     }
 
     /** The positive Linux number. */
@@ -119,10 +121,8 @@ private final String description;
         return code > 0 && code < BY_CODE.length ? Optional.ofNullable(BY_CODE[code]) : Optional.empty();
     }
 
-
     /** Returns the text of strerror(3), in lower case. */
     public String description() {
         return description;
     }
-
 }

@@ -31,11 +31,9 @@ public final class FsException extends RuntimeException {
         return errno;
     }
 
-
     /** Returns the message for a user, which describes the errno in words if the failure has no message of its own. */
     public String explanation() {
         String message = getMessage();
         return message == null || message.isEmpty() || message.equals(errno.name()) ? errno.description() : message;
     }
-
 }

@@ -105,8 +105,8 @@ public final class Removal {
             } catch (FsException e) {
                 if (REFUSALS.contains(e.errno())) {
                     if (remaining++ == 0) {
-                        firstRefusal =
-                                new FsException(e.errno(), "cannot remove " + tree.path(child) + ": " + e.explanation());
+                        firstRefusal = new FsException(
+                                e.errno(), "cannot remove " + tree.path(child) + ": " + e.explanation());
                     }
                 } else if (e.errno() != Errno.ENOENT) {
                     throw e;

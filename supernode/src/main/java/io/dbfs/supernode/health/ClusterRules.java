@@ -58,8 +58,8 @@ final class ClusterRules {
         long taking =
                 nodes.stream().filter(node -> node.getUsableFreeBytes() > 0).count();
         // With fewer nodes than replicas, the free space counts as zero even if the disks are empty.
- boolean lacksOnlyNodes = taking == nodes.size() && taking < cluster.getReplicas();
- if (!cluster.getLeader().isEmpty() && cluster.getFreeBytes() == 0 && !lacksOnlyNodes) {
+        boolean lacksOnlyNodes = taking == nodes.size() && taking < cluster.getReplicas();
+        if (!cluster.getLeader().isEmpty() && cluster.getFreeBytes() == 0 && !lacksOnlyNodes) {
             found.accept(new Finding(HealthCode.CLUSTER_FULL, subject, "0 bytes free"));
         } else if (taking < cluster.getReplicas()) {
             found.accept(new Finding(

@@ -326,10 +326,8 @@ class HealthRulesTest {
         assertEquals(Set.of(), find());
     }
 
-
     @Test
     void aClusterThatWaitsForItsNodesIsNotFull() {
         finds(HealthCode.CLUSTER_SHORT_OF_NODES, () -> cluster().setReplicas(4).setFreeBytes(0));
     }
-
 }

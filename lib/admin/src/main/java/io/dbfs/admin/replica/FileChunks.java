@@ -1,7 +1,5 @@
 package io.dbfs.admin.replica;
 
-import io.dbfs.proto.FileAttributes;
-import java.time.Instant;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.tree.SystemTree;
 import io.dbfs.common.CommandFailure;
@@ -10,10 +8,12 @@ import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.Extent;
+import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.GetExtentsReply;
 import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,11 @@ import java.util.Optional;
  */
 public record FileChunks(
         long inode,
-        long version, Instant written, ClusterStatus cluster, Optional<ClusterStatus> mirror, long inlineBytes,
+        long version,
+        Instant written,
+        ClusterStatus cluster,
+        Optional<ClusterStatus> mirror,
+        long inlineBytes,
         List<ChunkInfo> chunks) {
     /**
      * Asks the supernode and the file's cluster.
@@ -55,7 +59,8 @@ public record FileChunks(
                 .findFirst();
         boolean isReplaced = partner.isPresent() && !home.getPair().getServes();
         return read(
-                system, inode,
+                system,
+                inode,
                 isReplaced ? partner.get() : home,
                 partner.filter(other -> !home.getPair().getDetached()).map(other -> isReplaced ? home : other));
     }
@@ -84,8 +89,15 @@ public record FileChunks(
             offset = page.getCompleteTo();
         } while (offset < page.getAttributes().getSize());
         FileAttributes file = page.getAttributes();
- // Programs can set any modification time, but the write happened between the creation and the last change.
- long written = Math.max(inode.getBirthNanos(), Math.min(file.getMtimeNanos(), file.getCtimeNanos()));
- return new FileChunks(inode.getId(), file.getVersion(), Instant.EPOCH.plusNanos(written), cluster, mirror, inlineBytes, List.copyOf(chunks.values()));
+        // Programs can set any modification time, but the write happened between the creation and the last change.
+        long written = Math.max(inode.getBirthNanos(), Math.min(file.getMtimeNanos(), file.getCtimeNanos()));
+        return new FileChunks(
+                inode.getId(),
+                file.getVersion(),
+                Instant.EPOCH.plusNanos(written),
+                cluster,
+                mirror,
+                inlineBytes,
+                List.copyOf(chunks.values()));
     }
 }

@@ -1,6 +1,5 @@
 package io.dbfs.admin.replica;
 
-import java.time.Instant;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.CommandFailure;
@@ -11,6 +10,7 @@ import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.ListedNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

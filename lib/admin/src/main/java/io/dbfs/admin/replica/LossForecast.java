@@ -1,7 +1,5 @@
 package io.dbfs.admin.replica;
 
-import io.dbfs.proto.SupernodeStatus;
-import io.dbfs.rpc.HostPort;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.node.ClusterNode;
 import io.dbfs.admin.node.NodeAdmin;
@@ -14,6 +12,8 @@ import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.LostChunk;
+import io.dbfs.proto.SupernodeStatus;
+import io.dbfs.rpc.HostPort;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,10 +32,12 @@ public record LossForecast(SystemAccess system, Progress progress) {
      * @param names of nodes, hosts, zones or clusters
      * @throws CommandFailure if one of them is unknown
      */
-    Forecast of(List<String> names) { List<ClusterNode> all = new NodeAdmin(system).list();
- List<SupernodeStatus> processes = system.status().getSupernodesList();
+    Forecast of(List<String> names) {
+        List<ClusterNode> all = new NodeAdmin(system).list();
+        List<SupernodeStatus> processes = system.status().getSupernodesList();
         for (String name : names) {
-            if (all.stream().noneMatch(node -> isNamed(node, name)) && processes.stream().noneMatch(process -> isNamed(process, name, all))) {
+            if (all.stream().noneMatch(node -> isNamed(node, name))
+                    && processes.stream().noneMatch(process -> isNamed(process, name, all))) {
                 throw CommandFailure.failed("no node, host, zone or cluster is named " + name + " (available: "
                         + all.stream()
                                 .flatMap(LossForecast::namesOf)
@@ -53,8 +55,13 @@ public record LossForecast(SystemAccess system, Progress progress) {
         List<ClusterNode> left = all.stream()
                 .filter(node -> names.stream().noneMatch(name -> isNamed(node, name)))
                 .toList();
-        SupernodeLoss supernode = SupernodeLoss.of(processes, process -> names.stream().anyMatch(name -> isNamed(process, name, all)));
- return new Forecast(supernode, lost.entrySet().stream().map(entry -> report(entry.getKey(), entry.getValue(), left, false, supernode.keepsQuorum())).toList());
+        SupernodeLoss supernode =
+                SupernodeLoss.of(processes, process -> names.stream().anyMatch(name -> isNamed(process, name, all)));
+        return new Forecast(
+                supernode,
+                lost.entrySet().stream()
+                        .map(entry -> report(entry.getKey(), entry.getValue(), left, false, supernode.keepsQuorum()))
+                        .toList());
     }
 
     /** What a node's removal would do, if nothing was copied before. It may be dead: the files that it alone has are lost then. */
@@ -63,7 +70,9 @@ public record LossForecast(SystemAccess system, Progress progress) {
                 node.cluster(),
                 List.of(node),
                 new NodeAdmin(system)
-                        .list().stream().filter(other -> !isSame(other, node)).toList(), true, true);
+                        .list().stream().filter(other -> !isSame(other, node)).toList(),
+                true,
+                true);
     }
 
     /** Their figures may be of different moments. */
@@ -92,12 +101,20 @@ public record LossForecast(SystemAccess system, Progress progress) {
                 || name.equals(host)
                 || nodes.stream()
                         .map(ClusterNode::listed)
-                        .filter(node -> HostPort.parse(node.getRecord().getAddress()).host().equals(host))
-                        .anyMatch(node -> name.equals(node.getHost()) || name.equals(node.getRecord().getZone()));
+                        .filter(node -> HostPort.parse(node.getRecord().getAddress())
+                                .host()
+                                .equals(host))
+                        .anyMatch(node -> name.equals(node.getHost())
+                                || name.equals(node.getRecord().getZone()));
     }
 
     /** @param left nodes of all clusters that would not be lost */
-    private LossReport report(ClusterStatus cluster, List<ClusterNode> lost, List<ClusterNode> left, boolean forGood, boolean supernodeKeepsQuorum) {
+    private LossReport report(
+            ClusterStatus cluster,
+            List<ClusterNode> lost,
+            List<ClusterNode> left,
+            boolean forGood,
+            boolean supernodeKeepsQuorum) {
         List<ClusterNode> others = left.stream()
                 .filter(node -> node.cluster().getClusterId() == cluster.getClusterId())
                 .filter(node -> node.listed().getHealth() != Health.DEAD)
@@ -132,7 +149,8 @@ public record LossForecast(SystemAccess system, Progress progress) {
                 others.stream()
                         .mapToLong(node -> node.listed().getUsableFreeBytes())
                         .sum(),
-                mirror(cluster, left).orElse(null), supernodeKeepsQuorum);
+                mirror(cluster, left).orElse(null),
+                supernodeKeepsQuorum);
     }
 
     /** The name of a cluster that has copies of all files and would not be lost. */

@@ -30,7 +30,8 @@ public record LossReport(
         long lastCopies,
         long bytesToCopy,
         long freeBytes,
-        @Nullable String mirror, boolean supernodeKeepsQuorum) {
+        @Nullable String mirror,
+        boolean supernodeKeepsQuorum) {
     static final int FILES_MAX = 1000;
 
     /** Whether a file would be lost, or the cluster would stand still. */

@@ -1,10 +1,10 @@
 package io.dbfs.admin.replica;
 
 import io.dbfs.admin.connection.Replicas;
-import io.dbfs.proto.SupernodeStatus;
-import java.util.function.Predicate;
 import io.dbfs.proto.ReplicaState;
+import io.dbfs.proto.SupernodeStatus;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What a failure would leave of the supernode. The component names are those of its JSON: they may be added, but not changed or removed.
@@ -18,14 +18,21 @@ public record SupernodeLoss(List<String> lost, int voters, int votersLeft) {
     static SupernodeLoss of(List<SupernodeStatus> processes, Predicate<SupernodeStatus> fails) {
         // A supernode that is not replicated has no Raft address and reports no vote.
         List<SupernodeStatus> voters = processes.stream()
-                .filter(process -> process.getVotes() || process.getRaftAddress().isEmpty())
+                .filter(process ->
+                        process.getVotes() || process.getRaftAddress().isEmpty())
                 .toList();
         long left = voters.stream()
                 .filter(fails.negate())
-                .filter(process -> process.getReplica().getState() != ReplicaState.REPLICA_UNREACHABLE && !Replicas.isIdle(process.getReplica()))
+                .filter(process -> process.getReplica().getState() != ReplicaState.REPLICA_UNREACHABLE
+                        && !Replicas.isIdle(process.getReplica()))
                 .count();
         return new SupernodeLoss(
-                processes.stream().filter(fails).map(SupernodeStatus::getAddress).toList(), voters.size(), (int) left);
+                processes.stream()
+                        .filter(fails)
+                        .map(SupernodeStatus::getAddress)
+                        .toList(),
+                voters.size(),
+                (int) left);
     }
 
     /** Returns whether the supernode could go on. Otherwise no file can be opened in any cluster. */
