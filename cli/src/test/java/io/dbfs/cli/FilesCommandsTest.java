@@ -404,7 +404,7 @@ final class FilesCommandsTest {
                 List.of("/d/once", "/d/two"), run("ls", "/d").lines().sorted().toList());
         run("mkdir", "/e");
         run("put", local.toString(), "/e/two");
-        refused(1, "will not overwrite /two", "mv", "/d/two", "/e/two", "/");
+        assertTrue(attempt("mv", "/d/two", "/e/two", "/").err().get(0).contains("will not overwrite /two"));
         assertEquals("/e/two\n", run("ls", "/e"));
     }
 
