@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the commands that have {@code --json} and describes their output. Each call names the record that the command serializes, relative to
- * {@code io.dbfs.cli}, or null if the command builds its JSON field by field; see {@link JsonShape}.
+ * {@code io.dbfs}, or null if the command builds its JSON field by field; see {@link JsonShape}.
  */
 final class JsonFacts {
-    private static final String FILE = "files.ListedFile";
+    private static final String FILE = "admin.json.ListedFile";
 
     private final SampleSystem system;
     private final Facts facts = new Facts();
@@ -49,22 +49,25 @@ final class JsonFacts {
         add("put", local + " /docs/uploaded", FILE);
         add("get", "/docs/uploaded " + system.directory().resolve("downloaded"), FILE);
         // These lines are only printed while a gateway is overloaded.
-        shape.addDeclared("put (waiting) ", load("files.FilePrinter$WaitingView"));
-        shape.addDeclared("get (waiting) ", load("files.FilePrinter$WaitingView"));
+        shape.addDeclared("put (waiting) ", load("cli.files.FilePrinter$WaitingView"));
+        shape.addDeclared("get (waiting) ", load("cli.files.FilePrinter$WaitingView"));
         add("tag", "/docs/uploaded state=final", FILE);
         add("update", "/docs/uploaded --append " + local, FILE);
         add("stat", "/docs/uploaded", FILE);
         add("ls", "/docs", FILE);
         add("find", "uploaded --fresh", FILE);
-        add("rm", "/docs/uploaded", "files.FilePrinter$DeletedView");
-        add("watch", "/ --from oldest --no-follow", "files.ListedChange");
+        add("rm", "/docs/uploaded", "cli.files.FilePrinter$DeletedView");
+        add("connection", "", "cli.files.ConnectionCommand$ConnectionView");
+        add("mkdir", "/made", FILE);
+        add("mv", "/made /moved", FILE);
+        add("watch", "/ --from oldest --no-follow", "admin.json.ListedChange");
 
         ClientAccess access = ClientAccess.of("0:0", system.security().open(Role.ADMIN));
         try (FilesClient client = new FilesClient(List.of(system.gateway()), access, SampleSystem.TIMEOUT)) {
             Transfer transfer = client.beginTransfer(Destination.newBuilder()
                     .setPath(ByteString.copyFromUtf8("/docs/incomplete"))
                     .build());
-            add("transfers", "", "files.ListedTransfer");
+            add("transfers", "", "admin.json.ListedTransfer");
             client.cancelTransfer(transfer.getId());
         }
     }
@@ -72,24 +75,24 @@ final class JsonFacts {
     private void addSecurityCommands() {
         system.output("user add alice --uid 1000 --gid 1000 --groups 100");
         system.output("export create docs --path /docs");
-        add("user token", "alice", "user.UserViews$Token");
-        add("user list", "", "user.UserViews$Account");
-        add("export list", "", "export.ExportListCommand$ExportRow");
-        add("token create", "--role mount", "host.HostViews$Token");
-        add("token list", "", "host.HostViews$Token");
-        add("cert list", "", "host.HostViews$Certificate");
-        add("security status", "", "security.SecurityStatusCommand$View");
+        add("user token", "alice", "admin.security.UserViews$Token");
+        add("user list", "", "admin.security.UserViews$Account");
+        add("export list", "", "admin.security.ExportRow");
+        add("token create", "--role mount", "admin.security.HostViews$Token");
+        add("token list", "", "admin.security.HostViews$Token");
+        add("cert list", "", "admin.security.HostViews$Certificate");
+        add("security status", "", "cli.security.SecurityCommand$View");
     }
 
     private void addStatusCommands() {
-        add("status", "", "system.StatusJson$SystemView");
-        add("status --lost", "", "lost.LostText$LostView");
-        add("health", "", "system.FindingView");
-        add("upgrade status", "", "upgrade.Releases");
-        add("tasks", "", "task.TaskOverview");
-        add("slow", "", "health.SlowView");
-        add("top", "", "health.ActivityView");
-        add("profile", system.mountPoint() + " --for 100ms", "health.ProfiledView");
+        add("status", "", "admin.status.StatusJson$SystemView");
+        add("status --lost", "", "cli.monitor.LostText$LostView");
+        add("health", "", "admin.status.FindingView");
+        add("upgrade status", "", "admin.status.Releases");
+        add("tasks", "", "admin.node.TaskOverview");
+        add("slow", "", "admin.health.SlowView");
+        add("top", "", "admin.health.ActivityView");
+        add("profile", system.mountPoint() + " --for 100ms", "admin.health.ProfiledView");
         add("supernode list", "", null);
         add("cluster list", "", null);
         system.awaitOutput("node list --json", "\"disk_busy\"");
@@ -97,15 +100,15 @@ final class JsonFacts {
     }
 
     private void addInspectionCommands() {
-        add("du", "/", "walk.UsageRow");
-        add("info", "/docs", "explain.FileDescription");
-        add("info", "/docs/file", "explain.FileDescription");
-        add("why", "/docs/file", "explain.FileCopyReport");
-        add("whatif", "--lose a", "explain.LossReport");
-        add("scrub", "/docs/file", "scrub.CopyCheck");
-        add("scrub status", "", "scrub.ScrubReport");
-        add("fsck", "", "check.CheckResult");
-        add("gc", "--dry-run", "check.GarbageReport");
+        add("du", "/", "admin.tree.UsageRow");
+        add("info", "/docs", "admin.replica.FileDescription");
+        add("info", "/docs/file", "admin.replica.FileDescription");
+        add("why", "/docs/file", "admin.replica.FileCopyReport");
+        add("whatif", "--lose a", "admin.replica.LossReport");
+        add("scrub", "/docs/file", "admin.replica.CopyCheck");
+        add("scrub status", "", "admin.replica.ScrubReport");
+        add("fsck", "", "admin.check.CheckResult");
+        add("gc", "--dry-run", "admin.check.GarbageReport");
         add("policy show", "/docs", null);
         Path backup = system.directory().resolve("backup");
         system.output("backup create " + backup);
@@ -117,14 +120,15 @@ final class JsonFacts {
         Path host = Files.createDirectory(system.directory().resolve("leaving-host"));
         Files.writeString(host.resolve("client.yaml"), "gateways: [" + system.gateway() + "]\n");
         add("leave", "--config " + host, null);
-        add("version", "", "Dbfs$VersionCommand$Release");
-        add("config keys", "", "KeyTable$ConfigurationKey");
-        add("doctor", "--config " + system.configuration(), "doctor.Diagnosis");
-        add("warmup", system.mountPoint().resolve("docs").toString(), "io.CacheWarmer$Result");
+        add("version", "", "cli.start.VersionCommand$Release");
+        add("config check", "--show " + system.configurationOf("a"), "cli.server.EffectiveSettings");
+        add("config keys", "", "cli.server.KeyTable$ConfigurationKey");
+        add("doctor", "--config " + system.configuration(), "host.doctor.Diagnosis");
+        add("warmup", system.mountPoint().resolve("docs").toString(), "host.io.CacheWarmer$Result");
         add(
                 "bench",
                 system.mountPoint() + " --size 1MiB --files 2 --rounds 1 --local " + system.directory(),
-                "io.BenchCommand$Comparison");
+                "host.io.DirectoryBenchmark$Comparison");
     }
 
     /** None of these changes the members: the only process is added and promoted, and one that is not a member is removed. */
@@ -157,7 +161,7 @@ final class JsonFacts {
 
     private static Class<?> load(String record) {
         try {
-            return Class.forName("io.dbfs.cli." + record);
+            return Class.forName("io.dbfs." + record);
         } catch (ClassNotFoundException e) {
             throw new AssertionError(record + " does not exist; if it was renamed, update JsonFacts", e);
         }

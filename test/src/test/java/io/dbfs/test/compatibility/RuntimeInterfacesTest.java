@@ -161,7 +161,8 @@ final class RuntimeInterfacesTest {
         return CommandFacts.collect().lines().stream()
                 .filter(line -> line.endsWith(" --json: flag"))
                 .map(line -> line.substring("dbfs ".length(), line.indexOf(" --json")))
-                .filter(command -> json.about(command).isEmpty())
+                // cat shares the options of the file commands, but prints nothing except the contents of files.
+                .filter(command -> !command.equals("cat") && json.about(command).isEmpty())
                 .toList();
     }
 }
