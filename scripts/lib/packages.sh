@@ -61,6 +61,7 @@ missing_packages() {
         command -v fusermount3 >/dev/null || command -v fusermount >/dev/null || echo fuse3
         ;;
       test)
+        command -v fusermount3 >/dev/null || echo fuse3
         has_libfuse2 || echo libfuse2
         command -v git >/dev/null || echo git
         command -v sqlite3 >/dev/null || echo sqlite3
@@ -139,6 +140,7 @@ missing_packages() {
         command -v unzip >/dev/null || echo unzip
         ;;
       bench)
+        command -v fusermount3 >/dev/null || echo fuse3
         has_libfuse2 || echo libfuse2
         find_java javac || echo default-jdk-headless
         command -v gcc >/dev/null || echo gcc libc6-dev | tr ' ' '\n'
