@@ -65,6 +65,19 @@ class StatusTest {
     }
 
     @Test
+    void theFiguresOfANodeThatHasNotReportedToTheLeaderAreUnknown() {
+        GetStatusReply.Builder status = STATUS.toBuilder();
+        status.getClustersBuilder(0)
+                .addNodesBuilder()
+                .setName("b-disk1")
+                .setHealth(Health.SUSPECT)
+                .setLoad(HostLoad.getDefaultInstance());
+        String text = new StatusText(Ansi.OFF).render(status.build());
+        assertTrue(text.contains("All replicas: at least 3.0 MiB on disk, 1.0 MiB referenced by files"), text);
+        assertTrue(text.lines().anyMatch(line -> line.matches(".*b-disk1.* s( +-){6} *")), text);
+    }
+
+    @Test
     void peopleSeeWhatStandsAndWhatIsWrong() {
         String text = new StatusText(Ansi.OFF).render(STATUS);
         assertTrue(

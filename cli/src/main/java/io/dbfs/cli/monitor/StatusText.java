@@ -66,7 +66,7 @@ public record StatusText(Ansi colours) {
         text.append(pins(status));
         text.append("\n")
                 .append(status.getInodes())
-                .append(" inodes, ")
+                .append(status.getInodes() == 1 ? " inode, " : " inodes, ")
                 .append(status.getOrphans())
                 .append(" unlinked but open, ")
                 .append(status.getReleasesPending())
@@ -130,9 +130,7 @@ public record StatusText(Ansi colours) {
                         ? ""
                         : ", " + lost + " " + Colours.paint(Verdict.PROBLEM, "LOST", colours)
                                 + " (see: dbfs status --lost)")
-                + (misplaced == 0 ? "" : ", " + misplaced + " on too few hosts") + "\nAll replicas: "
-                + Quantities.describeBytes(stored(cluster)) + " on disk, "
-                + Quantities.describeBytes(figures.getReferencedBytes()) + " of it referenced by files"
+                + (misplaced == 0 ? "" : ", " + misplaced + " on too few hosts") + "\nAll replicas: " + usage(cluster)
                 + (figures.getReclaimableBytes() == 0
                         ? ""
                         : ", " + Quantities.describeBytes(figures.getReclaimableBytes())
@@ -140,11 +138,22 @@ public record StatusText(Ansi colours) {
                 + "\n";
     }
 
-    /** Size of all replicas; what files do not reference is garbage. */
-    private static long stored(ClusterStatus cluster) {
-        return cluster.getNodesList().stream()
+    /** Describes the size of all replicas; what files do not reference is garbage. The sum lacks nodes that have not reported. */
+    private static String usage(ClusterStatus cluster) {
+        long stored = cluster.getNodesList().stream()
                 .mapToLong(NodeStatus::getChunkBytes)
                 .sum();
+        long referenced = cluster.getFigures().getReferencedBytes();
+        boolean complete =
+                stored >= referenced && cluster.getNodesList().stream().allMatch(StatusText::hasReported);
+        return (complete ? "" : "at least ") + Quantities.describeBytes(stored) + " on disk, "
+                + Quantities.describeBytes(referenced) + (complete ? " of it" : "") + " referenced by files";
+    }
+
+    /** A node that only its cluster lists has no load, and one that failed before the supernode's last election has an empty load. */
+    private static boolean hasReported(NodeStatus node) {
+        return node.hasLoad()
+                && (node.getHealth() == Health.HEALTHY || node.getLoad().getDiskTotalBytes() > 0);
     }
 
     private String nodes(List<NodeStatus> nodes) {
@@ -152,8 +161,7 @@ public record StatusText(Ansi colours) {
                 "NODE", "NAME", "ADDRESS", "HEALTH", "ROLE", "CPU", "MEMORY", "DISK BUSY", "FREE", "STORED", "VERSION");
         for (NodeStatus node : nodes) {
             HostLoad load = node.getLoad();
-            // A node that only its cluster lists has not reported its load.
-            boolean reported = node.hasLoad();
+            boolean reported = hasReported(node);
             table.row(
                     node.getNodeId(),
                     node.getName(),

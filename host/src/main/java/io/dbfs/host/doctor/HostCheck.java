@@ -3,6 +3,8 @@ package io.dbfs.host.doctor;
 import io.dbfs.common.Version;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.daemon.process.User;
+import io.dbfs.fuse.MountException;
+import io.dbfs.fuse.libfuse.LibFuse3;
 import io.dbfs.natives.KernelClock;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.host.HostName;
@@ -21,9 +23,9 @@ final class HostCheck {
     private static final long MEMORY_LOW_BYTES = 1L << 30;
     private static final long DESCRIPTORS_MIN = 65_536;
     private static final long BYTES_PER_KILOBYTE = 1024;
-    /** The first with FUSE 7.31. */
     private static final String ENABLED_UNITS = "etc/systemd/system/multi-user.target.wants";
 
+    /** The first with FUSE 7.31. */
     private static final int KERNEL_MAJOR = 5;
 
     private static final int KERNEL_MINOR = 4;
@@ -63,7 +65,8 @@ final class HostCheck {
                 && servers.stream()
                         .noneMatch(server ->
                                 HostPort.parse(server.address().api()).host().equals(name))) {
-            return Diagnosis.ok("host name", name + "; the servers of this host do not listen on that name");
+            return Diagnosis.ok(
+                    "host name", name + " (not needed, because the servers of this host use another address)");
         }
         try {
             InetAddress self = InetAddress.getLocalHost();
@@ -163,6 +166,12 @@ final class HostCheck {
     private Diagnosis fuseMounter() {
         boolean isInstalled = Stream.of("usr/bin/fusermount3", "bin/fusermount3", "usr/local/bin/fusermount3")
                 .anyMatch(file -> Files.isExecutable(root.resolve(file)));
+        try {
+            LibFuse3.load();
+        } catch (MountException e) {
+            return Diagnosis.problem(
+                    "fusermount3", "its library, libfuse 3, cannot be loaded", "install the package fuse3");
+        }
         if (isInstalled || User.isRoot()) {
             return Diagnosis.ok("fusermount3", isInstalled ? "installed" : "missing, but root does not need it");
         }

@@ -45,7 +45,7 @@ public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int repl
         return Math.max(0, Math.min(quorum, Math.min(replicas, nodeHosts) - 1));
     }
 
-    /** Returns one sentence for the administrator. */
+    /** Returns a summary for the administrator. */
     public String text() {
         if (nodes < Math.max(1, Math.min(replicas, 2))) {
             return "The system cannot store files until a " + (nodes == 0 ? "" : "second ")
@@ -58,7 +58,8 @@ public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int repl
         if (replicas == 1) {
             return "The system keeps one replica of all data, so files are lost with their disk.";
         }
-        return "The system does not survive the loss of a host yet: that takes three hosts with a supernode process and a storage node (now voting: "
-                + supernodeVoters + ", storing: " + nodeHosts + ").";
+        return "The system does not survive the loss of a host yet.\nThat requires three voting supernode processes (now "
+                + supernodeVoters + (supernodeVoters == 1 ? "; a second one votes only when there is a third" : "")
+                + ")\nand three hosts with a storage node (now " + nodeHosts + ").";
     }
 }
