@@ -147,7 +147,9 @@ class Client:
     ) -> FileInfo:
         """Writes a file atomically and durably, from bytes or from the current position of a binary file object."""
         if isinstance(source, (str, os.PathLike)):
-            raise TypeError(f"source: {type(source).__name__} (expected: bytes or a binary file object)")
+            raise TypeError(
+                f'source: {type(source).__name__} (expected: bytes or a binary file object, as from open(name, "rb"))'
+            )
         with os_errors(path):
             file = self._files.upload(
                 path, source, replace=replace, make_directories=make_directories, mode=mode, mtime_nanos=mtime_nanos,
@@ -157,6 +159,10 @@ class Client:
 
     def download(self, path: AnyPath, target: IO[bytes], offset: int = 0, length: int | None = None) -> FileInfo:
         """Writes a file, or a range of it, to a binary file object."""
+        if isinstance(target, (str, bytes, os.PathLike)):
+            raise TypeError(
+                f'target: {type(target).__name__} (expected: a binary file object, as from open(name, "wb"))'
+            )
         with os_errors(path):
             return to_file_info(self._files.download(path, target, offset, length))
 

@@ -32,4 +32,6 @@ def os_errors(path: AnyPath) -> Iterator[None]:
         if failure.reason in ("UNAVAILABLE", "CANCELLED"):
             raise ConnectionError(errno.ENOTCONN, f"no gateway is responding ({message})") from failure
         number = getattr(errno, failure.reason, _STATUS_ERRNOS.get(failure.reason, errno.EIO))
+        # OSError appends the path to its message.
+        message = message.removeprefix(f"{os.fsdecode(path)}: ")
         raise os_error(number, path, message) from failure

@@ -77,6 +77,17 @@ def test_a_file_name_is_not_a_source(files, directory):
         files.upload(directory / "f", "local.csv")
 
 
+def test_an_error_names_its_path_once(files: dbfs.Client) -> None:
+    with pytest.raises(FileNotFoundError) as caught:
+        files.stat("/no-such-file")
+    assert str(caught.value) == "[Errno 2] no such file or directory: '/no-such-file'"
+
+
+def test_download_refuses_a_file_name_as_its_target(files: dbfs.Client) -> None:
+    with pytest.raises(TypeError, match="binary file object"):
+        files.download("/file", "local")  # type: ignore[arg-type]
+
+
 def test_dbfs_files_keeps_its_bytes_and_its_error(gateway, directory):
     with dbfs_files.Client([gateway], timeout=60) as old:
         assert old.stat(str(directory)).path == bytes(directory)

@@ -9,7 +9,6 @@ import io.dbfs.cli.log.JournalLines;
 import io.dbfs.cli.log.Logs;
 import io.dbfs.cli.manual.CommandGroup;
 import io.dbfs.cli.manual.HelpLayout;
-import io.dbfs.cli.manual.Suggestions;
 import io.dbfs.cli.output.ByteTextWriter;
 import io.dbfs.cli.start.VersionCommand;
 import io.dbfs.common.ExitCode;
@@ -29,7 +28,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The command {@code dbfs}. */
 @Command(
@@ -148,27 +146,10 @@ public final class Dbfs extends BaseCommand implements CommandFactory, CommandGr
     private static int wrongArguments(ParameterException wrong, String[] arguments) {
         CommandLine command = wrong.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
-        String message = wrong instanceof UnmatchedArgumentException unmatched
-                ? unknownWord(unmatched)
-                : String.valueOf(wrong.getMessage()).lines().findFirst().orElse("invalid arguments");
+        String message = ArgumentErrors.describe(wrong);
         command.getErr()
                 .println(JournalLines.errorPrefix() + "dbfs: " + Quoting.line(message) + " (see: " + name + " --help)");
         return ExitCode.USAGE;
-    }
-
-    /** Returns the error for an unknown word, with the most similar commands or options. */
-    private static String unknownWord(UnmatchedArgumentException unmatched) {
-        CommandLine command = unmatched.getCommandLine();
-        String word = unmatched.getUnmatched().get(0);
-        boolean option = word.startsWith("-");
-        if (!option && command.getSubcommands().isEmpty()) {
-            return "unexpected argument: " + word;
-        }
-        List<String> similar = option
-                ? Suggestions.options(command.getCommandSpec(), word)
-                : Suggestions.commands(command.getCommandSpec(), word);
-        String hint = similar.isEmpty() ? "" : "; did you mean " + String.join(" or ", similar) + "?";
-        return "unknown " + (option ? "option " : "command ") + word + hint;
     }
 
     private static int complain(CommandLine command, Exception failure) {

@@ -43,6 +43,23 @@ class BadInputTest {
     }
 
     @Test
+    void errorsOfTheParserAreWordedLikeThoseOfCommands() {
+        refused(ExitCode.USAGE, "dbfs: too few arguments (expected: SOURCE... TARGET)", "mv", "/a");
+        refused(ExitCode.USAGE, "dbfs: specify one of: --for=TIME | --end", "node", "maintenance", "a");
+        refused(ExitCode.USAGE, "dbfs: --limit: x (expected: a whole number)", "find", "--limit", "x");
+        refused(ExitCode.USAGE, "(expected: a smaller number)", "find", "--limit", "99999999999");
+        refused(ExitCode.USAGE, "dbfs: SHELL: csh (expected: one of bash, zsh, fish)", "completion", "csh");
+        refused(ExitCode.USAGE, "dbfs: --json: perhaps (expected: true or false)", "status", "--json=perhaps");
+        refused(ExitCode.USAGE, "dbfs: unknown command nope (", "help", "nope");
+    }
+
+    @Test
+    void aBenchmarkNamesTheDirectoryThatIsMissing() {
+        Path missing = directory.resolve("missing");
+        refused(ExitCode.FAILED, missing + ": no such file or directory", "bench", missing.toString());
+    }
+
+    @Test
     void aMountPointIsMissingNotEmptyOrNoDirectory() throws IOException {
         Path data = directory.resolve("data");
         refused(

@@ -297,7 +297,10 @@ final class FilesCommandsTest {
         refused(ExitCode.USAGE, "--mode: 9 (expected: octal digits", "update", "/", "--mode", "9");
         refused(ExitCode.USAGE, "tag: x (expected: NAME=VALUE)", "tag", "/", "x");
         CommandRun nobody = CommandRun.of("ls", "/", "--timeout", "1ms", "--at", "127.0.0.1:1");
-        assertEquals(List.of("dbfs: no gateway is responding at 127.0.0.1:1"), nobody.err());
+        assertEquals(
+                List.of(
+                        "dbfs: no gateway is responding at 127.0.0.1:1; check that the system is running and that the address is correct"),
+                nobody.err());
         assertEquals(ExitCode.UNAVAILABLE, nobody.status());
     }
 
@@ -395,9 +398,15 @@ final class FilesCommandsTest {
         run("mkdir", "/d");
         run("put", local.toString(), "/one");
         run("put", local.toString(), "/two");
-        refused(1, "/missing is not a directory", "mv", "/one", "/two", "/missing");
-        refused(1, "/missing is not a directory", "mv", "/one", "/missing/");
-        refused(1, "/missing is not a directory", "mv", "/*o*", "/missing");
+        refused(
+                1,
+                "/missing: no such directory; create it with: dbfs mkdir -p /missing",
+                "mv",
+                "/one",
+                "/two",
+                "/missing");
+        refused(1, "/missing: no such directory; create it with: dbfs mkdir -p /missing", "mv", "/one", "/missing/");
+        refused(1, "/missing: no such directory; create it with: dbfs mkdir -p /missing", "mv", "/*o*", "/missing");
         run("mv", "/one", "/once");
         run("mv", "/*o*", "/d");
         assertEquals(
@@ -428,5 +437,24 @@ final class FilesCommandsTest {
     void rmSaysHowToRemoveADirectoryWithEntries() throws IOException {
         run("put", Files.writeString(directory.resolve("a"), "text").toString(), "/d/a");
         refused(1, "ENOTEMPTY: cannot remove /d: directory not empty; use -r to remove its contents too", "rm", "/d");
+    }
+
+    @Test
+    void failuresNameThePathThatIsWrong() throws IOException {
+        run("put", Files.writeString(directory.resolve("a"), "text").toString(), "/d/file");
+        run("mkdir", "/e");
+        refused(1, "ENOTDIR: /d/file is not a directory", "mkdir", "/d/file/below");
+        refused(1, "/missing: no such directory", "mv", "/d/file", "/missing/file");
+        refused(1, "the target is not a directory (moving /e to /d/file)", "mv", "/e", "/d/file");
+        assertEquals(
+                List.of("dbfs: ENOTDIR: /d/file is not a directory"),
+                attempt("mv", "/e", "/d/file/e").err());
+        Path missing = directory.resolve("missing");
+        refused(1, missing + ": no such directory on this host", "get", "/d/file", missing + "/file");
+    }
+
+    @Test
+    void cancellingAnUnknownUploadIsReported() {
+        refused(0, "x is not among your uploads", "transfers", "--cancel", "x");
     }
 }

@@ -212,4 +212,11 @@ final class FindCommandTest {
         assertEquals(5 * 1024 + 1, requests.get(0).getMinSize());
         assertEquals(1024 * 1024 - 1, requests.get(0).getMaxSize());
     }
+
+    @Test
+    void anOperandThatIsProbablyNoNameGetsAdvice() {
+        assertTrue(find("--newer", "2026-12-25", "12:00").err().toString().contains("in quotes"));
+        assertTrue(find(".").err().toString().contains("--below DIR"));
+        assertEquals(List.of(), find("12:00", "--sort", "SIZE").err());
+    }
 }

@@ -84,7 +84,7 @@ class ProfileCommandTest {
                 List.of("dbfs: specify a mount (expected one of: a:/mnt, b:/mnt)"),
                 supernode.run("profile").err());
         assertEquals(
-                List.of("dbfs: no such mount (expected one of: a:/mnt, b:/mnt)"),
+                List.of("dbfs: no such mount: a:/other (expected one of: a:/mnt, b:/mnt)"),
                 supernode.run("profile", "a:/other").err());
         assertEquals(
                 List.of("dbfs: --for: 2h (expected: a time up to 1h, such as 10s)"),

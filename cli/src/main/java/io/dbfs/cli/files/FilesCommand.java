@@ -23,7 +23,8 @@ public abstract class FilesCommand extends BaseCommand {
         } catch (StatusRuntimeException e) {
             throw GatewayFailures.isUnreachable(e)
                     ? CommandFailure.unavailable(options.explainUnreachable()
-                            .orElse("no gateway is responding at " + String.join(", ", gateways)))
+                            .orElse("no gateway is responding at " + String.join(", ", gateways)
+                                    + "; check that the system is running and that the address is correct"))
                     : e;
         }
     }

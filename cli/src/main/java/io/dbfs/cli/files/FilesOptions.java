@@ -60,13 +60,7 @@ final class FilesOptions {
             return Addresses.parse("--at", gateways, Ports.NODE);
         }
         List<String> own = HostSettings.current().gateways();
-        List<String> found = own.isEmpty() ? LocalGateways.find(timeout()) : own;
-        if (found.isEmpty()) {
-            throw CommandFailure.usage(
-                    "no gateway is configured: use --at HOST:PORT, or add `gateways: [HOST:PORT]` to "
-                            + HostSettings.FILE);
-        }
-        return found;
+        return own.isEmpty() ? LocalGateways.find(timeout()) : own;
     }
 
     /** Who calls: the user of a token or, without one, this process's. */

@@ -47,6 +47,7 @@ public final class FindCommand extends FilesCommand {
         if (limit < 0) {
             throw CommandFailure.usage("--limit: " + limit + " (expected: 0 or more)");
         }
+        conditions.advice().ifPresent(advice -> printer.err().println("dbfs: " + advice));
         client.search(conditions.request(Instant.now()).setLimit(page(limit)).build(), file -> {
             hasMore = limit > 0 && shown == limit;
             return !hasMore && show(file, printer);

@@ -17,6 +17,8 @@ import io.dbfs.services.path.FilePath;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -159,12 +161,24 @@ final class FindConditions {
         }
     }
 
+    /** Returns advice if the operand is probably not meant as a part of a name. */
+    Optional<String> advice() {
+        if (".".equals(text)) {
+            return Optional.of("'.' matches names that contain a dot; to search a directory, use --below DIR");
+        }
+        if (text != null && text.matches("[0-9]{1,2}:[0-9:]+") && (newer != null || older != null)) {
+            return Optional.of("'" + text
+                    + "' is matched against names; put a date and its time in quotes, as in '2026-01-31 12:00'");
+        }
+        return Optional.empty();
+    }
+
     private static ByteString bytes(@Nullable String text) {
         return text == null ? ByteString.EMPTY : ByteText.encode(text);
     }
 
     private SearchOrder order() {
-        return switch (order) {
+        return switch (order.toLowerCase(Locale.ROOT)) {
             case "name" -> SearchOrder.BY_NAME;
             case "size" -> SearchOrder.BY_SIZE;
             case "time" -> SearchOrder.BY_MTIME;

@@ -48,8 +48,8 @@ public final class MakeDirectoryCommand extends FilesCommand {
                 if (!parents && remote.find(location, false).isPresent()) {
                     throw new FsException(Errno.EEXIST, path + ": already exists");
                 }
-                if (!parents && remote.directory(path.parent()).isEmpty()) {
-                    throw new FsException(Errno.ENOENT, path.parent() + ": no such directory; use -p to create it");
+                if (!parents) {
+                    remote.requireDirectory(path.parent(), "use -p to create it");
                 }
                 printer.file(client.makeDirectory(location, bits));
             });

@@ -1,15 +1,17 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.admin.connection.GatewayFailures;
 import io.dbfs.common.CommandFailure;
-import io.dbfs.common.Errno;
-import io.dbfs.common.FsException;
 import io.dbfs.common.text.Quoting;
+import io.dbfs.files.FileInfo;
 import io.dbfs.files.UpdateRequest;
+import io.dbfs.host.error.CommandError;
 import io.dbfs.host.files.Outcomes;
 import io.dbfs.host.files.RemotePaths;
 import io.dbfs.host.path.SystemPath;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.path.FilePath;
+import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,8 +58,9 @@ public final class MoveCommand extends FilesCommand {
                 || (operand.endsWith("/")
                         && sources.stream()
                                 .anyMatch(source -> remote.directory(source).isEmpty()));
-        if (needsDirectory && !isDirectory) {
-            throw new FsException(Errno.ENOTDIR, target + " is not a directory; create it with: dbfs mkdir " + target);
+        if (!isDirectory && !sources.isEmpty()) {
+            FilePath directory = needsDirectory ? target : target.parent();
+            remote.requireDirectory(directory, "create it with: dbfs mkdir -p " + directory);
         }
         Set<FilePath> moved = new HashSet<>();
         for (FilePath source : sources) {
@@ -72,14 +75,26 @@ public final class MoveCommand extends FilesCommand {
                     throw CommandFailure.failed(
                             "will not overwrite " + destination + ", which was just moved there, with " + source);
                 }
-                printer.file(client.update(UpdateRequest.newBuilder()
-                        .setPath(source.toBytes())
-                        .setRename(destination.toBytes())
-                        .build()));
+                printer.file(rename(client, source, destination));
                 moved.add(destination);
             });
         }
         outcomes.finish("paths were not moved");
+    }
+
+    private static FileInfo rename(FilesClient client, FilePath source, FilePath destination) {
+        try {
+            return client.update(UpdateRequest.newBuilder()
+                    .setPath(source.toBytes())
+                    .setRename(destination.toBytes())
+                    .build());
+        } catch (StatusRuntimeException e) {
+            if (GatewayFailures.isUnreachable(e)) {
+                throw e;
+            }
+            CommandError error = CommandError.about(e);
+            throw CommandFailure.of(error.exitCode(), error.line() + " (moving " + source + " to " + destination + ")");
+        }
     }
 
     private String pattern(String operand) {

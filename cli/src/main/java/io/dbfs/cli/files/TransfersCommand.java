@@ -3,6 +3,7 @@ package io.dbfs.cli.files;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.files.Transfer;
 import io.dbfs.services.client.FilesClient;
 import java.util.List;
@@ -26,6 +27,11 @@ public final class TransfersCommand extends FilesCommand {
     @Override
     protected void run(FilesClient client, FilePrinter printer) {
         if (cancelled != null) {
+            if (client.transfers().stream().map(Transfer::getId).noneMatch(cancelled::equals)) {
+                printer.err()
+                        .println("dbfs: " + Quoting.name(cancelled)
+                                + " is not among your uploads (see: dbfs transfers)");
+            }
             client.cancelTransfer(cancelled);
             return;
         }

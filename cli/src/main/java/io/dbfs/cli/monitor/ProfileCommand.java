@@ -71,8 +71,9 @@ public final class ProfileCommand extends BaseCommand {
         List<MountStatus> chosen = own.isEmpty() ? named : own;
         if (chosen.size() != 1) {
             String known = mounts.stream().map(ProfileCommand::name).sorted().collect(Collectors.joining(", "));
-            throw CommandFailure.usage((chosen.isEmpty() ? "no such mount" : "specify a mount")
-                    + (known.isEmpty() ? ": the system has no mounts" : " (expected one of: " + known + ")"));
+            throw CommandFailure.usage(
+                    (chosen.isEmpty() ? "no such mount" + (mount == null ? "" : ": " + mount) : "specify a mount")
+                            + (known.isEmpty() ? ": the system has no mounts" : " (expected one of: " + known + ")"));
         }
         return chosen.get(0);
     }

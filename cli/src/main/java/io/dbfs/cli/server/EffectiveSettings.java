@@ -3,6 +3,7 @@ package io.dbfs.cli.server;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.Settings;
+import io.dbfs.host.access.HostSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -10,6 +11,7 @@ import java.util.regex.Pattern;
 
 /** The values that a configuration file results in. The JSON format: fields may be added, but not changed or removed. */
 record EffectiveSettings(String role, List<Value> values) {
+    private static final Pattern PLAIN = Pattern.compile("([\\w/][\\w/.,:=-]*(?<!:))?");
     private static final Pattern DERIVED_DEFAULT = Pattern.compile("(Defaults to|If empty,) .*?\\.(?= |$)");
 
     /**
@@ -39,16 +41,28 @@ record EffectiveSettings(String role, List<Value> values) {
                 text.isEmpty() && derived.find() ? derived.group() : "");
     }
 
-    /** Returns one line for each key, with a comment on the defaults. */
+    /** Returns a configuration file with one line for each key, and a comment on the defaults. */
     String yaml() {
         StringBuilder text = new StringBuilder();
+        if (!role.equals(HostSettings.SCHEMA.role())) {
+            text.append(Schema.ROLE_KEY + ": ").append(role).append('\n');
+        }
         for (Value value : values) {
             String comment = value.value.isEmpty() ? "not set. " + value.remark : value.given ? "" : "default";
-            String line = value.key + ": " + value.value;
+            String line = value.key + ": " + quoted(value.value);
             text.append((comment.isEmpty() ? line : String.format(Locale.ROOT, "%-40s # %s", line, comment))
                             .stripTrailing())
                     .append('\n');
         }
         return text.toString();
+    }
+
+    /** Quotes a value that YAML would otherwise read differently. Lists are already in YAML syntax. */
+    private static String quoted(String value) {
+        boolean isList = value.startsWith("[") && value.endsWith("]");
+        if (isList || PLAIN.matcher(value).matches()) {
+            return value;
+        }
+        return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 }

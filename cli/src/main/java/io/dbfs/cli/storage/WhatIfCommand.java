@@ -34,10 +34,11 @@ public final class WhatIfCommand extends BaseCommand {
 
     @Option(
             names = "--lose",
-            paramLabel = "NAME[,...]",
+            paramLabel = "NAME",
             split = ",",
             required = true,
-            description = "The nodes, hosts, zones, clusters or supernode addresses that fail at the same time.")
+            description =
+                    "The nodes, hosts, zones, clusters or supernode addresses that fail at the same time, separated by commas.")
     private List<String> names;
 
     @Override
@@ -61,13 +62,17 @@ public final class WhatIfCommand extends BaseCommand {
         out.println(
                 report.keepsMajority()
                         ? "  available: the cluster keeps its quorum"
-                        : "  unavailable: no file can be read until a majority of the voting nodes is back");
+                        : "  unavailable: no file can be read until the cluster has a quorum again");
         LossText.lostFiles(report).forEach(out::println);
         if (report.mirror() != null && report.isHarmful()) {
             out.println("  its mirror " + report.mirror()
                     + " has replicas of all files and can take over: dbfs cluster fail " + report.cluster());
         }
         out.println("  chunks with one replica left: " + report.lastCopies());
+        if (report.bytesToCopy() == 0) {
+            out.println("  to re-replicate: nothing");
+            return;
+        }
         out.println("  to re-replicate: " + Quantities.describeBytes(report.bytesToCopy()) + ", "
                 + (report.bytesToCopy() <= report.freeBytes() ? "which fits" : "which does not fit")
                 + ": the remaining nodes have room for " + Quantities.describeBytes(report.freeBytes()));

@@ -5,6 +5,8 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
+import io.dbfs.host.error.CommandError;
+import io.dbfs.host.service.Launcher;
 import io.dbfs.proto.GetGatewaysRequest;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.rpc.Channels;
@@ -16,12 +18,14 @@ import java.util.List;
 
 /** Finds the gateways of the system that this host has mounted or joined. */
 public final class LocalGateways {
+    private static final String ALTERNATIVES = "use --at HOST:PORT or the key `gateways` in " + HostSettings.FILE;
+
     private LocalGateways() {}
 
     /**
-     * Returns the addresses, the least busy gateway first. There are none unless this host has joined a system or mounts exactly one.
+     * Returns the addresses, the least busy gateway first.
      *
-     * @throws CommandFailure if the supernode does not respond or knows no gateway
+     * @throws CommandFailure if this host selects no single system, or its supernode does not respond or knows no gateway
      */
     public static List<String> find(Duration timeout) {
         List<List<String>> systems;
@@ -31,13 +35,21 @@ public final class LocalGateways {
                     .distinct()
                     .toList();
         } catch (IOException e) {
-            return List.of();
+            throw CommandFailure.usage(
+                    "cannot list the running mounts (" + CommandError.about(e).line() + "); " + ALTERNATIVES);
         }
         List<String> joined = HostSettings.current().supernodes();
         if (systems.isEmpty() && !joined.isEmpty()) {
             return ask(joined, timeout);
         }
-        return systems.size() == 1 ? ask(systems.get(0), timeout) : List.of();
+        if (systems.isEmpty()) {
+            throw CommandFailure.usage("this user has no dbfs running on this host; start one with: "
+                    + Launcher.command() + " up DIR, or " + ALTERNATIVES);
+        }
+        if (systems.size() > 1) {
+            throw CommandFailure.usage("several systems are mounted on this host; " + ALTERNATIVES);
+        }
+        return ask(systems.get(0), timeout);
     }
 
     private static List<String> ask(List<String> supernodes, Duration timeout) {

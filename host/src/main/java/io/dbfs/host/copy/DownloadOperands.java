@@ -1,7 +1,9 @@
 package io.dbfs.host.copy;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.ByteText;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileType;
 import io.dbfs.host.files.RemotePaths;
@@ -89,6 +91,10 @@ public final class DownloadOperands {
             Path directory = Objects.requireNonNull(real.getParent());
             if (isDirectory && !Files.isDirectory(directory)) {
                 Files.createDirectories(directory);
+            }
+            if (!Files.isDirectory(directory)) {
+                throw CommandFailure.failed(Quoting.name(LocalPaths.text(directory))
+                        + ": no such directory on this host; create it, or choose another destination");
             }
             String path = LocalPaths.text(real);
             download.download(source, directory, ByteText.encode(path.substring(path.lastIndexOf('/') + 1)));

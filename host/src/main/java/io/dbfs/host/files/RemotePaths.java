@@ -117,6 +117,24 @@ public final class RemotePaths {
         }
     }
 
+    /**
+     * Checks that a directory exists.
+     *
+     * @param remedy the advice if nothing exists at the path
+     */
+    public void requireDirectory(FilePath path, String remedy) {
+        try {
+            if (client.stat(path.toBytes(), true).getType() != FileType.DIRECTORY) {
+                throw new FsException(Errno.ENOTDIR, path + " is not a directory");
+            }
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
+                throw new FsException(Errno.ENOENT, path + ": no such directory; " + remedy);
+            }
+            throw e;
+        }
+    }
+
     /** Describes the directory that a path leads to, if it leads to one. */
     public Optional<FileInfo> directory(FilePath path) {
         return find(new FileLocation(path.toBytes(), 0), true).filter(file -> file.getType() == FileType.DIRECTORY);

@@ -3,8 +3,11 @@ package io.dbfs.host.io;
 import io.dbfs.common.Progress;
 import io.dbfs.common.file.FileTrees;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,14 @@ public record DirectoryBenchmark(int blocks, int files, int rounds) {
 
     /** Compares a directory with one on a local disk. */
     public List<Comparison> compare(Path directory, Path local, Progress progress) throws IOException {
+        for (Path parent : List.of(directory, local)) {
+            if (!Files.readAttributes(parent, BasicFileAttributes.class).isDirectory()) {
+                throw new NotDirectoryException(parent.toString());
+            }
+            if (!Files.isWritable(parent)) {
+                throw new AccessDeniedException(parent.toString());
+            }
+        }
         List<Map<String, Double>> there = new ArrayList<>();
         List<Map<String, Double>> here = new ArrayList<>();
         try (Progress.Step step = progress.start("measurements", 2L * rounds)) {

@@ -1,0 +1,92 @@
+package io.dbfs.cli;
+
+import io.dbfs.cli.manual.Suggestions;
+import io.dbfs.host.error.CommandError;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Words the errors of the argument parser like those of the commands, without the parser's own terms. */
+final class ArgumentErrors {
+    private static final Set<Class<?>> WHOLE_NUMBERS = Set.of(int.class, Integer.class, long.class, Long.class);
+
+    private ArgumentErrors() {}
+
+    /** Returns the cause in one line. */
+    static String describe(ParameterException wrong) {
+        if (wrong instanceof UnmatchedArgumentException unmatched) {
+            return unknownWord(unmatched);
+        }
+        if (wrong instanceof MissingParameterException missing
+                && !missing.getMissing().isEmpty()) {
+            return missing(missing.getMissing(), firstLine(missing));
+        }
+        if (wrong.getArgSpec() != null && wrong.getValue() != null && wrong.getCause() != null) {
+            return invalidValue(wrong.getArgSpec(), wrong.getValue(), wrong.getCause());
+        }
+        return firstLine(wrong);
+    }
+
+    private static String unknownWord(UnmatchedArgumentException unmatched) {
+        CommandLine command = unmatched.getCommandLine();
+        String word = unmatched.getUnmatched().get(0);
+        boolean option = word.startsWith("-");
+        if (!option && command.getSubcommands().isEmpty()) {
+            return "unexpected argument: " + word;
+        }
+        List<String> similar = option
+                ? Suggestions.options(command.getCommandSpec(), word)
+                : Suggestions.commands(command.getCommandSpec(), word);
+        String hint = similar.isEmpty() ? "" : "; did you mean " + String.join(" or ", similar) + "?";
+        return "unknown " + (option ? "option " : "command ") + word + hint;
+    }
+
+    private static String missing(List<ArgSpec> arguments, String message) {
+        ArgSpec first = arguments.get(0);
+        if (first.isPositional() && first.arity().min() > 1) {
+            return "too few arguments (expected: " + first.paramLabel() + ")";
+        }
+        return message.replaceFirst(
+                "^missing required argument \\(specify one of these\\): \\((.*)\\)$", "specify one of: $1");
+    }
+
+    private static String invalidValue(ArgSpec argument, String value, Throwable cause) {
+        if (!(cause instanceof TypeConversionException)) {
+            return CommandError.about(cause).line();
+        }
+        String name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
+        Class<?> type = argument.auxiliaryTypes()[0];
+        if (type.isEnum()) {
+            return name + ": " + value + " (expected: one of "
+                    + Arrays.stream(type.getEnumConstants())
+                            .map(constant -> constant.toString().toLowerCase(Locale.ROOT))
+                            .collect(Collectors.joining(", "))
+                    + ")";
+        }
+        if (WHOLE_NUMBERS.contains(type)) {
+            return name + ": " + value + " (expected: a " + (value.matches("-?[0-9]+") ? "smaller" : "whole")
+                    + " number)";
+        }
+        return name + ": " + cause.getMessage();
+    }
+
+    private static String firstLine(ParameterException wrong) {
+        return String.valueOf(wrong.getMessage())
+                .lines()
+                .findFirst()
+                .orElse("invalid arguments")
+                .replaceFirst("^Error: ", "")
+                .replaceFirst("^Missing ", "missing ")
+                .replaceFirst("^Expected ", "expected ")
+                .replaceFirst("^Unknown subcommand '(.*)'\\.$", "unknown command $1");
+    }
+}
