@@ -92,6 +92,8 @@ spec:
           ports:
             - name: api
               containerPort: 7400
+            - name: console
+              containerPort: 7443
             - name: wire
               containerPort: 7401
           startupProbe:

@@ -29,6 +29,7 @@ import io.dbfs.cli.manual.CommandReferenceCommand;
 import io.dbfs.cli.manual.CompletionCommand;
 import io.dbfs.cli.manual.ManPagesCommand;
 import io.dbfs.cli.monitor.BenchCommand;
+import io.dbfs.cli.monitor.ConsoleCommand;
 import io.dbfs.cli.monitor.DoctorCommand;
 import io.dbfs.cli.monitor.HealthCommand;
 import io.dbfs.cli.monitor.ProfileCommand;
@@ -105,6 +106,7 @@ final class Commands {
             new Entry("connection", ConnectionCommand.class, FILES),
             new Entry("status", StatusCommand.class, MONITORING),
             new Entry("health", HealthCommand.class, MONITORING),
+            new Entry("console", ConsoleCommand.class, MONITORING),
             new Entry("top", TopCommand.class, MONITORING),
             new Entry("slow", SlowCommand.class, MONITORING),
             new Entry("profile", ProfileCommand.class, MONITORING),

@@ -1,6 +1,7 @@
 package io.dbfs.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.health.HealthCode;
 import io.dbfs.proto.Severity;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -31,5 +33,21 @@ class HealthCodesTest {
     private static String row(HealthCode code) {
         String severity = code.severity() == Severity.SEVERITY_ERROR ? "error" : "warning";
         return "| `" + code + "` | " + severity + " | " + code.meaning() + " | " + code.remedy() + " |";
+    }
+
+    @Test
+    void remediesNameTheirSubject() {
+        Map.of(
+                        HealthCode.NODE_STOPPED.remedyFor("node NAME-1"),
+                        "dbfs node maintenance NAME-1 --for 1h",
+                        HealthCode.SUPERNODE_SILENT.remedyFor("supernode b:7400"),
+                        "dbfs supernode remove b:7400",
+                        HealthCode.CLUSTER_FAILED_OVER.remedyFor("cluster main"),
+                        "dbfs cluster recover main",
+                        HealthCode.CERTIFICATE_NOT_RENEWED.remedyFor("admin/alice"),
+                        "dbfs cert revoke admin/alice",
+                        HealthCode.MOUNT_MISSING.remedyFor("mount web3:/mnt/a $1"),
+                        "`mount '/mnt/a $1'` there; if the host is retired, run: dbfs health forget web3")
+                .forEach((remedy, command) -> assertTrue(remedy.endsWith(command), remedy));
     }
 }

@@ -11,6 +11,11 @@ public interface ConsoleAccount extends AutoCloseable {
     /** Whether more than files can be seen. */
     boolean administers();
 
+    /** Whether every action and upload is refused. */
+    default boolean isReadOnly() {
+        return false;
+    }
+
     /** Whether the certificate or token has been withdrawn. False if no server can tell; never throws. */
     boolean isRevoked();
 

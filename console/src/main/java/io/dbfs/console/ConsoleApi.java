@@ -193,6 +193,7 @@ final class ConsoleApi {
         JsonObject description = new JsonObject();
         description.addProperty("name", session.account().name());
         description.addProperty("administers", session.account().administers());
+        description.addProperty("read_only", session.account().isReadOnly());
         description.addProperty("csrf_token", session.csrfToken());
         return WebReply.json(description.toString());
     }

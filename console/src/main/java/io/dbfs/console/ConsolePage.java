@@ -20,6 +20,8 @@ public enum ConsolePage {
     USERS(5),
     EXPORTS(5),
     AUDIT(5),
+    AUDITS(5),
+    EVENTS(5),
     FILES(0),
     FILE(0),
     SEARCH(0),

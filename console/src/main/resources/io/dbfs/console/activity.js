@@ -1,115 +1,56 @@
-// What all mounts do together: figures of now, and charts of the last minutes or the last day.
+// The charts of the whole system and of one node, and the capacity trend.
 
-import { bytes, element, latency, number, setText } from "./elements.js";
-import { read } from "./server.js";
-import UPlot from "./uplot.js";
+import { showCharts } from "./charts.js";
+import { bytes, duration, element, latency, number, percent, setText } from "./elements.js";
 
-const REFRESH_SECONDS = 5;
-const HEIGHT = 120;
-const SERIES = [
-  { name: "Operations", unit: (value) => `${number(value)}/s` },
-  { name: "Throughput", unit: (value) => `${bytes(value)}/s`, ticks: { incrs: [...Array(50).keys()].map((power) => 2 ** power) } },
-  { name: "Latency", unit: latency },
-];
-const SPANS = { recent: { text: "10 minutes", seconds: 600, step: 5 }, day: { text: "24 hours", seconds: 86400, step: 60 } };
+/** The columns of a row of /api/history. */
+const COLUMN = { operations: 1, latency: 3, read: 4, written: 5, used: 6, free: 7, cpu: 8, disk: 9 };
+const DAY = 86400;
+/** A shorter history says little about growth. */
+const TREND_SECONDS_MIN = 3600;
+const TREND_SECONDS_MAX = 7 * DAY;
 
-const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
+const OPERATIONS = { name: "Operations", unit: (value) => `${number(value)}/s`, lines: [{ column: COLUMN.operations }] };
+const LATENCY = { name: "Latency", unit: latency, lines: [{ column: COLUMN.latency }] };
+const THROUGHPUT = {
+  name: "Throughput",
+  unit: (value) => `${bytes(value)}/s`,
+  binary: true,
+  lines: [{ name: "Read", column: COLUMN.read }, { name: "Written", column: COLUMN.written }],
+};
+const space = (name) => ({ name, unit: bytes, binary: true, lines: [{ name: "Used", column: COLUMN.used }, { name: "Free", column: COLUMN.free }] });
+const share = (name, column) => ({ name, unit: percent, lines: [{ column }] });
 
-const clock = (second) => new Date(second * 1000).toLocaleTimeString(undefined, { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
-
-/** Options of a chart; the same key joins the cursors of all three. */
-function options({ name, unit, ticks }, width, span) {
-  const axis = { stroke: colour("--quiet"), grid: { stroke: colour("--line"), width: 1 }, ticks: { show: false }, font: "11px system-ui" };
-  return {
-    width,
-    height: HEIGHT,
-    legend: { show: false },
-    cursor: { sync: { key: "activity" }, points: { size: 6 } },
-    scales: { x: { range: (_, min, max) => [max - span().seconds, max] }, y: { range: (_, min, max) => [0, Math.max(max * 1.1, 1)] } },
-    axes: [
-      { ...axis, grid: { show: false }, size: 26, space: 70, values: (_, splits) => splits.map(clock) },
-      { ...axis, ...ticks, size: 70, values: (_, splits) => splits.map((split) => (split === 0 ? "0" : unit(split))) },
-    ],
-    series: [{}, { label: name, stroke: colour("--accent"), fill: colour("--shade"), width: 1.5, points: { show: false } }],
-  };
-}
-
-/** Periods without a report are gaps, not a straight line. */
-function columns(rows, { seconds, step }) {
-  const times = [];
-  const values = [[], [], []];
-  const newest = rows.length ? rows[rows.length - 1][0] : 0;
-  rows.filter(([begin]) => begin > newest - seconds).forEach(([begin, ...row]) => {
-    if (times.length && begin - times[times.length - 1] > 3 * step) {
-      times.push(begin - step);
-      values.forEach((column) => column.push(null));
-    }
-    times.push(begin);
-    values.forEach((column, index) => column.push(row[index]));
-  });
-  return values.map((column) => [times, column]);
-}
-
-/** Adds the figures and charts to a page. */
+/** Adds the charts of all mounts together, and of the space for files. */
 export function showActivity(page, tools) {
-  const rows = { recent: [], day: [] };
-  let span = "recent";
-  const parts = SERIES.map(({ name, unit }) => {
-    const figure = element("strong", {}, "…");
-    const chart = element("div", { className: "chart" });
-    const box = element("figure", { ariaLabel: name }, element("figcaption", {}, element("span", {}, name), figure), chart);
-    return { unit, figure, chart, box };
+  const note = element("p", { className: "quiet" });
+  showCharts(page, tools, {
+    charts: [OPERATIONS, LATENCY, THROUGHPUT, space("Capacity")],
+    steps: { recent: 5, day: 60, month: 3600 },
+    changed: (rows) => setText(note, trend(rows)),
   });
-  const choice = element("div", { className: "choice", role: "group", ariaLabel: "Time" });
-  page.append(element("div", { className: "headed" }, element("h2", {}, "Activity"), choice),
-    element("div", { className: "charts" }, ...parts.map((part) => part.box)));
+  page.append(note);
+}
 
-  function draw() {
-    columns(rows[span], SPANS[span]).forEach((data, index) => {
-      const part = parts[index];
-      if (part.plot) {
-        part.plot.setData(data);
-      } else if (part.chart.clientWidth) {
-        part.plot = new UPlot(options(SERIES[index], part.chart.clientWidth, () => SPANS[span]), data, part.chart);
-      }
-    });
+/** Adds the charts of one node. */
+export function showNodeActivity(page, tools, cluster, node) {
+  showCharts(page, tools, {
+    charts: [OPERATIONS, LATENCY, THROUGHPUT, space("Disk space"), share("CPU", COLUMN.cpu), share("Disk utilization", COLUMN.disk)],
+    steps: { recent: 5, day: 300 },
+    query: { cluster, node },
+  });
+}
+
+/** Describes the growth of the used space during the last week, or as much of it as is known. */
+export function trend({ recent, day, month }) {
+  const now = recent.at(-1);
+  const first = now && (month.length > 24 ? month : day).find(([begin]) => begin >= now[0] - TREND_SECONDS_MAX);
+  if (!first || now[0] - first[0] < TREND_SECONDS_MIN) {
+    return "The capacity trend appears after an hour of history.";
   }
-
-  function choose(name) {
-    span = name;
-    [...choice.children].forEach((child) => child.setAttribute("aria-pressed", child.dataset.span === name));
-    draw();
-  }
-  Object.entries(SPANS).forEach(([name, { text }]) => {
-    const option = element("button", { type: "button", onclick: () => choose(name) }, text);
-    option.dataset.span = name;
-    choice.append(option);
-  });
-  choose(span);
-
-  const resized = new ResizeObserver(() => parts.forEach(({ plot, chart }) => plot?.setSize({ width: chart.clientWidth, height: HEIGHT })));
-  resized.observe(parts[0].chart);
-  tools.atEnd(() => {
-    resized.disconnect();
-    parts.forEach(({ plot }) => plot?.destroy());
-  });
-
-  /** Only what is new is asked for. */
-  tools.every(REFRESH_SECONDS, async () => {
-    const after = rows.recent.length ? rows.recent[rows.recent.length - 1][0] : 0;
-    let news;
-    try {
-      news = await read("history", { after });
-    } catch {
-      // The page's own stream says what is wrong.
-      return;
-    }
-    for (const name of Object.keys(SPANS)) {
-      const last = rows[name].length ? rows[name][rows[name].length - 1][0] : 0;
-      rows[name] = [...rows[name], ...news[name].filter(([begin]) => begin > last)].slice(-SPANS[name].seconds / SPANS[name].step);
-    }
-    const now = rows.recent[rows.recent.length - 1] ?? [0, 0, 0, 0];
-    parts.forEach(({ figure, unit }, index) => setText(figure, unit(now[index + 1])));
-    draw();
-  });
+  const seconds = now[0] - first[0];
+  const rate = (now[COLUMN.used] - first[COLUMN.used]) / seconds;
+  return rate > 0
+    ? `Used space grew by ${bytes(rate * DAY)} per day in the last ${duration(seconds)}. At this rate, it is full in ${duration(now[COLUMN.free] / rate)}.`
+    : `Used space has not grown in the last ${duration(seconds)}.`;
 }

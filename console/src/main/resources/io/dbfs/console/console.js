@@ -2,8 +2,10 @@
 
 import * as changes from "./changes.js";
 import { element, setText } from "./elements.js";
+import * as events from "./events.js";
 import * as files from "./files.js";
 import * as mounts from "./mounts.js";
+import * as node from "./node.js";
 import * as nodes from "./nodes.js";
 import * as overview from "./overview.js";
 import * as security from "./security.js";
@@ -15,8 +17,10 @@ import * as tasks from "./tasks.js";
  * Each module has a title, and open(page, tools, argument), which fills the page. The argument is what follows the page's name in the
  * address. Those for everybody show files.
  */
-const PAGES = { overview, nodes, mounts, files, tasks, slow, changes, security };
+const PAGES = { overview, nodes, node, mounts, files, events, tasks, slow, changes, security };
 const FOR_EVERYBODY = ["files", "changes"];
+
+const LINK = "#login=";
 
 const at = (id) => document.getElementById(id);
 let administers = false;
@@ -119,7 +123,7 @@ function openPage() {
   document.title = `${page.title} - DBFS`;
   document.querySelectorAll("#pages a").forEach((link) => {
     link.hidden = !administers && !FOR_EVERYBODY.includes(link.hash.slice(1));
-    if (link.hash === `#${name}`) {
+    if (link.hash === `#${name === "node" ? "nodes" : name}`) {
       link.setAttribute("aria-current", "page");
     } else {
       link.removeAttribute("aria-current");
@@ -140,7 +144,8 @@ function enter(session) {
     at("token").focus();
   } else {
     administers = session.administers;
-    setText(at("person"), session.name);
+    document.body.classList.toggle("read-only", session.read_only);
+    setText(at("person"), session.name + (session.read_only ? " (read-only)" : ""));
     openPage();
   }
 }
@@ -167,10 +172,26 @@ at("problem-close").addEventListener("click", () => {
 
 window.addEventListener("logout", () => enter({ name: null }));
 
+/** Logs in with the link in the address, if there is one. After a failure the link stays there, so that a reload tries again. */
+async function begin() {
+  const session = location.hash.startsWith(LINK) ? await act(logIn(location.hash.slice(LINK.length))) : null;
+  if (session) {
+    history.replaceState(null, "", "#overview");
+    enter(session);
+    return;
+  }
+  const failure = refused;
+  enter(await act(person()) ?? { name: null });
+  refused ||= failure;
+  report(refused);
+}
+
 window.addEventListener("hashchange", () => {
-  if (at("login").hidden) {
+  if (location.hash.startsWith(LINK)) {
+    begin();
+  } else if (at("login").hidden) {
     openPage();
   }
 });
 
-enter(await act(person()) ?? { name: null });
+await begin();

@@ -1,6 +1,6 @@
 // One file: its attributes and tags, where its copies are, and what can be done with it.
 
-import { button, bytes, element, setText, time } from "./elements.js";
+import { action, button, bytes, element, setText, time } from "./elements.js";
 import { order, read } from "./server.js";
 import { download } from "./transfers.js";
 import { showCopies } from "./why.js";
@@ -14,9 +14,9 @@ export async function showDetails({ encoded_path: path }, tools, changed) {
   const dialog = element("dialog", { className: "details", ariaLabel: `Details of ${file.path}` });
   const problem = element("p", { className: "error", role: "alert" });
   const tags = element("div", { className: "tags" });
-  const act = async (action) => {
+  const act = async (change) => {
     try {
-      await action;
+      await change;
       setText(problem, "");
       return true;
     } catch (refusal) {
@@ -33,13 +33,13 @@ export async function showDetails({ encoded_path: path }, tools, changed) {
   function showTags(all) {
     const name = element("input", { placeholder: "Tag", ariaLabel: "Tag name", required: true });
     const value = element("input", { placeholder: "Value", ariaLabel: "Tag value", required: true });
-    const add = element("form", {}, name, value, element("button", {}, "Add"));
+    const add = element("form", { className: "action" }, name, value, element("button", {}, "Add"));
     add.addEventListener("submit", (event) => {
       event.preventDefault();
       setTag(name.value, value.value);
     });
     tags.replaceChildren(...Object.entries(all).map(([key, text]) =>
-      element("span", { className: "tag" }, `${key}: ${text}`, button("×", `Delete tag ${key}`, () => setTag(key, "")))), add);
+      element("span", { className: "tag" }, `${key}: ${text}`, action("×", `Delete tag ${key}`, () => setTag(key, "")))), add);
   }
   showTags(file.tags);
 
@@ -47,13 +47,13 @@ export async function showDetails({ encoded_path: path }, tools, changed) {
     dialog.close();
     changed();
   };
-  const rename = button("Rename or move", "Rename or move", async () => {
+  const rename = action("Rename or move", "Rename or move", async () => {
     const to = await tools.ask("New path", "Move", { text: file.path });
     if (to && (await act(order("files", "rename", { path, to: encodeURI(to) })))) {
       leave();
     }
   });
-  const remove = button("Delete", "Delete", async () => {
+  const remove = action("Delete", "Delete", async () => {
     const everything = file.type === "directory" ? " and everything in it" : "";
     if ((await tools.ask(`Delete ${file.path}${everything}? This cannot be undone.`, "Delete"))
       && (await act(order("files", "delete", { path, recursive: file.type === "directory" })))) {
@@ -66,7 +66,8 @@ export async function showDetails({ encoded_path: path }, tools, changed) {
     Target: file.target,
     Modified: time(file.mtime),
     Changed: time(file.ctime),
-    Owner: `user ${file.uid}, group ${file.gid}`,
+    Owner: file.owner ? `${file.owner} (${file.uid})` : String(file.uid),
+    Group: file.group ? `${file.group} (${file.gid})` : String(file.gid),
     Access: file.mode,
     Links: String(file.links),
     Inode: String(file.inode),

@@ -11,6 +11,11 @@ export function button(text, label, onclick) {
   return element("button", { type: "button", ariaLabel: label ?? text, onclick }, text);
 }
 
+/** A button that changes something. Read-only sessions do not see it. */
+export function action(text, label, onclick) {
+  return Object.assign(button(text, label, onclick), { className: "action" });
+}
+
 export function setText(target, text) {
   if (target.textContent !== text) {
     target.textContent = text;
@@ -111,7 +116,7 @@ export function tabs(label, page, names, current) {
 export function form(label, fields, submitText, submit) {
   const inputs = fields.map(({ text, options, ...properties }) => element("label", {}, element("span", {}, text),
     element(options ? "select" : "input", { required: true, ...properties }, ...(options ?? []).map((option) => element("option", {}, option)))));
-  const whole = element("form", { className: "fields", ariaLabel: label }, ...inputs, element("button", {}, submitText));
+  const whole = element("form", { className: "fields action", ariaLabel: label }, ...inputs, element("button", {}, submitText));
   whole.addEventListener("submit", async (event) => {
     event.preventDefault();
     if (await submit(Object.fromEntries(new FormData(whole)))) {

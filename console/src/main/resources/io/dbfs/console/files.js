@@ -1,6 +1,6 @@
 // Directories and files: look, search, upload, download, change.
 
-import { button, bytes, element, setText, table, time } from "./elements.js";
+import { action, button, bytes, element, setText, table, time } from "./elements.js";
 import { showDetails } from "./details.js";
 import { order, read } from "./server.js";
 import { download, showTransfers, upload } from "./transfers.js";
@@ -25,7 +25,7 @@ export function open(page, tools, argument) {
   const inside = path === "/" ? "/" : `${path}/`;
   const search = element("input", { type: "search", placeholder: "Search", ariaLabel: "Search in this directory" });
   const picker = element("input", { type: "file", multiple: true, hidden: true });
-  const rows = table("Files", ["Name", "#Size", "Modified", "#Owner", "Access", ""], "No files.");
+  const rows = table("Files", ["Name", "#Size", "Modified", "Owner", "Access", ""], "No files.");
   const note = element("p", { className: "quiet" });
   const end = element("div");
   let files = [];
@@ -33,18 +33,18 @@ export function open(page, tools, argument) {
   let sorting = "Name";
 
   const again = () => (search.value.trim() ? find() : load());
-  const act = async (action) => (await tools.act(action)) && again();
+  const act = async (change) => (await tools.act(change)) && again();
 
   page.append(
     crumbs(path),
     element("div", { className: "toolbar" }, search,
-      button("New directory", "New directory", async () => {
+      action("New directory", "New directory", async () => {
         const name = await tools.ask("Name of the new directory", "Create", { text: "" });
         if (name) {
           act(order("files", "make_directory", { path: inside + encodeURIComponent(name) }));
         }
       }),
-      button("Upload", "Upload files", () => picker.click()), picker),
+      action("Upload", "Upload files", () => picker.click()), picker),
     rows.box, end, note, showTransfers());
 
   function show() {
@@ -140,7 +140,7 @@ function cells(file, found, { open, download: get }) {
     },
     file.type === "regular" ? bytes(file.size) : "",
     time(file.mtime),
-    String(file.uid),
+    file.owner ?? String(file.uid),
     file.mode,
     (cell) => {
       if (!cell.firstChild) {

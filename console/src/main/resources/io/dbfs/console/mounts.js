@@ -22,23 +22,26 @@ const busy = (activity) => (activity
   ? [`${number(activity.operations_per_second)}/s`, `${bytes(activity.bytes_per_second)}/s`, latency(activity.latency_seconds * 1e6)]
   : ["0/s", "0 B/s", "–"]);
 
+const rate = (count) => (count === null ? "unknown" : `${bytes(count)}/s`);
+
 function showMounts(page, tools) {
-  const mounts = table("Mounts", ["Mount", "State", "#Operations", "#Throughput", "#Latency", "Version"], "No mounts.");
+  const mounts = table("Mounts", ["Mount", "State", "#Operations", "#Throughput", "#Latency", "#Read", "#Written", "Version"], "No mounts.");
   page.append(mounts.box);
   tools.follow("mounts", {}, (data) => mounts.show(data.mounts, (mount) => mount.session, (mount) => [
     `${mount.host}:${mount.mount_point}`,
     coloured(mount.health === "healthy" ? "good" : "warning", mount.health),
     ...busy(mount.activity),
+    ...["read", "written"].map((direction) => rate(mount.activity ? mount.activity[`${direction}_bytes_per_second`] : 0)),
     mount.version,
   ]));
 }
 
 function showBusiest(page, tools, by) {
   const one = { users: "user", directories: "directory" }[by];
-  const rows = table(`Busiest ${by}`, [one === "user" ? "User ID" : "Directory", "#Operations", "#Throughput", "#Latency"],
+  const rows = table(`Busiest ${by}`, [one === "user" ? "User" : "Directory", "#Operations", "#Throughput", "#Latency"],
     "No activity in the last few seconds.");
   page.append(rows.box, element("p", { className: "quiet" }, "Estimated from samples taken in the last few seconds."));
-  tools.follow("activity", { by: one }, (data) => rows.show(data, (row) => row.subject, (row) => [row.subject, ...busy(row)]));
+  tools.follow("activity", { by: one }, (data) => rows.show(data, (row) => row.subject, (row) => [row.owner ?? row.subject, ...busy(row)]));
 }
 
 function showLocks(page, tools) {

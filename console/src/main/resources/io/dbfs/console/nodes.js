@@ -1,12 +1,11 @@
 // The storage nodes of each cluster with their load, how many copies its chunks have, and what can be done with a node.
 
 import { copyMatrix } from "./copies.js";
-import { bar, button, bytes, coloured, duration, element, list, once, table } from "./elements.js";
+import { action, bar, bytes, coloured, duration, element, list, once, table } from "./elements.js";
 import { order } from "./server.js";
 
 export const title = "Clusters and nodes";
 
-const MAINTENANCE_MINUTES = 60;
 /** To guess how long a drain takes. */
 const RATE_SECONDS = 60;
 
@@ -27,11 +26,11 @@ const byName = (one, other) => one.name.localeCompare(other.name, undefined, { n
 
 function createCluster({ name }, tools) {
   const nodes = table(`Nodes of cluster ${name}`,
-    ["Node", "State", "Host", "Role", "CPU", "Disk", "Used", "Actions"], "This cluster has no nodes.");
+    ["Node", "State", "Host", "Role", "CPU", "Disk utilization", "Disk space", "Actions"], "This cluster has no nodes.");
   const section = element("section", {}, element("h2", {}, `Cluster ${name}`), nodes.box);
   section.show = (members, drains) => {
     nodes.show(members, (node) => node.id, (node) => [
-      node.name,
+      once(() => element("a", { href: `#node/${node.cluster}/${node.name}` }, node.name)),
       showState(node, drains),
       node.zone ? `${node.host} (${node.zone})` : node.host,
       node.role,
@@ -70,18 +69,22 @@ function timeLeft(node, drains) {
 }
 
 function createActions({ cluster, name }, tools) {
-  const run = (action, minutes) => tools.act(order("nodes", action, { cluster, node: name, minutes }));
-  const asked = (text, question, answer, action, minutes) => button(text, `${text} ${name}`, async () => {
+  const run = (verb, values) => tools.act(order("nodes", verb, { cluster, node: name, ...values }));
+  const asked = (text, question, answer, verb) => action(text, `${text} ${name}`, async () => {
     if (await tools.ask(question, answer)) {
-      run(action, minutes);
+      run(verb);
     }
   });
   return [
     asked("Drain", `Move all chunks of ${name} to other nodes? The node stays in the cluster, empty, until you undo the drain.`, "Drain", "drain"),
-    button("Undo drain", `Undo drain of ${name}`, () => run("undrain")),
-    asked("Maintenance", `Put ${name} into maintenance for one hour? While it is down, its chunks have one replica fewer.`,
-      "Start maintenance", "maintenance", MAINTENANCE_MINUTES),
-    button("End maintenance", `End maintenance of ${name}`, () => run("maintenance", 0)),
+    action("Undo drain", `Undo drain of ${name}`, () => run("undrain")),
+    action("Maintenance", `Maintenance ${name}`, async () => {
+      const length = await tools.ask(`Put ${name} into maintenance for how long? While it is down, its chunks have one replica fewer.`, "Start maintenance", { text: "1h" });
+      if (length) {
+        run("maintenance", { duration: length });
+      }
+    }),
+    action("End maintenance", `End maintenance of ${name}`, () => run("maintenance", { minutes: 0 })),
     asked("Remove", `Permanently remove ${name} from cluster ${cluster}? The node must be drained or dead.`, "Remove", "remove"),
   ];
 }

@@ -1,26 +1,26 @@
 // Is something wrong, what to do, how busy the system is, and how much space is left.
 
 import { showActivity } from "./activity.js";
-import { bar, button, bytes, coloured, element, list, number, setText, table, time } from "./elements.js";
+import { action, bar, bytes, coloured, element, list, number, setText, table, time } from "./elements.js";
 import { order } from "./server.js";
 
 export const title = "Overview";
 
-const MUTE_MINUTES = 24 * 60;
-
 export function open(page, tools) {
   const verdict = element("p", { className: "verdict" });
   const findings = element("ul", { className: "findings" });
-  const clusters = table("Clusters", ["Cluster", "Used", "#Stored", "#Free", "#Files", "#Under-replicated", "#Lost"], "No clusters yet.");
+  const clusters = table("Clusters", ["Cluster", "Usage", "#Used", "#Free", "#Files", "#Under-replicated", "#Lost"], "No clusters yet.");
   const servers = table("Supernode processes", ["Supernode", "Role", "State", "Version"]);
+  const space = element("p", { className: "space" });
   page.append(verdict, findings);
   showActivity(page, tools);
-  page.append(element("h2", {}, "Capacity"), clusters.box, element("h2", {}, "Supernode"), servers.box);
+  page.append(element("h2", {}, "Capacity"), space, clusters.box, element("h2", {}, "Supernode"), servers.box);
 
   const mute = async (finding) => {
-    const question = `Mute ${finding.code} on ${finding.subject} for one day? This applies to all users.`;
-    if (await tools.ask(question, "Mute for one day")) {
-      tools.act(order("status", "mute", { code: finding.code, subject: finding.subject, minutes: MUTE_MINUTES }));
+    const question = `Mute ${finding.code} on ${finding.subject} for how long? This applies to all users.`;
+    const duration = await tools.ask(question, "Mute", { text: "1d" });
+    if (duration) {
+      tools.act(order("status", "mute", { code: finding.code, subject: finding.subject, duration }));
     }
   };
 
@@ -32,6 +32,7 @@ export function open(page, tools) {
       + (hidden > 0 ? ` ${hidden} muted.` : ""));
     verdict.className = `verdict ${worst}`;
     list(findings, wrong, (finding) => `${finding.code} ${finding.subject}`, (finding) => createFinding(finding, mute), showFinding);
+    setText(space, `${bytes(status.free_bytes)} free of ${bytes(status.total_bytes)} for files, after replication.`);
     clusters.show(status.clusters, (cluster) => cluster.id, clusterCells);
     servers.show(status.supernodes, (server) => server.address, (server) => [
       server.address,
@@ -44,27 +45,27 @@ export function open(page, tools) {
 
 function createFinding(finding, mute) {
   return element("li", {},
-    element("div", {}, element("strong"), element("span"), element("p", { className: "quiet" })),
-    button("Mute", `Mute ${finding.code}`, () => mute(finding)));
+    element("div", {}, element("code"), element("strong"), element("span"), element("p", { className: "quiet" })),
+    action("Mute", `Mute ${finding.code}`, () => mute(finding)));
 }
 
 function showFinding(item, finding) {
-  const [subject, detail, remedy] = item.firstChild.children;
+  const [code, subject, detail, remedy] = item.firstChild.children;
   item.className = finding.severity;
   setText(subject, finding.subject);
   setText(detail, ` ${finding.detail}, since ${time(finding.since)}`);
   setText(remedy, finding.remedy);
-  item.title = finding.code;
+  setText(code, finding.code);
 }
 
 function clusterCells(cluster) {
-  const free = cluster.nodes.reduce((sum, node) => sum + (node.usable_free_bytes ?? 0), 0);
-  const share = cluster.stored_bytes / Math.max(1, cluster.stored_bytes + free);
+  const used = cluster.total_bytes === null ? null : cluster.total_bytes - cluster.free_bytes;
+  const share = used === null ? null : used / Math.max(1, cluster.total_bytes);
   return [
     cluster.name,
     bar(`Used space of cluster ${cluster.name}`, share, { fills: true }),
-    bytes(cluster.stored_bytes),
-    bytes(free),
+    bytes(used),
+    bytes(cluster.free_bytes),
     number(cluster.files),
     coloured(cluster.chunks_below_copies > 0 ? "warning" : "", number(cluster.chunks_below_copies)),
     coloured(cluster.chunks_lost > 0 ? "error" : "", number(cluster.chunks_lost)),

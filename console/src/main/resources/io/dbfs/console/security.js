@@ -1,6 +1,6 @@
 // Who belongs to the system and who may use it: tokens, certificates, users, exports, and what was done.
 
-import { button, coloured, element, form, once, table, tabs, time } from "./elements.js";
+import { action, coloured, element, form, once, setText, table, tabs, time } from "./elements.js";
 import { order } from "./server.js";
 
 export const title = "Security";
@@ -16,15 +16,15 @@ export function open(page, tools, argument) {
 }
 
 /** A button that asks first. */
-const asked = (tools, text, question, run) => once(() => button(text, `${text}: ${question}`, async () => {
+const asked = (tools, text, question, run) => once(() => action(text, `${text}: ${question}`, async () => {
   if (await tools.ask(question, text)) {
     tools.act(run());
   }
 }));
 
 /** Makes something that has a secret, and shows that once. */
-const made = (tools, page, action) => async (values) => {
-  const result = await tools.act(order(page, action, values));
+const made = (tools, page, verb) => async (values) => {
+  const result = await tools.act(order(page, verb, values));
   if (result) {
     await tools.reveal(SAVE, result.token);
   }
@@ -33,7 +33,7 @@ const made = (tools, page, action) => async (values) => {
 
 function tokens(page, tools) {
   const rows = table("Tokens", ["Token", "Roles", "Used", "Expires", "Created by", ""], "No join tokens.");
-  page.append(element("p", { className: "quiet" }, "Hosts use a token to join the system, and administrators use one to log in to the console."), form("New token", [
+  page.append(element("p", { className: "quiet" }, "Hosts use a token to join the system."), form("New token", [
     { name: "roles", text: "Roles", options: ROLES },
     { name: "uses", text: "Uses", type: "number", value: 1, min: 1, max: 1000000 },
     { name: "lifetime", text: "Lifetime, such as 12h", value: "1h" },
@@ -67,8 +67,8 @@ function users(page, tools) {
     user.name, String(user.uid), String(user.gid),
     user.tokens.map((one) => `${one.id} until ${time(one.expires)}`).join(", "),
     once(() => [
-      button("New token", `New token for ${user.name}`, () => token({ name: user.name, lifetime: "90d" })),
-      button("Remove", `Remove ${user.name}`, async () => {
+      action("New token", `New token for ${user.name}`, () => token({ name: user.name, lifetime: "90d" })),
+      action("Remove", `Remove ${user.name}`, async () => {
         if (await tools.ask(`Remove user ${user.name} and all of the user's tokens? The files are kept.`, "Remove")) {
           tools.act(order("users", "remove", { name: user.name }));
         }
@@ -94,9 +94,13 @@ function exports(page, tools) {
 }
 
 function audit(page, tools) {
-  const rows = table("Audit log", ["Time", "User", "From", "Action", "Subject", "Outcome"], "No entries yet.");
-  page.append(element("p", { className: "quiet" }, "The latest entries of this supernode process. Each process has its own audit log."), rows.box);
-  tools.follow("audit", {}, (data) => rows.show(data.map((line, index) => ({ ...line, key: data.length - index })), (line) => `${line.time} ${line.key}`, (line) => [
-    time(line.time), line.by ?? "unknown", line.from, line.action, line.subject, coloured(line.outcome === "done" ? "" : "warning", line.outcome),
-  ]));
+  const rows = table("Audit log", ["Time", "Supernode", "User", "From", "Action", "Subject", "Outcome"], "No entries yet.");
+  const missing = element("p", { className: "warning" });
+  page.append(element("p", { className: "quiet" }, "The latest entries of all supernode processes."), missing, rows.box);
+  tools.follow("audits", {}, ({ entries, missing: processes }) => {
+    setText(missing, processes.length ? `The logs of these processes cannot be read: ${processes.join(", ")}` : "");
+    rows.show(entries.map((line, index) => ({ ...line, key: entries.length - index })), (line) => `${line.time} ${line.key}`, (line) => [
+      time(line.time), line.process, line.by ?? "unknown", line.from, line.action, line.subject, coloured(line.outcome === "done" ? "" : "warning", line.outcome),
+    ]);
+  });
 }

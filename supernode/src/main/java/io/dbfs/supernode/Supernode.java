@@ -274,9 +274,7 @@ final class Supernode implements AutoCloseable {
         departure.tick(leaderContact.lostMillis());
         peers.tick(leadership.leads());
         health.check();
-        if (leadership.leads()) {
-            history.add(namespace.readHere(activity::ofAllMounts));
-        }
+        health.checkedStatus().ifPresent(checked -> history.add(namespace.readHere(activity::ofAllMounts), checked));
     }
 
     /** Ends the streams, which last as long as their clients. */

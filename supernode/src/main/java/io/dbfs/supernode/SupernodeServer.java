@@ -23,14 +23,17 @@ import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.RpcServer;
 import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.rpc.audit.AuditTail;
 import io.dbfs.rpc.audit.AuditedCalls;
 import io.dbfs.rpc.host.DiskSpace;
+import io.dbfs.rpc.http.ConsoleLinks;
 import io.dbfs.rpc.process.ProcessProbe;
 import io.dbfs.rpc.wire.WireServer;
 import io.dbfs.search.IndexKeeper;
 import io.dbfs.search.SearchService;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.backup.BackupWorker;
+import io.dbfs.supernode.gateway.WebConsoleService;
 import io.dbfs.supernode.member.GrpcMemberQuery;
 import io.dbfs.supernode.release.GrpcContentsDropper;
 import io.grpc.ServerInterceptors;
@@ -67,12 +70,14 @@ public final class SupernodeServer implements AutoCloseable {
     private final Supplier<List<String>> members;
     private final CompletableFuture<String> failed;
     private final Resources resources;
+    private final ConsoleLinks consoleLinks;
 
-    record Serving(int port, Supplier<List<String>> members) {}
+    record Serving(int port, Supplier<List<String>> members, ConsoleLinks consoleLinks) {}
 
     SupernodeServer(String address, Serving serving, CompletableFuture<String> failed, Resources resources) {
         this.address = address;
         this.members = serving.members();
+        this.consoleLinks = serving.consoleLinks();
         this.failed = failed;
         this.resources = resources;
     }
@@ -323,6 +328,10 @@ public final class SupernodeServer implements AutoCloseable {
                 .services()
                 .forEach(service -> services.add(
                         ServerInterceptors.intercept(audit.record(service, "names"), certification.capabilities())));
+        ConsoleLinks links = new ConsoleLinks(InstantSource.system());
+        WebConsoleService console =
+                resources.add(new WebConsoleService(supernode.namespace(), links, authority.map(AuditTail::new)));
+        services.add(ServerInterceptors.intercept(audit.record(console.bindService(), "names"), console));
         services.add(search.bindService());
         services.addAll(certification.services());
         RpcServer server = resources.add(RpcServer.start(apiBind, services, List.of(), wire, audit, Runnable::run));
@@ -332,9 +341,7 @@ public final class SupernodeServer implements AutoCloseable {
             supernode.tick();
             certification.tick();
         }));
-        StateScrub scrub = new StateScrub(
-                group, () -> self.get().raftAddress(), StateScrub.DEFAULT_INTERVAL, InstantSource.system());
-        resources.add(new BackgroundWork(scrub::tick));
+        resources.add(scrubbing(group, self));
         resources.measure(channels::describe);
         resources.measure(server::describe);
         resources.measure(supernode::describe);
@@ -349,12 +356,23 @@ public final class SupernodeServer implements AutoCloseable {
             index.close();
             group.close();
         });
-        return new Serving(server.port(), supernode::addresses);
+        return new Serving(server.port(), supernode::addresses, links);
+    }
+
+    private static BackgroundWork scrubbing(ReplicatedGroup group, Supplier<SupernodeMember> self) {
+        StateScrub scrub = new StateScrub(
+                group, () -> self.get().raftAddress(), StateScrub.DEFAULT_INTERVAL, InstantSource.system());
+        return new BackgroundWork(scrub::tick);
     }
 
     /** Registers the metrics of this process. */
     public void describe(Metrics metrics) {
         resources.describe(metrics);
+    }
+
+    /** Returns the login links that this process creates for its web console. */
+    public ConsoleLinks consoleLinks() {
+        return consoleLinks;
     }
 
     /** "host:port" of the API. */

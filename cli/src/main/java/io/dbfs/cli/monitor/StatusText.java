@@ -42,7 +42,10 @@ public record StatusText(Ansi colours) {
         boolean led = !Refusals.refused(status.getRefusal());
         StringBuilder text = new StringBuilder();
         if (led && !status.getPartial()) {
-            text.append("Health: ").append(summary(status)).append("\n\n");
+            text.append("Health: ")
+                    .append(summary(status))
+                    .append(space(status))
+                    .append("\n\n");
         }
         text.append("Supernodes\n").append(supernodes(status.getSupernodesList()));
         if (!StatusMerge.isKnown(status)) {
@@ -74,6 +77,14 @@ public record StatusText(Ansi colours) {
                 .append(status.getSystemId().isEmpty() ? "" : "System ID: " + status.getSystemId() + "\n")
                 .append(warning(status.getProtection()));
         return text.toString();
+    }
+
+    /** Returns a line with the figures of {@code df}. An earlier release does not report them. */
+    private static String space(GetStatusReply status) {
+        return status.hasFreeBytes()
+                ? "\nSpace for files: " + Quantities.describeBytes(status.getFreeBytes()) + " free of "
+                        + Quantities.describeBytes(status.getTotalBytes())
+                : "";
     }
 
     private String warning(Protection protection) {
@@ -158,7 +169,17 @@ public record StatusText(Ansi colours) {
 
     private String nodes(List<NodeStatus> nodes) {
         AlignedTable table = new AlignedTable(
-                "NODE", "NAME", "ADDRESS", "HEALTH", "ROLE", "CPU", "MEMORY", "DISK BUSY", "FREE", "STORED", "VERSION");
+                "NODE",
+                "NAME",
+                "ADDRESS",
+                "HEALTH",
+                "ROLE",
+                "CPU",
+                "MEMORY",
+                "DISK BUSY",
+                "DISK FREE",
+                "STORED",
+                "VERSION");
         for (NodeStatus node : nodes) {
             HostLoad load = node.getLoad();
             boolean reported = hasReported(node);

@@ -104,7 +104,8 @@ public final class NodeCommand extends BaseCommand {
     }
 
     private static AlignedTable table(List<ListedNode> nodes) {
-        AlignedTable table = new AlignedTable("NODE", "NAME", "ADDRESS", "HOST", "STATE", "ROLE", "FREE", "STORED");
+        AlignedTable table =
+                new AlignedTable("NODE", "NAME", "ADDRESS", "HOST", "STATE", "ROLE", "DISK FREE", "STORED");
         for (ListedNode node : nodes) {
             table.row(
                     node.getRecord().getNodeId(),

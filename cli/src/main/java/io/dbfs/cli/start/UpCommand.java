@@ -2,8 +2,11 @@ package io.dbfs.cli.start;
 
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.log.Logs;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.PrivateDirectory;
 import io.dbfs.common.SupernodeAddresses;
+import io.dbfs.common.config.Ports;
+import io.dbfs.common.config.SettingType;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.daemon.MountService;
@@ -58,6 +61,13 @@ public final class UpCommand extends BaseCommand {
             })
     private @Nullable Path dataOption;
 
+    @Option(
+            names = "--console",
+            paramLabel = "HOST:PORT",
+            description =
+                    "The address of the web console, or `off`. Default: 127.0.0.1:7443, or a free port if that one is in use.")
+    private String consoleOption = "auto";
+
     @Mixin
     private MountFlags flags;
 
@@ -66,13 +76,17 @@ public final class UpCommand extends BaseCommand {
         Path data = dataOption == null
                 ? DefaultData.directory()
                 : dataOption.toAbsolutePath().normalize();
+        SettingType<String> type = SettingType.addressOrSwitch(Ports.CONSOLE);
+        String console = type.parse(consoleOption)
+                .orElseThrow(() ->
+                        CommandFailure.usage("--console: " + consoleOption + " (expected: " + type.expected() + ")"));
         PrintWriter out = out();
         try {
             if (flags.daemon()) {
                 MountService.prepare(plan(NOT_YET_KNOWN), out);
                 long unused = Background.start(MountFlags.foregroundArguments(spec()), data.resolve(ERRORS), out);
             } else {
-                serve(data, out);
+                serve(data, console, out);
             }
 
         } catch (InterruptedException e) {
@@ -80,7 +94,7 @@ public final class UpCommand extends BaseCommand {
         }
     }
 
-    private void serve(Path data, PrintWriter out) throws IOException, InterruptedException {
+    private void serve(Path data, String console, PrintWriter out) throws IOException, InterruptedException {
         SystemdNotifier.starting();
         Instant began = processStart();
         MountPlan checked = plan(NOT_YET_KNOWN);
@@ -97,7 +111,8 @@ public final class UpCommand extends BaseCommand {
             system.describe(metrics);
             SupernodeAddresses unused = MountService.start(plan, system.mountSecurity(), run, lifetime, metrics);
             system.awaitCertificates();
-            report(system, run, Duration.between(began, clock.instant()), out);
+            Optional<String> url = system.startConsole(console);
+            report(system, run, url, Duration.between(began, clock.instant()), out);
             SystemdNotifier.ready("serving " + plan.mountPoint());
             Background.released();
             lifetime.awaitEnd();
@@ -109,10 +124,12 @@ public final class UpCommand extends BaseCommand {
         return MountPlan.of(Optional.empty(), Optional.of(List.of(supernode)), Optional.of(directory), flags.options());
     }
 
-    private static void report(LocalSystem system, Run run, Duration took, PrintWriter out) {
+    private static void report(LocalSystem system, Run run, Optional<String> console, Duration took, PrintWriter out) {
         out.println("dbfs is up: " + run.mountPoint());
         out.println("  cluster    " + system.cluster() + ", " + system.nodes() + " nodes, two replicas of all data");
         out.println("  supernode  " + system.supernode());
+        console.ifPresent(
+                url -> out.println("  console    " + url + ", log in with: " + Launcher.command() + " console"));
         out.println("  data       " + run.data());
         out.println("  log        " + run.log());
         out.println("  process    " + run.pid()

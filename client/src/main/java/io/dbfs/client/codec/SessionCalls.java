@@ -115,6 +115,7 @@ public final class SessionCalls {
                 .setPeriodMillis(recent.period().toMillis())
                 .setOperations(recent.operations())
                 .setBytes(recent.bytes())
+                .setWrittenBytes(recent.writtenBytes())
                 .setLatencyMicros(micros(recent.latency()))
                 .addAllSamples(
                         recent.samples().stream().map(SessionCalls::toProto).toList())

@@ -22,6 +22,7 @@ final class OperationSampler {
     private long operations;
 
     private long bytes;
+    private long writtenBytes;
     /** The thread's own: how many operations it leaves out, unless another period begins. */
     private long skipped;
 
@@ -43,6 +44,9 @@ final class OperationSampler {
     @GuardedBy("this")
     private long bytesTaken;
 
+    @GuardedBy("this")
+    private long writtenBytesTaken;
+
     /** Whether to measure the operation that begins. The thread's own. */
     boolean isDue(int currentPeriod) {
         if (skipped > 0 && period == currentPeriod) {
@@ -55,7 +59,10 @@ final class OperationSampler {
     }
 
     /** An operation has ended. The thread's own. */
-    void count(long transferred) {
+    void count(long transferred, boolean isWrite) {
+        if (isWrite) {
+            writtenBytes += transferred;
+        }
         operations++;
         bytes += transferred;
     }
@@ -84,12 +91,14 @@ final class OperationSampler {
     synchronized RecentOperations take() {
         long count = operations - operationsTaken;
         long transferred = bytes - bytesTaken;
+        // The counters change concurrently.
+        long written = Math.min(transferred, writtenBytes - writtenBytesTaken);
         List<OperationSample> taken = new ArrayList<>(size);
         for (int index = 0; index < size; index++) {
             taken.add(samples[index].standingFor((double) count / size));
         }
         clear();
-        return new RecentOperations(Duration.ZERO, count, transferred, taken);
+        return new RecentOperations(Duration.ZERO, count, transferred, written, taken);
     }
 
     /** Begins anew, for another mount. The thread's own. */
@@ -101,6 +110,7 @@ final class OperationSampler {
     private synchronized void clear() {
         operationsTaken = operations;
         bytesTaken = bytes;
+        writtenBytesTaken = writtenBytes;
         size = 0;
     }
 }

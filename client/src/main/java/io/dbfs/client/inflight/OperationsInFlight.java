@@ -124,15 +124,17 @@ public final class OperationsInFlight {
         periodBeganNanos = now;
         long count = 0;
         long bytes = 0;
+        long written = 0;
         List<OperationSample> samples = new ArrayList<>();
         for (ThreadOperation thread : threads) {
             RecentOperations done = thread.takeRecent();
             count += done.operations();
             bytes += done.bytes();
+            written += done.writtenBytes();
             samples.addAll(done.samples());
         }
         period++;
-        return new RecentOperations(length, count, bytes, bounded(samples));
+        return new RecentOperations(length, count, bytes, written, bounded(samples));
     }
 
     /** Some of them, chosen at random, that stand for all. */

@@ -79,7 +79,7 @@ public final class ThreadOperation implements WaitObserver {
 
     void end() {
         OperationsInFlight by = owner;
-        sampler.count(bytes);
+        sampler.count(bytes, bytes > 0 && operation.equals("write"));
         if (beganNanos != 0 && by != null) {
             measured(by, by.nanoTime());
         }

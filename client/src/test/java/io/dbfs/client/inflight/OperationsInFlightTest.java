@@ -97,7 +97,7 @@ class OperationsInFlightTest {
         assertEquals(
                 Collections.nCopies(10, new OperationSample(7, OptionalInt.of(1000), 1, 4096, Duration.ofMillis(1))),
                 recent.samples());
-        assertEquals(new RecentOperations(Duration.ZERO, 0, 0, List.of()), operations.recent());
+        assertEquals(new RecentOperations(Duration.ZERO, 0, 0, 0, List.of()), operations.recent());
     }
 
     @Test

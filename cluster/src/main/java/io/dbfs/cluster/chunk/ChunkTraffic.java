@@ -18,7 +18,7 @@ public final class ChunkTraffic {
     @GuardedBy("this")
     private Totals reported;
 
-    private record Totals(long atNanos, long exchanges, long nanos, long bytes) {}
+    private record Totals(long atNanos, long exchanges, long nanos, long received, long sent) {}
 
     /** @param nanoTime a monotonic clock */
     ChunkTraffic(LongSupplier nanoTime) {
@@ -46,7 +46,7 @@ public final class ChunkTraffic {
     }
 
     private Totals totals() {
-        return new Totals(nanoTime.getAsLong(), exchanges.count(), exchanges.totalNanos(), received.sum() + sent.sum());
+        return new Totals(nanoTime.getAsLong(), exchanges.count(), exchanges.totalNanos(), received.sum(), sent.sum());
     }
 
     /** What was done since the last call. */
@@ -58,7 +58,8 @@ public final class ChunkTraffic {
         return Activity.newBuilder()
                 .setPeriodMillis(TimeUnit.NANOSECONDS.toMillis(now.atNanos - before.atNanos))
                 .setOperations(count)
-                .setBytes(now.bytes - before.bytes)
+                .setBytes(now.received - before.received + now.sent - before.sent)
+                .setWrittenBytes(now.received - before.received)
                 .setLatencyMicros(TimeUnit.NANOSECONDS.toMicros(now.nanos - before.nanos) / Math.max(1, count))
                 .build();
     }

@@ -1,21 +1,20 @@
 package io.dbfs.console.backend;
 
 import io.dbfs.admin.AdminClient;
-import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.console.ConsoleAccount;
+import io.dbfs.console.ConsoleRefusal;
 import io.dbfs.console.FilePart;
 import io.dbfs.console.PageOrder;
 import io.dbfs.console.PageQuery;
 import io.dbfs.services.client.ClientAccess;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An administrator at the console, with a certificate of his own, which is root's for files. Thread-safe. */
+/** An administrator at the console, who accesses files as root. Thread-safe. */
 final class AdministratorAccount implements ConsoleAccount {
     private static final Logger LOG = LoggerFactory.getLogger(AdministratorAccount.class);
     /** Waiting twice as long is within the time that a reply may take. */
@@ -29,26 +28,52 @@ final class AdministratorAccount implements ConsoleAccount {
     private final SystemOrders orders;
     private final FilesAccount files;
     private final BooleanSupplier isRevoked;
+    private final Kind kind;
 
-    /**
-     * @param supernodes "host:port" of those that are asked first
-     * @param audit of this process
-     * @param own the security of this process, which has the revocation list
-     */
+    /** How the session began. */
+    enum Kind {
+        /** With a token. The session has its own certificate. */
+        TOKEN,
+        /** With a link. The session uses the credentials of this process. */
+        LINK,
+        READ_ONLY_LINK
+    }
+
+    /** @param supernodes "host:port" of the processes that are asked first */
     AdministratorAccount(
-            Credentials credentials,
+            String name,
+            Kind kind,
+            TransportSecurity security,
+            BooleanSupplier isRevoked,
             List<String> supernodes,
-            AuditTail audit,
-            StatusCache statuses,
-            TransportSecurity own)
-            throws IOException {
-        isRevoked = () -> own.isRevoked(credentials.chain().get(0));
-        name = credentials.identity().name();
-        TransportSecurity security = TransportSecurity.on(() -> credentials);
+            SharedSources shared) {
+        this.name = name;
+        this.kind = kind;
+        this.isRevoked = isRevoked;
         admin = new AdminClient(supernodes, TIMEOUT, security);
-        pages = new SystemPages(admin, audit, statuses);
+        pages = new SystemPages(admin, shared);
         orders = new SystemOrders(admin);
-        files = new FilesAccount(name, ClientAccess.of(ROOT, security), admin::gateways);
+        files = new FilesAccount(name, ClientAccess.of(ROOT, security), admin::gateways, shared.owners());
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return kind == Kind.READ_ONLY_LINK;
+    }
+
+    private void requireWritable() {
+        if (isReadOnly()) {
+            throw new ConsoleRefusal(
+                    Refused.FORBIDDEN, "this session is read-only; for full access, run: dbfs console");
+        }
+    }
+
+    /** The servers accept this process's credentials, so they cannot notice that the link's creator was revoked. */
+    private void requireNotRevoked() {
+        if (kind != Kind.TOKEN && isRevoked()) {
+            throw new ConsoleRefusal(
+                    Refused.FORBIDDEN, "the certificate that created this session's link has been revoked");
+        }
     }
 
     @Override
@@ -68,6 +93,7 @@ final class AdministratorAccount implements ConsoleAccount {
 
     @Override
     public String read(PageQuery query) {
+        requireNotRevoked();
         return switch (query.page()) {
             case FILES, FILE, SEARCH, CHANGES, TRANSFERS -> files.read(query);
             default -> Refused.from(() -> pages.read(query));
@@ -76,6 +102,8 @@ final class AdministratorAccount implements ConsoleAccount {
 
     @Override
     public String execute(PageOrder order) {
+        requireWritable();
+        requireNotRevoked();
         return switch (order.page()) {
             case FILES -> files.execute(order);
             default -> Refused.from(() -> orders.execute(order));
@@ -84,20 +112,25 @@ final class AdministratorAccount implements ConsoleAccount {
 
     @Override
     public FilePart readFile(String path, long offset, int length) {
+        requireNotRevoked();
         return files.readFile(path, offset, length);
     }
 
     @Override
     public void writeFile(String transfer, long offset, byte[] bytes, boolean last) {
+        requireWritable();
+        requireNotRevoked();
         files.writeFile(transfer, offset, bytes, last);
     }
 
-    /** Has the certificate revoked. */
+    /** Revokes the session's own certificate, if it has one. */
     @Override
     public void close() {
         files.close();
         try (admin) {
-            admin.certificates().leave();
+            if (kind == Kind.TOKEN) {
+                admin.certificates().leave();
+            }
         } catch (RuntimeException e) {
             LOG.warn(
                     "the certificate of admin/{} was not revoked, but its key has been discarded: {}",

@@ -11,8 +11,6 @@ import java.util.stream.Collectors;
 
 /** Records every action of a login. Gateways do not audit changes of files, and other servers audit on their own hosts. Thread-safe. */
 record AuditedAccount(ConsoleAccount account, PeerIdentity identity, AuditLog log) implements ConsoleAccount {
-    /** Separate from the supernode's log, so that users' actions cannot rotate its lines away. */
-    static final String FILE = "console-audit.log";
 
     /** The arguments that identify what an action applies to. */
     private static final List<String> SUBJECTS =
@@ -45,6 +43,11 @@ record AuditedAccount(ConsoleAccount account, PeerIdentity identity, AuditLog lo
     @Override
     public boolean isRevoked() {
         return account.isRevoked();
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return account.isReadOnly();
     }
 
     @Override

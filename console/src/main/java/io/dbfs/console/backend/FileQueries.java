@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /** What somebody sees of the files, as the commands {@code dbfs ls}, {@code stat}, {@code find} and {@code watch}. Thread-safe. */
 final class FileQueries {
@@ -32,9 +33,11 @@ final class FileQueries {
     private static final long SINCE_SECONDS_MAX = Duration.ofDays(7).toSeconds();
 
     private final InstantSource clock;
+    private final Supplier<OwnerNames> owners;
 
     /** @param clock of the servers, roughly */
-    FileQueries(InstantSource clock) {
+    FileQueries(InstantSource clock, Supplier<OwnerNames> owners) {
+        this.owners = owners;
         this.clock = clock;
     }
 
@@ -42,7 +45,8 @@ final class FileQueries {
         PageArguments arguments = query.arguments();
         return switch (query.page()) {
             case FILES -> list(client, path(arguments));
-            case FILE -> describe(client.stat(path(arguments), false)).toString();
+            case FILE ->
+                describe(client.stat(path(arguments), false), owners.get()).toString();
             case SEARCH -> search(client, arguments);
             case CHANGES -> changes(client, arguments);
             case TRANSFERS -> transfers(client);
@@ -57,20 +61,23 @@ final class FileQueries {
         return EncodedPath.decode(arguments.text("path"));
     }
 
-    private static JsonObject describe(FileInfo file) {
+    private static JsonObject describe(FileInfo file, OwnerNames names) {
         JsonObject described = JsonText.tree(ListedFile.of(file)).getAsJsonObject();
         described.addProperty("encoded_path", EncodedPath.encode(file.getPath()));
+        described.addProperty("owner", names.users().get(Integer.toUnsignedLong(file.getUid())));
+        described.addProperty("group", names.groups().get(Integer.toUnsignedLong(file.getGid())));
         return described;
     }
 
-    private static String list(FilesClient client, ByteString path) {
+    private String list(FilesClient client, ByteString path) {
+        OwnerNames names = owners.get();
         JsonRows entries = new JsonRows(ENTRIES_MAX, LISTING_BYTES_MAX);
         CancellableContext call = Context.current().withCancellation();
         boolean isCut = false;
         try {
             call.run(() -> client.list(path, false, entry -> {
                 if (!entries.isFull()) {
-                    entries.add(describe(entry));
+                    entries.add(describe(entry, names));
                 } else {
                     call.cancel(null);
                 }
@@ -92,7 +99,8 @@ final class FileQueries {
         return rows.toJson(name, others);
     }
 
-    private static String search(FilesClient client, PageArguments arguments) {
+    private String search(FilesClient client, PageArguments arguments) {
+        OwnerNames names = owners.get();
         SearchRequest.Builder request = SearchRequest.newBuilder()
                 .setBelow(path(arguments))
                 .setText(ByteString.copyFromUtf8(arguments.find("text").orElse("")))
@@ -109,7 +117,7 @@ final class FileQueries {
                 isCut.set(true);
                 return false;
             }
-            found.add(describe(file));
+            found.add(describe(file, names));
             return true;
         });
         return page("found", found, isCut.get());

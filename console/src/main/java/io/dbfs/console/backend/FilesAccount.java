@@ -28,11 +28,12 @@ final class FilesAccount implements ConsoleAccount {
     private final String name;
     private final ClientAccess access;
     private final Supplier<List<String>> gateways;
-    private final FileQueries pages = new FileQueries(InstantSource.system());
+    private final FileQueries pages;
     private @Nullable FilesClient client;
 
     /** @param gateways finds "host:port" of those that are there now */
-    FilesAccount(String name, ClientAccess access, Supplier<List<String>> gateways) {
+    FilesAccount(String name, ClientAccess access, Supplier<List<String>> gateways, Supplier<OwnerNames> owners) {
+        pages = new FileQueries(InstantSource.system(), owners);
         this.name = name;
         this.access = access;
         this.gateways = gateways;

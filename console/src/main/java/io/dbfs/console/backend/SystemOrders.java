@@ -82,7 +82,9 @@ record SystemOrders(AdminClient admin) {
     }
 
     private static Duration minutes(PageArguments arguments) {
-        return Duration.ofMinutes(arguments.number("minutes", 0, MINUTES_MAX));
+        return arguments.find("duration").isPresent()
+                ? arguments.duration("duration", "1s", "365d")
+                : Duration.ofMinutes(arguments.number("minutes", 0, MINUTES_MAX));
     }
 
     private static Duration lifetime(PageArguments arguments) {

@@ -11,24 +11,23 @@ import io.dbfs.console.ConsoleRefusal;
 import io.dbfs.console.PageArguments;
 import io.dbfs.console.PageQuery;
 import io.dbfs.proto.ActivityGrouping;
-import io.dbfs.proto.ActivityPeriod;
-import io.dbfs.proto.GetActivityHistoryReply;
-import java.time.Instant;
-import java.util.List;
+import io.dbfs.rpc.audit.AuditTail;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** What an administrator sees of the system, as the commands print it with {@code --json}. Thread-safe. */
 final class SystemPages {
-    private static final long SECONDS_MAX = Instant.MAX.getEpochSecond();
 
     private final AdminClient admin;
     private final AuditTail audit;
     private final StatusCache statuses;
+    private final Supplier<OwnerNames> owners;
 
-    SystemPages(AdminClient admin, AuditTail audit, StatusCache statuses) {
+    SystemPages(AdminClient admin, SharedSources shared) {
         this.admin = admin;
-        this.audit = audit;
-        this.statuses = statuses;
+        audit = shared.audit();
+        statuses = shared.statuses();
+        owners = shared.owners();
     }
 
     String read(PageQuery query) {
@@ -36,8 +35,10 @@ final class SystemPages {
         return switch (query.page()) {
             case STATUS -> statuses.refresh(admin).json().toString();
             case NODES -> nodes();
-            case ACTIVITY -> json(admin.health().activity(grouping(arguments)));
-            case HISTORY -> history(arguments);
+            case ACTIVITY -> activity(grouping(arguments));
+            case HISTORY -> new HistoryPage(admin).read(arguments);
+            case EVENTS -> json(admin.health().events());
+            case AUDITS -> json(admin.consoles().audit(statuses.refresh(admin).reply()));
             case MOUNTS -> new MountPage(admin).read(statuses.fromLeader(admin));
             // Paths would take a scan of all names.
             case TASKS -> json(admin.nodes().tasks(statuses.fromLeader(admin).reply(), inodes -> Map.of()));
@@ -51,7 +52,7 @@ final class SystemPages {
             case AUDIT -> {
                 // No server is asked for the log, so this checks the rights.
                 admin.tokens().list();
-                yield audit.read();
+                yield json(audit.read());
             }
             case WHY -> why(JsonText.path(FileQueries.path(arguments)));
             case FILES, FILE, SEARCH, CHANGES, TRANSFERS ->
@@ -82,6 +83,19 @@ final class SystemPages {
         return page.toString();
     }
 
+    private String activity(ActivityGrouping grouping) {
+        JsonArray rows = JsonText.tree(admin.health().activity(grouping)).getAsJsonArray();
+        if (grouping == ActivityGrouping.BY_USER) {
+            Map<Long, String> users = owners.get().users();
+            for (JsonElement element : rows) {
+                JsonObject row = element.getAsJsonObject();
+                String uid = row.get("subject").getAsString();
+                row.addProperty("owner", uid.matches("[0-9]+") ? users.get(Long.valueOf(uid)) : null);
+            }
+        }
+        return rows.toString();
+    }
+
     private static ActivityGrouping grouping(PageArguments arguments) {
         String by = arguments.find("by").orElse("mount");
         return switch (by) {
@@ -93,28 +107,5 @@ final class SystemPages {
                 throw new ConsoleRefusal(
                         Refused.BAD_REQUEST, "by: " + by + " (expected: mount, user, directory or node)");
         };
-    }
-
-    private String history(PageArguments arguments) {
-        long after = arguments.find("after").isPresent() ? arguments.number("after", 0, SECONDS_MAX) : 0;
-        GetActivityHistoryReply reply = admin.health().history(after);
-        JsonObject page = new JsonObject();
-        page.add("recent", periods(reply.getRecentList()));
-        page.add("day", periods(reply.getDayList()));
-        return page.toString();
-    }
-
-    /** Each as a list of time, operations, bytes and latency: there are more than a thousand. */
-    private static JsonArray periods(List<ActivityPeriod> periods) {
-        JsonArray rows = new JsonArray(periods.size());
-        for (ActivityPeriod period : periods) {
-            JsonArray row = new JsonArray(4);
-            row.add(period.getBeginSeconds());
-            row.add(Math.round(period.getOperationsPerSecond() * 10) / 10.0);
-            row.add(Math.round(period.getBytesPerSecond()));
-            row.add(period.getLatencyMicros());
-            rows.add(row);
-        }
-        return rows;
     }
 }

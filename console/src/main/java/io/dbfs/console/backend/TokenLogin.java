@@ -1,9 +1,17 @@
 package io.dbfs.console.backend;
 
+import com.google.common.base.Suppliers;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.security.TokenExchange;
 import io.dbfs.admin.security.UserViews;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.Errno;
+import io.dbfs.common.ExitCode;
+import io.dbfs.common.FsException;
 import io.dbfs.common.security.BearerToken;
+import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.PeerIdentity;
@@ -13,20 +21,26 @@ import io.dbfs.console.ConsoleAccount;
 import io.dbfs.console.ConsoleLogin;
 import io.dbfs.console.ConsoleRefusal;
 import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.rpc.audit.AuditTail;
+import io.dbfs.rpc.http.ConsoleLinks;
 import io.dbfs.services.client.ClientAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
- * Exchanges an administrator's token for a certificate that lives as long as the login: what somebody does at the console is checked and
- * audited as if it was done by command. A user's token is shown to gateways. Thread-safe.
+ * Opens accounts for login links and tokens. A link needs no certificate. An administrator's token is exchanged for a short-lived
+ * one. A user's token is shown to gateways. Thread-safe.
  */
 public final class TokenLogin implements ConsoleLogin, AutoCloseable {
     private static final String USER_TOKEN = "DBFSU";
@@ -34,6 +48,8 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
     private static final int NAME_BYTES = 4;
+    private static final int INTERRUPTED_MAX = 100;
+    private static final long OWNER_NAMES_SECONDS = 10;
 
     private final List<String> supernodes;
     /** With this process's own certificate: users have none, and may not ask where gateways are. */
@@ -41,27 +57,84 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
 
     private final TransportSecurity security;
     private final AuditLog actions;
-    private final AuditTail audit;
-    private final StatusCache statuses = new StatusCache(System::nanoTime);
+    private final SharedSources shared;
+    private final ConsoleLinks links;
+
+    /**
+     * The names and keys of logins that timed out, by the token's secret. The supernode may have counted such a login, and accepts only
+     * the same key again.
+     */
+    private final Cache<String, Applicant> interrupted =
+            CacheBuilder.newBuilder().maximumSize(INTERRUPTED_MAX).build();
+
+    private record Applicant(String name, KeyPair keys) {}
+
     private final SecureRandom random = new SecureRandom();
 
     /**
      * @param supernodes "host:port" of those that are asked: never the token's, which anybody can write
      * @param own the certificate of this supernode process
-     * @param auditLog of this process
+     * @param auditDirectory contains the audit logs of this process
      */
-    public TokenLogin(List<String> supernodes, TransportSecurity own, Path auditLog) {
+    public TokenLogin(List<String> supernodes, TransportSecurity own, Path auditDirectory, ConsoleLinks links) {
+        this.links = links;
         this.supernodes = List.copyOf(supernodes);
         this.own = new AdminClient(supernodes, TIMEOUT, own);
         security = own;
-        Path actionLog = auditLog.resolveSibling(AuditedAccount.FILE);
+        Path actionLog = auditDirectory.resolve(AuditTail.CONSOLE_FILE);
         actions = new AuditLog(Optional.of(actionLog), AuditLog.DEFAULT_BYTES_MAX, InstantSource.system());
-        audit = new AuditTail(List.of(auditLog, actionLog));
+        shared = new SharedSources(
+                new AuditTail(auditDirectory),
+                new StatusCache(System::nanoTime),
+                Suppliers.memoizeWithExpiration(this::readOwnerNames, OWNER_NAMES_SECONDS, TimeUnit.SECONDS));
+    }
+
+    private OwnerNames readOwnerNames() {
+        List<UserViews.Account> users;
+        try {
+            users = own.users().list();
+        } catch (FsException e) {
+            // A system has no users until it has a certificate authority.
+            if (e.errno() != Errno.EOPNOTSUPP) {
+                throw e;
+            }
+            users = List.of();
+        }
+        return OwnerNames.read(Path.of("/etc"), users);
     }
 
     @Override
     public ConsoleAccount open(String text) {
-        return text.contains(USER_TOKEN) ? user(text) : administrator(text);
+        if (text.contains(USER_TOKEN)) {
+            return user(text);
+        }
+        return ConsoleLinks.secretIn(text).map(this::link).orElseGet(() -> administrator(text));
+    }
+
+    private ConsoleAccount link(String secret) {
+        return links.redeem(secret, this::account)
+                .orElseThrow(() -> new ConsoleRefusal(
+                        Refused.FORBIDDEN,
+                        "this link has been used, has expired, or is incomplete; for a new one, run: dbfs console"));
+    }
+
+    private ConsoleAccount account(ConsoleLinks.Grant grant) {
+        BooleanSupplier isRevoked =
+                () -> grant.certificate().filter(security::isRevoked).isPresent();
+        if (isRevoked.getAsBoolean()) {
+            throw new ConsoleRefusal(Refused.FORBIDDEN, "the certificate that created this link has been revoked");
+        }
+        AdministratorAccount.Kind kind =
+                grant.readOnly() ? AdministratorAccount.Kind.READ_ONLY_LINK : AdministratorAccount.Kind.LINK;
+        actions.add(
+                new AuditLog.Source(grant.creator(), null),
+                "log in with a link",
+                grant.readOnly() ? "read-only" : "full access",
+                AuditLog.DONE);
+        return new AuditedAccount(
+                new AdministratorAccount(grant.creator().name(), kind, security, isRevoked, supernodes, shared),
+                grant.creator(),
+                actions);
     }
 
     private ConsoleAccount user(String text) {
@@ -74,7 +147,7 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
         // Only gateways know the user's name. `dbfs user list` shows whose token has this id.
         String name =
                 "token-" + UserViews.id(BearerToken.hash(BearerToken.parse(text).text()));
-        FilesAccount account = new FilesAccount(name, access, own::gateways);
+        FilesAccount account = new FilesAccount(name, access, own::gateways, shared.owners());
         try {
             account.check();
             return new AuditedAccount(account, new PeerIdentity("console", Role.CLIENT, name), actions);
@@ -94,15 +167,34 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
         JoinToken here = new JoinToken(token.authority(), token.roles(), token.secret(), supernodes);
         return Refused.from(() -> {
             try {
-                Credentials credentials = TokenExchange.certify(here, Role.ADMIN, newName(), TIMEOUT);
+                Credentials credentials = certify(here);
                 return new AuditedAccount(
-                        new AdministratorAccount(credentials, supernodes, audit, statuses, security),
+                        new AdministratorAccount(
+                                credentials.identity().name(),
+                                AdministratorAccount.Kind.TOKEN,
+                                TransportSecurity.on(() -> credentials),
+                                () -> security.isRevoked(credentials.certificate()),
+                                supernodes,
+                                shared),
                         credentials.identity(),
                         actions);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         });
+    }
+
+    private Credentials certify(JoinToken token) throws IOException {
+        Applicant applicant = Objects.requireNonNullElseGet(
+                interrupted.asMap().remove(token.secret()), () -> new Applicant(newName(), Certificates.newKeys()));
+        try {
+            return TokenExchange.certifyConsoleSession(token, applicant.name(), applicant.keys(), TIMEOUT);
+        } catch (CommandFailure failure) {
+            if (failure.exitCode() == ExitCode.UNAVAILABLE) {
+                interrupted.put(token.secret(), applicant);
+            }
+            throw failure;
+        }
     }
 
     private static JoinToken parse(String text) {

@@ -50,7 +50,10 @@ final class FilesAccountTest {
         cluster = MemoryCluster.start("local", 3, supernodes);
         gateway = Gateway.start(GatewayConfig.of("127.0.0.1:0", supernodes, "localhost"));
         account = new FilesAccount(
-                "root", ClientAccess.of("0:0", TransportSecurity.off()), () -> List.of("127.0.0.1:" + gateway.port()));
+                "root",
+                ClientAccess.of("0:0", TransportSecurity.off()),
+                () -> List.of("127.0.0.1:" + gateway.port()),
+                () -> new OwnerNames(Map.of(0L, "root"), Map.of(0L, "wheel")));
         assertTrue(Polling.await(FilesAccountTest::isServed, Duration.ofSeconds(60)));
     }
 

@@ -10,9 +10,12 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
+import io.dbfs.admin.security.TokenExchange;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.cluster.node.MemoryCluster;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
+import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
@@ -32,10 +35,14 @@ import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,7 +69,7 @@ final class TokenLoginTest {
         supernode = MemorySupernode.start("127.0.0.1:0", certified(Role.SUPERNODE, "one"), Optional.of(directory));
         root = new AdminClient(List.of(supernode.address()), PATIENCE, certified(Role.ADMIN, "root"));
         login = new TokenLogin(
-                List.of(supernode.address()), certified(Role.SUPERNODE, "one"), directory.resolve(AuditLog.FILE));
+                List.of(supernode.address()), certified(Role.SUPERNODE, "one"), directory, supernode.consoleLinks());
         assertTrue(Polling.await(this::hasAuthority, PATIENCE), "the supernode has taken its authority");
     }
 
@@ -204,5 +211,98 @@ final class TokenLoginTest {
         JoinToken real = token(Role.ADMIN);
         JoinToken forged = new JoinToken(real.authority(), real.roles(), "0".repeat(32), real.servers());
         assertThrows(ConsoleRefusal.class, () -> login.open(forged.text()));
+    }
+
+    private String link(boolean readOnly) {
+        supernode.consoleLinks().serveAt("https://127.0.0.1:7443");
+        return root.consoles().createLink(readOnly).link();
+    }
+
+    @Test
+    void aLinkLogsInOnceAndNeedsNoCertificate() {
+        String link = link(false);
+        try (ConsoleAccount account = login.open(link)) {
+            assertTrue(account.execute(new PageOrder(
+                            ConsolePage.TOKENS,
+                            "create",
+                            new PageArguments(Map.of("roles", "mount", "uses", "1", "hours", "1"))))
+                    .contains("DBFS1-"));
+            assertTrue(Polling.await(
+                    () -> read(account, ConsolePage.AUDITS)
+                            .contains("\"action\":\"tokens: create\",\"by\":\"admin/root\""),
+                    PATIENCE));
+            assertTrue(read(account, ConsolePage.AUDITS).contains("\"process\":\"" + supernode.address()));
+        }
+        assertEquals(List.of(), certificates());
+        assertThrows(ConsoleRefusal.class, () -> login.open(link));
+    }
+
+    @Test
+    void aReadOnlyLinkChangesNothingAndCannotJoin() {
+        String link = link(true);
+        JoinToken real = token(Role.ADMIN);
+        JoinToken converted =
+                new JoinToken(real.authority(), real.roles(), link.substring(link.length() - 32), real.servers());
+        assertThrows(
+                CommandFailure.class,
+                () -> TokenExchange.certifyConsoleSession(converted, "x", Certificates.newKeys(), PATIENCE));
+        try (ConsoleAccount account = login.open(link)) {
+            assertTrue(read(account, ConsolePage.STATUS).contains(supernode.address()));
+            for (ConsolePage page : ConsolePage.values()) {
+                PageOrder order = new PageOrder(page, "create", new PageArguments(Map.of()));
+                assertEquals(
+                        Refused.FORBIDDEN,
+                        assertThrows(ConsoleRefusal.class, () -> account.execute(order))
+                                .status());
+            }
+            assertEquals(
+                    Refused.FORBIDDEN,
+                    assertThrows(ConsoleRefusal.class, () -> account.writeFile("t", 0, new byte[1], true))
+                            .status());
+        }
+    }
+
+    @Test
+    void revokingItsCreatorEndsTheSessionOfALink() throws IOException {
+        Credentials creator = authority.certify(Role.ADMIN, "other");
+        Credentials own = authority.certify(Role.SUPERNODE, "one");
+        AtomicReference<Credentials> current = new AtomicReference<>(own);
+        supernode.consoleLinks().serveAt("https://127.0.0.1:7443");
+        try (AdminClient other =
+                        new AdminClient(List.of(supernode.address()), PATIENCE, TransportSecurity.on(() -> creator));
+                TokenLogin watching = new TokenLogin(
+                        List.of(supernode.address()),
+                        TransportSecurity.on(current::get),
+                        directory,
+                        supernode.consoleLinks());
+                ConsoleAccount account =
+                        watching.open(other.consoles().createLink(false).link())) {
+            String unused = other.consoles().createLink(false).link();
+            current.set(new Credentials(
+                    own.key(),
+                    own.chain(),
+                    own.authorities(),
+                    Set.of(creator.certificate().getSerialNumber()),
+                    false));
+            assertTrue(account.isRevoked());
+            assertThrows(ConsoleRefusal.class, () -> read(account, ConsolePage.STATUS));
+            assertThrows(ConsoleRefusal.class, () -> watching.open(unused));
+        }
+    }
+
+    @Test
+    void theCertificateOfATokenLoginIsShortLivedAndARetryGetsItAgain() throws IOException {
+        JoinToken token = token(Role.ADMIN);
+        KeyPair keys = Certificates.newKeys();
+        X509Certificate first = TokenExchange.certifyConsoleSession(token, "console-1", keys, PATIENCE)
+                .certificate();
+        assertEquals(
+                first.getSerialNumber(),
+                TokenExchange.certifyConsoleSession(token, "console-1", keys, PATIENCE)
+                        .certificate()
+                        .getSerialNumber());
+        CertificateInfo listed = certificates().get(0);
+        assertEquals(listed.getExpires(), first.getNotAfter().toInstant().getEpochSecond());
+        assertTrue(listed.getExpires() - listed.getIssued() < Duration.ofDays(1).toSeconds(), listed::toString);
     }
 }

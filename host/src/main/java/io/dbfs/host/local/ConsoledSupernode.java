@@ -1,65 +1,55 @@
 package io.dbfs.host.local;
 
+import io.dbfs.common.config.Ports;
 import io.dbfs.common.config.Settings;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
-import io.dbfs.console.ConsoleServer;
-import io.dbfs.console.backend.TokenLogin;
-import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.rpc.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** A supernode process with the console that its configuration may ask for. */
+/** Starts a supernode process together with its web console. */
 public final class ConsoledSupernode {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoledSupernode.class);
+
     private ConsoledSupernode() {}
 
-    /** Starts both, which are serving when this returns. */
+    /** Starts both, which are serving when this returns. Only a console with a configured address can make the start fail. */
     public static Servers.Server start(Path file) throws IOException {
-        Settings settings = SupernodeSettings.SCHEMA.read(file);
-        Optional<String> address = settings.get(SupernodeSettings.CONSOLE);
-        if (address.isEmpty()) {
-            return Servers.supernode(file);
-        }
-        // Itself: it knows who leads.
-        String supernode = SupernodeSettings.read(file).self().apiAddress();
-        SecurityDirectory security =
-                new SecurityDirectory(settings.get(SecurityDirectory.SETTING).orElseThrow());
-        TokenLogin login = new TokenLogin(
-                List.of(supernode),
-                security.open(Role.SUPERNODE),
-                security.of(Role.SUPERNODE).resolve(AuditLog.FILE));
-        Servers.Server server = null;
-        try {
-            // First: open pages ask for a login as soon as the console answers, and a login needs the supernode.
-            server = Servers.supernode(file);
-            ConsoleServer console = ConsoleServer.start(
-                    SupernodeSettings.CONSOLE.key(),
-                    address.get(),
-                    security.openForBrowsers(Role.SUPERNODE),
-                    login,
-                    System::nanoTime);
-            AutoCloseable running = server.handle();
-            return new Servers.Server(server.name(), server.status(), server.failed(), () -> {
-                console.close();
-                login.close();
-                running.close();
-            });
-        } catch (IOException | RuntimeException e) {
-            login.close();
-            if (server != null) {
-                stopAfter(e, server);
-            }
-            throw e;
-        }
+        return start(file, Ports.CONSOLE);
     }
 
-    private static void stopAfter(Exception failure, Servers.Server server) {
-        try {
-            server.handle().close();
-        } catch (Exception e) {
-            failure.addSuppressed(e);
+    static Servers.Server start(Path file, int defaultPort) throws IOException {
+        Settings settings = SupernodeSettings.SCHEMA.read(file);
+        String setting = settings.get(SupernodeSettings.CONSOLE);
+        Optional<SecurityDirectory> security =
+                settings.get(SecurityDirectory.SETTING).map(SecurityDirectory::new);
+        if (setting.equals(RunningConsole.OFF) || security.isEmpty()) {
+            return Servers.supernode(file);
         }
+        boolean isRequired = RunningConsole.isAddress(setting);
+        HostPort bind = isRequired
+                ? HostPort.parse(setting)
+                : HostPort.parse(SupernodeSettings.read(file).apiBind()).withPort(defaultPort);
+        return Servers.supernode(file, supernode -> {
+            try {
+                RunningConsole console = RunningConsole.start(
+                        bind, supernode, security.get(), security.get().open(Role.SUPERNODE));
+                LOG.info("web console at {}", supernode.consoleLinks().url());
+                return console;
+            } catch (IOException e) {
+                if (isRequired) {
+                    throw e;
+                }
+                LOG.warn(
+                        "running without a web console: {}; set `console` in {} to another address, or to off",
+                        e.getMessage(),
+                        file);
+                return () -> {};
+            }
+        });
     }
 }

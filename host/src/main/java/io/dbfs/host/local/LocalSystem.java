@@ -5,11 +5,13 @@ import io.dbfs.cluster.node.NodeGuests;
 import io.dbfs.cluster.node.NodeServer;
 import io.dbfs.common.Caller;
 import io.dbfs.common.DataDirectory;
+import io.dbfs.common.config.Ports;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.LocalPeers;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.natives.ProcessUser;
+import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.host.FreePorts;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.GatewayServices;
@@ -24,12 +26,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** A complete system in this process: a supernode and the nodes of one cluster, each started as in its own process. */
 public final class LocalSystem implements AutoCloseable {
@@ -40,7 +44,7 @@ public final class LocalSystem implements AutoCloseable {
     private final LocalCertificates certificates;
     private final GatewayServices files;
     /** In shutdown order. */
-    private final List<AutoCloseable> servers = new ArrayList<>();
+    private final List<AutoCloseable> servers = new CopyOnWriteArrayList<>();
 
     private LocalSystem(DataDirectory hold, LocalLayout layout) {
         this.hold = hold;
@@ -115,6 +119,40 @@ public final class LocalSystem implements AutoCloseable {
     /** Waits until TLS is usable. If that takes too long, the system still serves its local users, and this logs a warning. */
     public void awaitCertificates() throws InterruptedException {
         certificates.await();
+    }
+
+    /**
+     * Starts the web console, and returns its URL. Call {@link #awaitCertificates} first.
+     *
+     * @param setting an address, {@code off}, or {@code auto} for the default port on loopback, or any port if that is in use
+     * @return nothing if the console is off, or if it is {@code auto} and cannot start
+     * @throws IOException if the console cannot start at a given address
+     */
+    public Optional<String> startConsole(String setting) throws IOException {
+        if (RunningConsole.isAddress(setting)) {
+            return Optional.of(startConsoleAt(HostPort.parse(setting)));
+        }
+        if (setting.equals(RunningConsole.AUTO)) {
+            for (int port : new int[] {Ports.CONSOLE, 0}) {
+                try {
+                    return Optional.of(
+                            startConsoleAt(HostPort.parse(supernode()).withPort(port)));
+                } catch (IOException e) {
+                    LOG.atLevel(port == 0 ? Level.WARN : Level.INFO).log("cannot start the {}", e.getMessage());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String startConsoleAt(HostPort bind) throws IOException {
+        SupernodeServer supernode = servers.stream()
+                .filter(SupernodeServer.class::isInstance)
+                .map(SupernodeServer.class::cast)
+                .findFirst()
+                .orElseThrow();
+        servers.add(0, RunningConsole.start(bind, supernode, layout.security(), certificates.security(Role.SUPERNODE)));
+        return supernode.consoleLinks().url();
     }
 
     /** Name of its cluster. */

@@ -126,6 +126,15 @@ public final class Servers {
 
     /** Starts a supernode process, which is serving when this returns. */
     public static Server supernode(Path file) throws IOException {
+        return supernode(file, server -> () -> {});
+    }
+
+    /** Starts something that needs a running supernode process, and is stopped before it. */
+    interface Companion {
+        AutoCloseable start(SupernodeServer server) throws IOException;
+    }
+
+    static Server supernode(Path file, Companion companion) throws IOException {
         SupernodeConfig config = SupernodeSettings.read(file);
         ServerSecurity security = new ServerSecurity(SupernodeSettings.SCHEMA, file);
         ServerMetrics metrics = new ServerMetrics(SupernodeSettings.SCHEMA, file, security, Role.SUPERNODE);
@@ -134,8 +143,18 @@ public final class Servers {
                 () -> SupernodeServer.start(config, security.open(Role.SUPERNODE), security.of(Role.SUPERNODE)));
         server.describe(metrics.of(Role.SUPERNODE));
         security.keep(server::addresses, Role.SUPERNODE);
+        AutoCloseable started;
+        try {
+            started = companion.start(server);
+        } catch (IOException | RuntimeException e) {
+            security.close();
+            server.close();
+            metrics.close();
+            throw e;
+        }
         return new Server(
                 "supernode " + server.address(), listener -> listener.accept("serving"), server.failed(), () -> {
+                    started.close();
                     security.close();
                     server.close();
                     metrics.close();

@@ -104,12 +104,12 @@ public final class SupernodeSettings {
             "",
             "A directory outside `data` for the scheduled backups of this process alone. If empty, they are stored in"
                     + " the subdirectory `backups` of `data`.");
-    public static final Setting<Optional<String>> CONSOLE = Setting.of(
+    public static final Setting<String> CONSOLE = Setting.of(
             "console",
-            SettingType.optional(SettingType.listenAddress(Ports.CONSOLE)),
-            "",
-            "The address of the web console, such as `0.0.0.0:7443`. It needs its own port and requires"
-                    + " `security`. If empty, the console is disabled.");
+            SettingType.addressOrSwitch(Ports.CONSOLE),
+            RunningConsole.AUTO,
+            "The address of the web console, such as `0.0.0.0:7443`, which requires `security`. With `auto`, the console uses port 7443 on the"
+                    + " API's address if `security` is set and the port is free. If `off` or empty, the console is disabled.");
 
     /** All settings. */
     public static final Schema SCHEMA = new Schema(
@@ -159,7 +159,7 @@ public final class SupernodeSettings {
         if (settings.get(JOIN) && settings.get(MEMBERS).isPresent()) {
             throw settings.refuse(MEMBERS, "no members if `join` is true");
         }
-        if (settings.get(CONSOLE).isPresent()
+        if (RunningConsole.isAddress(settings.get(CONSOLE))
                 && settings.get(SecurityDirectory.SETTING).isEmpty()) {
             throw settings.refuse(CONSOLE, "no console without `security`, because logins use certificates");
         }

@@ -107,6 +107,7 @@ public final class HostSetup {
             mount();
             SetupSummary summary = new SetupSummary(admin, out);
             summary.printResilience(Optional.of(nodeAddress()));
+            summary.printConsole();
             summary.printJoinCommands(Objects.toString(mountPoint, ""));
         }
         printMountHint();

@@ -46,6 +46,14 @@ record SetupSummary(AdminClient admin, PrintWriter out) {
         return isReported && (status.getSupernodesCount() < SUPERNODE_HOSTS || voters >= SUPERNODE_HOSTS);
     }
 
+    /** Prints the address of the web console, if there is one. */
+    void printConsole() {
+        admin.consoles().urls().values().stream()
+                .findFirst()
+                .ifPresent(url -> out.println("The web console is at " + url + ". For a login link, run: "
+                        + Launcher.command() + " console"));
+    }
+
     /** Creates the tokens for further hosts, and prints the commands that use them. */
     void printJoinCommands(String mountPoint) {
         admin.tokens().awaitAuthority();

@@ -12,12 +12,16 @@ import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.supernode.authority.NewSystem;
 import io.dbfs.testing.TestPorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.HttpsURLConnection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,5 +92,35 @@ final class ConsoledSupernodeTest {
 
     private static void certify(SecurityDirectory directory, String name) throws IOException {
         NewSystem.found(List.of(new NewSystem.Host(directory, name, List.of(Role.SUPERNODE))), Instant.now(), false);
+    }
+
+    @Test
+    @Tag("slow")
+    void theDefaultConsoleYieldsATakenPortAndAConfiguredOneDoesNot() throws Exception {
+        SecurityDirectory security = new SecurityDirectory(directory.resolve("security"));
+        certify(security, "one");
+        int port = TestPorts.next();
+        String address = "127.0.0.1:" + port;
+        Path file = file("security: " + security.path());
+        try (AutoCloseable running = ConsoledSupernode.start(file, port).handle()) {
+            assertEquals(200, status(address, security.open(Role.SUPERNODE)), running::toString);
+        }
+        try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            ConsoledSupernode.start(file, taken.getLocalPort()).handle().close();
+            Files.writeString(file, "console: " + address, StandardOpenOption.APPEND);
+            String refusal = String.valueOf(assertThrows(IOException.class, () -> ConsoledSupernode.start(file, port))
+                    .getMessage());
+            assertTrue(refusal.startsWith("console: " + address), refusal);
+        }
+    }
+
+    @Test
+    void offAndAnEmptyValueDisableTheConsole() throws IOException {
+        for (String line : new String[] {"console: off", "console: false", "console: \"\"", "console:"}) {
+            assertEquals(
+                    RunningConsole.OFF,
+                    SupernodeSettings.SCHEMA.read(file(line)).get(SupernodeSettings.CONSOLE),
+                    line);
+        }
     }
 }

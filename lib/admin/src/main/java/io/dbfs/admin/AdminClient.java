@@ -10,6 +10,7 @@ import io.dbfs.admin.placement.MirrorAdmin;
 import io.dbfs.admin.placement.PolicyAdmin;
 import io.dbfs.admin.replica.ReplicaAdmin;
 import io.dbfs.admin.security.CertificateAdmin;
+import io.dbfs.admin.security.ConsoleAdmin;
 import io.dbfs.admin.security.ExportAdmin;
 import io.dbfs.admin.security.ServerProtection;
 import io.dbfs.admin.security.TokenAdmin;
@@ -116,6 +117,11 @@ public record AdminClient(SystemAccess access) implements AutoCloseable {
 
     public ExportAdmin exports() {
         return new ExportAdmin(access.encrypted());
+    }
+
+    /** Returns the operations on web consoles and audit logs. */
+    public ConsoleAdmin consoles() {
+        return new ConsoleAdmin(access);
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.security.PeerIdentity;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.proto.CertificateInfo;
 import io.dbfs.proto.CertificateRecord;
@@ -17,6 +18,7 @@ import io.dbfs.proto.RevokeIdentityCommand;
 import io.dbfs.proto.SecurityCommand;
 import io.dbfs.supernode.authority.SystemAuthority.Issued;
 import java.security.PublicKey;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,9 @@ import java.util.concurrent.CompletableFuture;
 /** Gives certificates, takes them back and lists them. Thread-safe. Requests that make no sense throw EINVAL. */
 public final class CertificateRequests {
     private static final int PAGE = 1000;
+
+    /** A console session lasts at most 12 hours. The rest allows for clocks that differ. */
+    static final Duration CONSOLE_SESSION_LIFETIME = Duration.ofHours(13);
 
     private final SystemAuthority authority;
 
@@ -49,7 +54,12 @@ public final class CertificateRequests {
                         .setKeyHash(SystemAuthority.keyHash(key))
                         .setRole(role)
                         .setName(request.getName())
-                        .setExpires(authority.expiry()));
+                        .setTemporary(
+                                request.getConsoleSession() && authority.featureLevel() >= FeatureLevel.RELEASE_0_3)
+                        .setExpires(
+                                request.getConsoleSession()
+                                        ? authority.now() + CONSOLE_SESSION_LIFETIME.toSeconds()
+                                        : authority.expiry()));
         // Checked again by the state machine. Checked here too, so that requests without a valid token do not fill the
         // Raft log.
         return authority

@@ -19,6 +19,7 @@ import io.dbfs.proto.SecurityOutcome;
 import io.dbfs.proto.SecurityRecord;
 import io.dbfs.proto.Trust;
 import io.dbfs.supernode.replica.Namespace;
+import java.math.BigInteger;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -76,9 +77,12 @@ public final class SystemAuthority {
         SecurityRecord authorities = require(security);
         Role role = Role.of(allowed.getRole()).orElseThrow();
         PeerIdentity identity = new PeerIdentity(authorities.getSystem(), role, allowed.getName(), allowed.getExport());
-        Instant issued = Instant.ofEpochSecond(allowed.getExpires()).minus(CertificateAuthority.LIFETIME);
-        X509Certificate certificate =
-                keys.open(authorities.getAuthorities(0)).issue(holder, identity, allowed.getSerial(), issued);
+        Instant expires = Instant.ofEpochSecond(allowed.getExpires());
+        boolean isForSession =
+                allowed.getExpires() - allowed.getIssued() <= CertificateRequests.CONSOLE_SESSION_LIFETIME.toSeconds();
+        Duration lifetime = isForSession ? CertificateRequests.CONSOLE_SESSION_LIFETIME : CertificateAuthority.LIFETIME;
+        X509Certificate certificate = keys.open(authorities.getAuthorities(0))
+                .issue(holder, identity, BigInteger.valueOf(allowed.getSerial()), expires.minus(lifetime), lifetime);
         List<ByteString> chain = new ArrayList<>();
         chain.add(ByteString.copyFrom(Der.encode(certificate)));
         chain.addAll(path(authorities));

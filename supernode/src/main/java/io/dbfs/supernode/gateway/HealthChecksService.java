@@ -13,6 +13,8 @@ import io.dbfs.proto.GetActivityHistoryReply;
 import io.dbfs.proto.GetActivityHistoryRequest;
 import io.dbfs.proto.GetActivityReply;
 import io.dbfs.proto.GetActivityRequest;
+import io.dbfs.proto.GetEventsReply;
+import io.dbfs.proto.GetEventsRequest;
 import io.dbfs.proto.GetFindingsReply;
 import io.dbfs.proto.GetFindingsRequest;
 import io.dbfs.proto.GetProfileReply;
@@ -113,8 +115,23 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
                 .replies()
                 .send(
                         "get the history of activity",
-                        namespace.read(names -> history.after(request.getAfterSeconds())),
+                        namespace.read(names -> request.getNode().isEmpty()
+                                ? history.after(request.getAfterSeconds())
+                                : history.after(request.getAfterSeconds(), request.getCluster(), request.getNode())),
                         GetActivityHistoryReply.getDefaultInstance(),
+                        client);
+    }
+
+    @Override
+    public void getEvents(GetEventsRequest request, StreamObserver<GetEventsReply> client) {
+        namespace
+                .replies()
+                .send(
+                        "get events",
+                        namespace.read(names -> GetEventsReply.newBuilder()
+                                .addAllEvents(monitor.events())
+                                .build()),
+                        GetEventsReply.getDefaultInstance(),
                         client);
     }
 

@@ -1,22 +1,23 @@
 package io.dbfs.supernode.health;
 
 import io.dbfs.proto.ActivityPeriod;
-import io.dbfs.proto.ActivityRow;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** Means of equal periods; the oldest leaves when there are too many. Not thread-safe. */
+/** Keeps the means of equal periods, and drops the oldest when there are too many. Not thread-safe. */
 final class ActivityRing {
     private final long periodSeconds;
     private final int periodsMax;
     private final Deque<ActivityPeriod> complete = new ArrayDeque<>();
-    private long begin = -1;
+
+    /** The sums of the current period's samples, except for the space, which is that of the latest sample. */
+    private final ActivityPeriod.Builder sums = ActivityPeriod.newBuilder();
+
     private int samples;
-    private double operations;
-    private double bytes;
-    /** That all operations of a second take together, summed over the samples. */
+
+    /** The time that all operations of a second take together, summed over the samples. */
     private double micros;
 
     /**
@@ -28,42 +29,46 @@ final class ActivityRing {
         periodsMax = (int) length.dividedBy(period);
     }
 
-    /**
-     * Adds a sample.
-     *
-     * @param second since the epoch
-     */
-    void add(long second, ActivityRow sample) {
-        long period = second - second % periodSeconds;
-        if (period != begin) {
+    /** Adds the figures of one second. */
+    void add(ActivityPeriod sample) {
+        long begin = sample.getBeginSeconds() - sample.getBeginSeconds() % periodSeconds;
+        if (begin != sums.getBeginSeconds()) {
             complete();
-            begin = period;
         }
         samples++;
-        operations += sample.getOperationsPerSecond();
-        bytes += sample.getBytesPerSecond();
         micros += sample.getOperationsPerSecond() * sample.getLatencyMicros();
+        sums.setBeginSeconds(begin)
+                .setOperationsPerSecond(sums.getOperationsPerSecond() + sample.getOperationsPerSecond())
+                .setBytesPerSecond(sums.getBytesPerSecond() + sample.getBytesPerSecond())
+                .setReadBytesPerSecond(sums.getReadBytesPerSecond() + sample.getReadBytesPerSecond())
+                .setWrittenBytesPerSecond(sums.getWrittenBytesPerSecond() + sample.getWrittenBytesPerSecond())
+                .setCpu(sums.getCpu() + sample.getCpu())
+                .setDiskBusy(sums.getDiskBusy() + sample.getDiskBusy())
+                .setUsedBytes(sample.getUsedBytes())
+                .setFreeBytes(sample.getFreeBytes());
     }
 
     private void complete() {
         if (samples > 0) {
-            complete.addLast(ActivityPeriod.newBuilder()
-                    .setBeginSeconds(begin)
-                    .setOperationsPerSecond(operations / samples)
-                    .setBytesPerSecond(bytes / samples)
+            double operations = sums.getOperationsPerSecond();
+            complete.addLast(sums.setOperationsPerSecond(operations / samples)
+                    .setBytesPerSecond(sums.getBytesPerSecond() / samples)
+                    .setReadBytesPerSecond(sums.getReadBytesPerSecond() / samples)
+                    .setWrittenBytesPerSecond(sums.getWrittenBytesPerSecond() / samples)
+                    .setCpu(sums.getCpu() / samples)
+                    .setDiskBusy(sums.getDiskBusy() / samples)
                     .setLatencyMicros(operations == 0 ? 0 : Math.round(micros / operations))
                     .build());
         }
         while (complete.size() > periodsMax) {
             complete.removeFirst();
         }
+        sums.clear();
         samples = 0;
-        operations = 0;
-        bytes = 0;
         micros = 0;
     }
 
-    /** Those that are over and begin after this second, the oldest first. */
+    /** Returns the complete periods that begin after this second, the oldest first. */
     List<ActivityPeriod> after(long second) {
         return complete.stream()
                 .filter(period -> period.getBeginSeconds() > second)

@@ -18,12 +18,20 @@ final class ActivityTotals<K> {
     private static final class Sum {
         private double operations;
         private double bytes;
+        private double readBytes;
+        private double writtenBytes;
+
+        /** Whether any report has told reads from writes. */
+        private boolean hasDirections;
         /** That all of its operations take together. */
         private double micros;
 
         private ActivityRow row(String subject) {
-            return ActivityRow.newBuilder()
-                    .setSubject(subject)
+            ActivityRow.Builder row = ActivityRow.newBuilder();
+            if (hasDirections) {
+                row.setReadBytesPerSecond(readBytes).setWrittenBytesPerSecond(writtenBytes);
+            }
+            return row.setSubject(subject)
                     .setOperationsPerSecond(operations)
                     .setBytesPerSecond(bytes)
                     .setLatencyMicros(operations == 0 ? 0 : Math.round(micros / operations))
@@ -39,6 +47,16 @@ final class ActivityTotals<K> {
                 (double) activity.getOperations(),
                 (double) activity.getBytes(),
                 activity.getLatencyMicros());
+        Sum sum = sums.get(subject);
+        if (sum != null && activity.hasWrittenBytes() && activity.getPeriodMillis() > 0) {
+            sum.hasDirections = true;
+            sum.readBytes += (activity.getBytes() - activity.getWrittenBytes()) / seconds(activity);
+            sum.writtenBytes += activity.getWrittenBytes() / seconds(activity);
+        }
+    }
+
+    private static double seconds(Activity activity) {
+        return (double) activity.getPeriodMillis() / TimeUnit.SECONDS.toMillis(1);
     }
 
     /** Adds the operations that a sample stands for. */
@@ -49,7 +67,7 @@ final class ActivityTotals<K> {
 
     private void add(K subject, Activity activity, double operations, double bytes, long latencyMicros) {
         if (operations > 0 && activity.getPeriodMillis() > 0) {
-            double seconds = (double) activity.getPeriodMillis() / TimeUnit.SECONDS.toMillis(1);
+            double seconds = seconds(activity);
             Sum sum = sums.computeIfAbsent(subject, unknown -> new Sum());
             sum.operations += operations / seconds;
             sum.bytes += bytes / seconds;
@@ -65,5 +83,12 @@ final class ActivityTotals<K> {
                 .limit(limit)
                 .map(entry -> entry.getValue().row(name.apply(entry.getKey())))
                 .toList();
+    }
+
+    /** Returns the rates of one report. */
+    static ActivityRow rates(Activity activity) {
+        ActivityTotals<String> total = new ActivityTotals<>();
+        total.add("", activity);
+        return total.busiest(1, all -> all).stream().findFirst().orElse(ActivityRow.getDefaultInstance());
     }
 }

@@ -3,7 +3,9 @@ package io.dbfs.supernode.health;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.health.HealthCode;
 import io.dbfs.proto.FindingMute;
+import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.HealthFinding;
+import io.dbfs.proto.SystemEvent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +30,9 @@ public final class HealthMonitor {
 
     private volatile List<HealthFinding> findings = List.of();
 
+    private volatile Optional<GetStatusReply> checked = Optional.empty();
+    private final EventLog events = new EventLog();
+
     private record Key(HealthCode code, String subject) {}
 
     /** @param system takes a snapshot; empty while this process does not lead, or does not know the system yet */
@@ -45,10 +50,22 @@ public final class HealthMonitor {
         return findings;
     }
 
+    /** Returns the changes that the checks have seen, the newest first. */
+    public List<SystemEvent> events() {
+        return events.list();
+    }
+
+    /** Returns the status that the last check saw; empty if this process is not the leader or does not know the system yet. */
+    public Optional<GetStatusReply> checkedStatus() {
+        return checked;
+    }
+
     /** Checks everything again; called once a second, and after a change of the mutes. */
     public synchronized void check() {
         Optional<HealthSnapshot> now = system.get();
+        checked = now.map(HealthSnapshot::status);
         if (now.isEmpty()) {
+            events.interrupt();
             since = Map.of();
             findings = List.of();
             return;
@@ -70,6 +87,7 @@ public final class HealthMonitor {
         since = present;
         reported.sort(WORST_FIRST);
         findings = List.copyOf(reported);
+        events.add(snapshot.now(), snapshot.status(), findings);
     }
 
     private static HealthFinding describe(Finding finding, Instant began, HealthSnapshot snapshot) {
@@ -79,7 +97,7 @@ public final class HealthMonitor {
                 .setSeverity(code.severity())
                 .setSubject(finding.subject())
                 .setDetail(finding.detail())
-                .setRemedy(code.remedy())
+                .setRemedy(code.remedyFor(finding.subject()))
                 .setSinceMillis(began.toEpochMilli())
                 .setMutedUntilMillis(mutedUntil(finding, snapshot))
                 .build();

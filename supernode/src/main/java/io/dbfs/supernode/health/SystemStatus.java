@@ -14,6 +14,7 @@ import io.dbfs.proto.SlowMount;
 import io.dbfs.proto.SlowOperation;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.supernode.mirror.Pairs;
+import io.dbfs.supernode.registry.ClusterCapacity;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.replica.Namespace;
 import io.dbfs.supernode.session.SessionLeases;
@@ -121,11 +122,14 @@ public final class SystemStatus {
     /** Everything but findings. */
     public GetStatusReply describe(NamesReader names) {
         NamespaceRecord counts = names.namespace();
+        ClusterCapacity capacity = registry.capacity();
         GetStatusReply.Builder reply = GetStatusReply.newBuilder()
                 .addAllSupernodes(supernodes.get())
                 .setFeatureLevel(namespace.featureLevel())
                 .setSystemId(counts.getSystemId())
                 .addAllForeignPeers(security.system().foreignPeers().recent())
+                .setTotalBytes(capacity.totalBytes())
+                .setFreeBytes(capacity.freeBytes())
                 .setInodes(counts.getInodes())
                 .setOrphans(counts.getOrphans())
                 .setReleasesPending(counts.getReleasesPending())

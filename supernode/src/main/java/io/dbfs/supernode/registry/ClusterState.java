@@ -50,13 +50,15 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
     }
 
     ClusterStatus status(FilesystemShares shares) {
+        ClusterCapacity capacity = capacity(shares);
         ClusterStatus.Builder status = ClusterStatus.newBuilder()
                 .setClusterId(id.value())
                 .setName(name)
                 .setLeader(leaderAddress())
                 .setTerm(term())
                 .setReplicas(replicas())
-                .setFreeBytes(capacity(shares).freeBytes())
+                .setFreeBytes(capacity.freeBytes())
+                .setTotalBytes(capacity.totalBytes())
                 .addAllNodes(nodes.stream().map(NodeState::status).toList());
         status.setFeatureLevel(
                 leader().map(node -> node.report().getFeatureLevel()).orElse(0));

@@ -3,6 +3,7 @@ package io.dbfs.test.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonParser;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -44,7 +46,7 @@ final class ConsoleBrowserIT {
             "slow", "No operation has been waiting for more than a second.",
             "changes", "/report.txt",
             "security", " of 100",
-            "security/audit", "done");
+            "security/audit", "create token");
 
     @TempDir
     private static Path directory;
@@ -131,6 +133,92 @@ final class ConsoleBrowserIT {
             locking.descendants().forEach(ProcessHandle::destroy);
             locking.destroy();
         }
+        assertEquals(List.of(), browser.takeProblems());
+    }
+
+    private static String link(String... options) {
+        List<String> arguments = new ArrayList<>(
+                List.of("console", "--json", "--supernodes", String.join(",", system.supernodeAddresses())));
+        arguments.addAll(List.of(options));
+        DbfsCommand.Result result =
+                DbfsCommand.runSecured(directory.resolve("security"), arguments.toArray(String[]::new));
+        assertEquals(0, result.status(), result::err);
+        return JsonParser.parseString(result.out())
+                .getAsJsonObject()
+                .get("link")
+                .getAsString();
+    }
+
+    @Test
+    void aReadOnlyLinkLogsInOnce() {
+        browser.press("Log out");
+        browser.await("!document.querySelector('#login').hidden");
+        String link = link("--read-only");
+        browser.open("about:blank");
+        browser.open(link);
+        browser.awaitText("(read-only)");
+        assertEquals("true", browser.evaluate("!location.href.includes('DBFSC')"));
+        show("files");
+        browser.awaitText("report.txt");
+        assertEquals("true", browser.evaluate("!document.body.innerText.includes('New directory')"));
+        assertEquals(
+                "403",
+                browser.evaluate(
+                        "import('/server.js').then((server) => server.order('files', 'make_directory', { path: '/no' })).catch((refusal) => refusal.status)"));
+        browser.press("Log out");
+        browser.await("!document.querySelector('#login').hidden");
+        browser.evaluate("location.href = '" + link + "'");
+        browser.awaitText("this link has been used");
+    }
+
+    @Test
+    void theOverviewShowsWritesAndTheSpaceOfDf() {
+        Await.until("writes appear apart from reads", TIMEOUT, () -> {
+            Shell.run(system.mount(), "head -c 2000000 /dev/urandom | dd of=written conv=fsync status=none");
+            return browser.evaluate(
+                            "fetch('/api/history').then((reply) => reply.json()).then(({ recent }) => recent.some((row) => row[5] > row[4]))")
+                    .equals("true");
+        });
+        browser.awaitText("for files, after replication");
+        browser.await("/Used \\S+ MiB/.test(document.querySelector('figure[aria-label=Capacity]').innerText)");
+        Await.until("df agrees, apart from other activity on the disk", TIMEOUT, () -> {
+            double free = Double.parseDouble(browser.evaluate(
+                    "fetch('/api/status').then((reply) => reply.json()).then((status) => status.free_bytes)"));
+            return Math.abs(free / Files.getFileStore(system.mount()).getUsableSpace() - 1) < 0.01;
+        });
+        assertEquals(
+                "Used space grew by 1.0 GiB per day in the last 24 h. At this rate, it is full in 10 d.",
+                browser.evaluate(
+                        "import('/activity.js').then(({ trend }) => trend({ month: [],"
+                                + " day: [[0, 0, 0, 0, 0, 0, 0, 0]], recent: [[86400, 0, 0, 0, 0, 0, 2 ** 30, 10 * 2 ** 30]] }))"));
+        browser.press("30 days");
+        browser.photograph(PICTURES.resolve("overview-month.png"));
+        show("files");
+        browser.await("[...document.querySelectorAll('td')].some((cell) => cell.innerText === '"
+                + System.getProperty("user.name") + "')");
+        assertEquals(List.of(), browser.takeProblems());
+    }
+
+    @Test
+    void aFindingHasItsCodeAndAppearsOnThePageOfItsNode() {
+        ServerProcess node = system.followingNode();
+        node.pause();
+        try {
+            browser.awaitText("NODE_SILENT");
+            browser.photograph(PICTURES.resolve("overview-finding.png"));
+        } finally {
+            node.resume();
+        }
+        show("nodes");
+        browser.press(node.name());
+        browser.awaitText("resolved");
+        browser.await("document.querySelectorAll('figure canvas').length === 6");
+        browser.await("document.querySelector('figure[aria-label=CPU] strong').innerText.endsWith('%')");
+        browser.photograph(PICTURES.resolve("node.png"));
+        show("events");
+        browser.awaitText("became the leader");
+        browser.awaitText("NODE_SILENT");
+        browser.photograph(PICTURES.resolve("events.png"));
         assertEquals(List.of(), browser.takeProblems());
     }
 

@@ -10,7 +10,9 @@ import io.dbfs.common.metrics.Metrics;
 import io.dbfs.host.local.LocalSystem;
 import io.dbfs.natives.ProcessUser;
 import io.dbfs.natives.UserDatabase;
+import io.dbfs.proto.CreateConsoleLinkRequest;
 import io.dbfs.proto.DescribeRequest;
+import io.dbfs.proto.WebConsoleGrpc;
 import io.dbfs.proto.WireGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.HostPort;
@@ -19,6 +21,7 @@ import io.dbfs.rpc.wire.WireConnection;
 import io.dbfs.rpc.wire.WireKind;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.test.harness.Shell;
+import io.dbfs.testing.TestPorts;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -154,6 +157,21 @@ final class LocalUsersIT {
                 () -> WireConnection.connect(
                         HostPort.parse(impostor).resolve(), WireKind.RAFT, system.mountSecurity()));
         assertTrue(refusal.toString().contains("is not run by root"), refusal::toString);
+    }
+
+    @Test
+    void onlyTheOwnerGetsAConsoleLink() throws IOException {
+        String url = system.startConsole("127.0.0.1:" + TestPorts.next()).orElseThrow();
+        try (Channels channels = new Channels()) {
+            CreateConsoleLinkRequest request = CreateConsoleLinkRequest.getDefaultInstance();
+            assertTrue(WebConsoleGrpc.newBlockingStub(channels.control(system.supernode()))
+                    .createConsoleLink(request)
+                    .getLink()
+                    .startsWith(url + "/#login="));
+            String relay = as(OTHER, system.supernode());
+            assertDenied(() ->
+                    WebConsoleGrpc.newBlockingStub(channels.control(relay)).createConsoleLink(request));
+        }
     }
 
     @Test

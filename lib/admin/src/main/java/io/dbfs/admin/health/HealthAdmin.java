@@ -14,6 +14,7 @@ import io.dbfs.proto.ExpectMountRequest;
 import io.dbfs.proto.GetActivityHistoryReply;
 import io.dbfs.proto.GetActivityHistoryRequest;
 import io.dbfs.proto.GetActivityRequest;
+import io.dbfs.proto.GetEventsRequest;
 import io.dbfs.proto.GetFindingsReply;
 import io.dbfs.proto.GetFindingsRequest;
 import io.dbfs.proto.GetProfileRequest;
@@ -131,13 +132,19 @@ public record HealthAdmin(SystemAccess access) {
                 .getRowsList());
     }
 
-    /** Returns the activity of the whole system in the periods that begin after this time. */
-    public GetActivityHistoryReply history(long afterEpochSeconds) {
-        return access.supernode(
-                HealthChecksGrpc.getGetActivityHistoryMethod(),
-                GetActivityHistoryRequest.newBuilder()
-                        .setAfterSeconds(afterEpochSeconds)
-                        .build());
+    /** Returns the activity of the whole system, or of one node. */
+    public GetActivityHistoryReply history(GetActivityHistoryRequest request) {
+        return access.supernode(HealthChecksGrpc.getGetActivityHistoryMethod(), request);
+    }
+
+    /** Returns the changes that the supernode's leader has seen, the newest first. */
+    public List<EventView> events() {
+        return access
+                .supernode(HealthChecksGrpc.getGetEventsMethod(), GetEventsRequest.getDefaultInstance())
+                .getEventsList()
+                .stream()
+                .map(EventView::of)
+                .toList();
     }
 
     /**

@@ -26,9 +26,17 @@ public final class TokenExchange implements AutoCloseable {
     private final Duration timeout;
     private final Channels channels;
     /** One key serves all roles, because each key counts as one use of the token. */
-    private final KeyPair keys = Certificates.newKeys();
+    private final KeyPair keys;
+
+    private final boolean consoleSession;
 
     public TokenExchange(JoinToken token, Duration timeout) throws IOException {
+        this(token, timeout, Certificates.newKeys(), false);
+    }
+
+    private TokenExchange(JoinToken token, Duration timeout, KeyPair keys, boolean consoleSession) throws IOException {
+        this.keys = keys;
+        this.consoleSession = consoleSession;
         this.timeout = timeout;
         this.token = token;
         channels = new Channels(TransportSecurity.joining(token));
@@ -49,6 +57,7 @@ public final class TokenExchange implements AutoCloseable {
                 .setPublicKey(ByteString.copyFrom(keys.getPublic().getEncoded()))
                 .setRole(role.text())
                 .setName(name)
+                .setConsoleSession(consoleSession)
                 .build();
         return new SystemGroups(token::servers, channels::control, RetryPolicy.of(timeout))
                 .supernode()
@@ -87,6 +96,19 @@ public final class TokenExchange implements AutoCloseable {
     public static Credentials certify(JoinToken token, Role role, String name, Duration timeout) throws IOException {
         try (TokenExchange exchange = new TokenExchange(token, timeout)) {
             return exchange.credentials(exchange.join(role, name));
+        }
+    }
+
+    /**
+     * Gets the short-lived administrator certificate of a console session. A retry with the same name and keys does not take
+     * another use of the token.
+     *
+     * @throws CommandFailure if the supernode refuses or cannot be reached
+     */
+    public static Credentials certifyConsoleSession(JoinToken token, String name, KeyPair keys, Duration timeout)
+            throws IOException {
+        try (TokenExchange exchange = new TokenExchange(token, timeout, keys, true)) {
+            return exchange.credentials(exchange.join(Role.ADMIN, name));
         }
     }
 

@@ -73,6 +73,8 @@ public final class StatusJson {
                 status.getClustersList().stream().map(StatusJson::cluster).toList(),
                 status.getMountsList().stream().map(mount -> mount(mount, led)).toList(),
                 ChangePins.of(status),
+                led && status.hasTotalBytes() ? status.getTotalBytes() : null,
+                led && status.hasFreeBytes() ? status.getFreeBytes() : null,
                 known ? status.getInodes() : null,
                 known ? status.getOrphans() : null,
                 known ? status.getReleasesPending() : null,
@@ -128,6 +130,8 @@ public final class StatusJson {
                         .sum(),
                 figures == null ? null : figures.getReferencedBytes(),
                 figures == null ? null : figures.getReclaimableBytes(),
+                cluster.hasTotalBytes() ? cluster.getTotalBytes() : null,
+                cluster.getFreeBytes(),
                 mirror(cluster.getPair()),
                 cluster.getNodesList().stream().map(StatusJson::node).toList());
     }
@@ -202,6 +206,8 @@ public final class StatusJson {
             List<ClusterView> clusters,
             List<MountView> mounts,
             List<ChangePins.View> changePins,
+            @Nullable Long totalBytes,
+            @Nullable Long freeBytes,
             @Nullable Long inodes,
             @Nullable Long orphans,
             @Nullable Long releasesPending,
@@ -228,6 +234,8 @@ public final class StatusJson {
             long storedBytes,
             @Nullable Long referencedBytes,
             @Nullable Long reclaimableBytes,
+            @Nullable Long totalBytes,
+            long freeBytes,
             @Nullable MirrorView mirror,
             List<NodeView> nodes) {}
 

@@ -205,4 +205,18 @@ public final class SettingType<T> {
         int port = Integer.parseInt(matcher.group(2));
         return port >= 1 && port <= PORT_MAX;
     }
+
+    /** An address to listen on, or {@code auto} or {@code off}. A flag means one of these words, and the empty text means {@code off}. */
+    public static SettingType<String> addressOrSwitch(int defaultPort) {
+        SettingType<String> address = listenAddress(defaultPort);
+        return new SettingType<>(
+                "auto, off, " + address.expected,
+                false,
+                text -> text.isEmpty()
+                        ? Optional.of("off")
+                        : oneOf("auto", "off")
+                                .parse(text)
+                                .or(() -> flag().parse(text).map(on -> on ? "auto" : "off"))
+                                .or(() -> address.parse(text)));
+    }
 }

@@ -1,7 +1,10 @@
 package io.dbfs.common.health;
 
+import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.Severity;
 import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What the health checks can find. The names are an interface for programs: they may be added, but not changed. */
 public enum HealthCode {
@@ -237,6 +240,9 @@ public enum HealthCode {
             "processes without certificates are still accepted",
             "find the processes that lack one, then require certificates; see: dbfs security status");
 
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("\\b(?:ROLE/NAME|HOST:PORT|NAME|CLUSTER|HOST|DIR|TIME)\\b");
+
     private final Severity severity;
     private final Duration patience;
     private final String meaning;
@@ -266,5 +272,24 @@ public enum HealthCode {
     /** What to do, in one line. */
     public String remedy() {
         return remedy;
+    }
+
+    /**
+     * Returns the remedy with its placeholders replaced, so that its commands can be pasted.
+     *
+     * @param subject the subject of a finding, such as "node a-disk1", "mount web3:/mnt/dbfs" or "admin/alice"
+     */
+    public String remedyFor(String subject) {
+        String name = subject.substring(subject.indexOf(' ') + 1);
+        int colon = name.indexOf(":/");
+        return PLACEHOLDER
+                .matcher(remedy)
+                .replaceAll(placeholder -> Matcher.quoteReplacement(Quoting.name(
+                        switch (placeholder.group()) {
+                            case "TIME" -> "1h";
+                            case "HOST" -> colon < 0 ? name : name.substring(0, colon);
+                            case "DIR" -> name.substring(colon + 1);
+                            default -> name;
+                        })));
     }
 }

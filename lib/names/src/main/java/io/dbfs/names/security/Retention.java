@@ -54,7 +54,9 @@ public record Retention(long now, long elapsed) {
             return true;
         }
         // A member renews with the key of its newest certificate. A supernode process can extend a certificate itself.
-        return certificate.getRevoked() ? certificate.getRole().equals(SUPERNODE) : isNewest;
+        return certificate.getRevoked()
+                ? certificate.getRole().equals(SUPERNODE)
+                : isNewest && !certificate.getTemporary();
     }
 
     /** The two clocks are equal until feature level 2, so an older record has only its wall clock time. */

@@ -87,6 +87,7 @@ final class Tokens {
                         .setName(name)
                         .setKeyHash(joiner.getKeyHash())
                         .setExpires(joiner.getExpires())
+                        .setTemporary(joiner.getTemporary() && Retention.applies(state.at()))
                         .setExport(token.getExport())
                         .setToken(id));
     }

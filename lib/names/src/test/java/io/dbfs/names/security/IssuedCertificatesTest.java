@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.dbfs.common.Errno;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.proto.AuthorityRecord;
+import io.dbfs.proto.CertifyJoinerCommand;
+import io.dbfs.proto.SecurityCommand;
 import io.dbfs.proto.SecurityRecord;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -165,5 +167,23 @@ class IssuedCertificatesTest {
         authority.jump(AuthorityFixture.LIFETIME);
         assertDone(authority.addAuthority("one more", "ca 7"));
         assertEquals(8, record().getAuthoritiesCount());
+    }
+
+    @Test
+    void aTemporaryCertificateIsForgottenWhenItHasExpired() {
+        assertDone(authority.addToken("session", "", 1));
+        assertDone(authority.apply(SecurityCommand.newBuilder()
+                .setCertifyJoiner(CertifyJoinerCommand.newBuilder()
+                        .setSecretHash(AuthorityFixture.hash("session"))
+                        .setKeyHash(AuthorityFixture.hash("key"))
+                        .setRole("node")
+                        .setName("b")
+                        .setTemporary(true)
+                        .setExpires(authority.now() + 100))));
+        authority.removeExpired("session", "node/b");
+        assertEquals(1, authority.read(names -> names.certificates("node", "b")).size());
+        authority.pass(101);
+        authority.removeExpired("session", "node/b");
+        assertEquals(List.of(), authority.read(names -> names.certificates("node", "b")));
     }
 }

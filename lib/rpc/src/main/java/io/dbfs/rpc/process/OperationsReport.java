@@ -14,7 +14,7 @@ import java.util.Optional;
 public record OperationsReport(List<SlowWait> slow, RecentOperations recent, Optional<ProfileResult> profile) {
     /** Of a mount that has done nothing yet. */
     public static final OperationsReport NONE =
-            new OperationsReport(List.of(), new RecentOperations(Duration.ZERO, 0, 0, List.of()), Optional.empty());
+            new OperationsReport(List.of(), new RecentOperations(Duration.ZERO, 0, 0, 0, List.of()), Optional.empty());
 
     public OperationsReport {
         slow = List.copyOf(slow);

@@ -7,9 +7,11 @@ import java.util.List;
  * The operations that a mount has completed since its previous report.
  *
  * @param bytes read and written
+ * @param writtenBytes the part of the bytes that was written
  * @param samples some of them; together they stand for all
  */
-public record RecentOperations(Duration period, long operations, long bytes, List<OperationSample> samples) {
+public record RecentOperations(
+        Duration period, long operations, long bytes, long writtenBytes, List<OperationSample> samples) {
     public RecentOperations {
         samples = List.copyOf(samples);
     }

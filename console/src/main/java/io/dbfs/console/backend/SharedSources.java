@@ -1,0 +1,7 @@
+package io.dbfs.console.backend;
+
+import io.dbfs.rpc.audit.AuditTail;
+import java.util.function.Supplier;
+
+/** The data that all sessions of a console share. */
+record SharedSources(AuditTail audit, StatusCache statuses, Supplier<OwnerNames> owners) {}
