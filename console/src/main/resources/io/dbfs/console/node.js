@@ -14,7 +14,7 @@ export function open(page, tools, argument) {
   page.append(facts.box);
   showNodeActivity(page, tools, cluster, name);
   page.append(
-    element("p", { className: "quiet" }, "Operations and throughput count the chunk transfers over the network, including replication."),
+    element("p", { className: "quiet" }, "Operations and throughput count the chunk transfers over the network, including replication. Free space is that of the whole disk."),
     element("h2", {}, "Events"));
   showEvents(page, tools, (event) => event.subject === `node ${name}`);
   tools.follow("nodes", {}, ({ nodes }) => facts.show(nodes.filter((node) => node.cluster === cluster && node.name === name), (node) => node.id, (node) => [

@@ -1,8 +1,6 @@
 package io.dbfs.test.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
 import io.dbfs.test.harness.DbfsCommand;
@@ -23,7 +21,7 @@ final class ConsoleFailoverIT {
     void theAuditPageShowsTheLogsOfAllProcesses(@TempDir Path directory, @TempDir Path profile) throws IOException {
         try (Deployment system = Deployment.start(directory, 3, 3);
                 Browser browser = new Browser(profile)) {
-            assertTrue(system.token("token", "create", "--role", "mount").startsWith("DBFS1-"));
+
             ServerProcess leader = system.leadingSupernode();
             leader.kill();
             DbfsCommand.Result link = system.dbfs("console", "--json");
@@ -37,9 +35,13 @@ final class ConsoleFailoverIT {
             browser.evaluate("location.hash = '#security/audit'");
             browser.awaitText("create console link");
             browser.awaitText("cannot be read");
-            assertFalse(browser.text().contains("create token"));
+            // The processes share one directory for their logs, so only the column of the process tells their entries
+            // apart.
+            String processes =
+                    "new Set([...document.querySelectorAll('tbody tr')].map((row) => row.children[1].innerText)).size";
+            browser.await(processes + " === 2");
             leader.start();
-            browser.awaitText("create token");
+            browser.await(processes + " === 3");
             browser.await("!document.body.innerText.includes('cannot be read')");
         }
     }
