@@ -65,7 +65,7 @@ final class ClusterRules {
             found.accept(new Finding(
                     HealthCode.CLUSTER_SHORT_OF_NODES,
                     subject,
-                    taking + " nodes for " + cluster.getReplicas() + " replicas"));
+                    taking + (taking == 1 ? " node for " : " nodes for ") + cluster.getReplicas() + " replicas"));
         }
         if (nodes.size() > cluster.getReplicas()) {
             spare(nodes, subject, found);

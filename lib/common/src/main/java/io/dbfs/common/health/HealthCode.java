@@ -193,7 +193,7 @@ public enum HealthCode {
             Severity.SEVERITY_WARNING,
             Duration.ZERO,
             "the supernode has fewer than three processes, so a single failure can stop the system",
-            "add more hosts: dbfs token create --role supernode"),
+            "join more hosts, each with a token from: dbfs token create --role supernode,node,mount"),
     SUPERNODE_SILENT(
             Severity.SEVERITY_WARNING,
             Duration.ofSeconds(5),
