@@ -1,6 +1,7 @@
 package io.dbfs.services;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.files.DownloadMessage;
@@ -10,6 +11,7 @@ import io.dbfs.files.FilesGrpc;
 import io.dbfs.files.UploadHeader;
 import io.dbfs.files.UploadMessage;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.Iterator;
 import java.util.List;
@@ -102,5 +104,14 @@ final class LostAccessTest extends GatewaySystem {
                         DownloadRequest.newBuilder().setPath(bytes(path)).build());
         assertTrue(download.hasNext());
         return download;
+    }
+
+    @Test
+    void aRefusalNamesThePath() {
+        as(ALICE).makeDirectory(directory("/a/in"));
+        update(as(ALICE), "/a", change -> change.setMode(0700));
+        StatusRuntimeException refused =
+                assertThrows(StatusRuntimeException.class, () -> as(BOB).makeDirectory(directory("/a/in/new")));
+        assertTrue(String.valueOf(refused.getStatus().getDescription()).startsWith("/a/in"), refused.toString());
     }
 }

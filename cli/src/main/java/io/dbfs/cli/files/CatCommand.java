@@ -40,7 +40,8 @@ public final class CatCommand extends FilesCommand {
                 outcomes.attempt(() -> new RemotePaths(client)
                         .expand(
                                 glob.pattern(source),
-                                file -> outcomes.count(() -> client.download(file.toBytes(), 0, out, bytes -> {}))));
+                                file -> outcomes.count(Outcomes.naming(
+                                        file, () -> client.download(file.toBytes(), 0, out, bytes -> {})))));
             }
         }
         outcomes.finish("files were not copied");

@@ -4,6 +4,7 @@ import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.PathArgument;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.host.files.Outcomes;
 import io.dbfs.host.files.RemotePaths;
 import io.dbfs.services.client.FileLocation;
@@ -42,7 +43,7 @@ public final class MakeDirectoryCommand extends FilesCommand {
         RemotePaths remote = new RemotePaths(client);
         Outcomes outcomes = new Outcomes(printer.err()::println);
         for (String operand : paths) {
-            outcomes.count(() -> {
+            outcomes.count(Outcomes.naming(Quoting.name(operand), () -> {
                 FilePath path = remote.resolve(operand);
                 FileLocation location = new FileLocation(path.toBytes(), 0);
                 if (!parents && remote.find(location, false).isPresent()) {
@@ -52,7 +53,7 @@ public final class MakeDirectoryCommand extends FilesCommand {
                     remote.requireDirectory(path.parent(), "use -p to create it");
                 }
                 printer.file(client.makeDirectory(location, bits));
-            });
+            }));
         }
         outcomes.finish("directories were not created");
     }

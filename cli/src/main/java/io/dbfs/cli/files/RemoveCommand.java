@@ -55,7 +55,8 @@ public final class RemoveCommand extends FilesCommand {
                 new RemotePaths(client)
                         .expand(
                                 glob.pattern(operand),
-                                path -> outcomes.count(() -> remove(client, path, operand.endsWith("/"), printer)));
+                                path -> outcomes.count(Outcomes.naming(
+                                        path, () -> remove(client, path, operand.endsWith("/"), printer))));
             });
         }
         outcomes.finish("paths were not removed");

@@ -1,16 +1,12 @@
 package io.dbfs.host.copy;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.admin.connection.GatewayFailures;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.host.error.CommandError;
 import io.dbfs.host.files.Outcomes;
 import io.dbfs.host.files.RemoteTree;
 import io.dbfs.host.files.TreePath;
-import io.dbfs.natives.NativeException;
 import io.dbfs.services.client.TransferProgress;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
@@ -44,24 +40,7 @@ public final class ParallelCopies implements AutoCloseable {
 
     /** Runs a step for a file and reports its failure; returns whether it succeeded. Thread-safe. */
     public boolean attempt(Object file, Outcomes.Step step) {
-        return outcomes.attempt(naming(file, step));
-    }
-
-    /** Adds the name of the file to the failures that do not begin with a path. */
-    private static Outcomes.Step naming(Object file, Outcomes.Step step) {
-        return () -> {
-            try {
-                step.run();
-            } catch (NativeException e) {
-                throw CommandFailure.failed(file + ": " + e.getMessage());
-            } catch (StatusRuntimeException e) {
-                if (GatewayFailures.isUnreachable(e)
-                        || String.valueOf(e.getStatus().getDescription()).startsWith("/")) {
-                    throw e;
-                }
-                throw CommandFailure.failed(file + ": " + CommandError.about(e).line());
-            }
-        };
+        return outcomes.attempt(Outcomes.naming(file, step));
     }
 
     /**
@@ -94,7 +73,7 @@ public final class ParallelCopies implements AutoCloseable {
         workers.execute(() -> {
             try {
                 if (fatal.get() == null) {
-                    outcomes.count(naming(source, () -> run(remote, copy)));
+                    outcomes.count(Outcomes.naming(source, () -> run(remote, copy)));
                     listener.addFile();
                     directory.release();
                 }

@@ -4,6 +4,7 @@ import io.dbfs.admin.connection.GatewayFailures;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
 import io.dbfs.host.error.CommandError;
+import io.dbfs.natives.NativeException;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,6 +56,23 @@ public final class Outcomes {
             record(CommandError.about(e));
         }
         return false;
+    }
+
+    /** Adds the name of the file to the failures that do not begin with a path. */
+    public static Step naming(Object file, Step step) {
+        return () -> {
+            try {
+                step.run();
+            } catch (NativeException e) {
+                throw CommandFailure.failed(file + ": " + e.getMessage());
+            } catch (StatusRuntimeException e) {
+                if (GatewayFailures.isUnreachable(e)
+                        || String.valueOf(e.getStatus().getDescription()).startsWith("/")) {
+                    throw e;
+                }
+                throw CommandFailure.failed(file + ": " + CommandError.about(e).line());
+            }
+        };
     }
 
     private synchronized void record(@Nullable CommandError error) {

@@ -163,7 +163,14 @@ public final class PathWalker {
         if (inode.type() != InodeType.DIRECTORY) {
             throw new FsException(Errno.ENOTDIR, path + ": a path component is not a directory");
         }
-        permissions.require(user, inode, Permissions.EXECUTE);
+        try {
+            permissions.require(user, inode, Permissions.EXECUTE);
+        } catch (FsException e) {
+            if (e.errno() != Errno.EACCES) {
+                throw e;
+            }
+            throw new FsException(e.errno(), path + ": " + e.explanation() + " to search a parent directory", e);
+        }
     }
 
     private static FsException missing(FilePath path) {

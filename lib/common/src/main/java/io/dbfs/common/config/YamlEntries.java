@@ -2,6 +2,7 @@ package io.dbfs.common.config;
 
 import io.dbfs.common.text.UserText;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -54,6 +55,8 @@ final class YamlEntries {
             return UserText.read(file);
         } catch (NoSuchFileException e) {
             throw new ConfigException(file + ": no such file (expected: a configuration file)");
+        } catch (AccessDeniedException e) {
+            throw new ConfigException(file + ": cannot be read by this user; change its permissions, or use sudo");
         } catch (IOException e) {
             throw new ConfigException(file + ": cannot be read: " + e.getMessage());
         }
