@@ -1,7 +1,6 @@
 package io.dbfs.host.setup;
 
 import io.dbfs.admin.AdminClient;
-import io.dbfs.admin.status.Resilience;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.security.JoinToken;
@@ -13,6 +12,7 @@ import io.dbfs.host.persistent.HostMounts;
 import io.dbfs.host.persistent.PersistentMountSetup;
 import io.dbfs.host.service.Launcher;
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.GetStatusReply;
 import io.dbfs.supernode.authority.NewSystem;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -151,12 +151,9 @@ public final class HostSetup {
         if (starts && (stores || runsSupernode)) {
             try (AdminClient admin =
                     new AdminClient(known, TIMEOUT, plan.security().open(stores ? Role.NODE : Role.SUPERNODE))) {
-                Resilience resilience = new SetupSummary(admin, out)
+                GetStatusReply status = new SetupSummary(admin, out)
                         .printResilience(stores ? Optional.of(nodeAddress()) : Optional.empty());
-                out.println(
-                        resilience.toleratedHosts() == 0 && resilience.replicas() > 1
-                                ? "Next, join another host."
-                                : "To check the system, run: " + Launcher.command() + " status");
+                out.println(SetupSummary.nextStep(status));
             }
         }
         if (token.roles().contains(Role.MOUNT)) {

@@ -10,6 +10,7 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.CreateTokenRequest;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;
+import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.SupernodeStatus;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -24,14 +25,31 @@ record SetupSummary(AdminClient admin, PrintWriter out) {
     private static final int HOSTS_MAX = 1000;
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Prints what the system survives, once the given node has reported and new supernode processes vote. Returns the same. */
-    Resilience printResilience(Optional<String> nodeAddress) {
+    /** Prints what the system survives, once the given node has reported and new supernode processes vote. Returns that status. */
+    GetStatusReply printResilience(Optional<String> nodeAddress) {
         boolean isSettled = Polling.await(() -> isSettled(admin.statusFromLeader(), nodeAddress), SETTLE_TIMEOUT);
-        Resilience resilience = Resilience.of(admin.statusFromLeader());
+        GetStatusReply status = admin.statusFromLeader();
         out.println();
-        out.println(resilience.text()
+        out.println(Resilience.of(status).text()
                 + (isSettled ? "" : " Some servers are still starting; see: " + Launcher.command() + " status"));
-        return resilience;
+        return status;
+    }
+
+    /** Returns what to do after a host has joined. */
+    static String nextStep(GetStatusReply status) {
+        String command = Launcher.command();
+        Optional<SupernodeStatus> unreachable = status.getSupernodesList().stream()
+                .filter(one -> one.getReplica().getState() == ReplicaState.REPLICA_UNREACHABLE)
+                .findFirst();
+        if (unreachable.isPresent()) {
+            String address = unreachable.get().getAddress();
+            return "The supernode process " + address + " is not responding. Start it or, if its host is lost, run: "
+                    + command + " supernode remove " + address;
+        }
+        Resilience resilience = Resilience.of(status);
+        return resilience.toleratedHosts() == 0 && resilience.replicas() > 1
+                ? "Next, join another host."
+                : "To check the system, run: " + command + " status";
     }
 
     private static boolean isSettled(GetStatusReply status, Optional<String> nodeAddress) {
