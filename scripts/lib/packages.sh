@@ -75,6 +75,8 @@ missing_packages() {
         command -v setfacl >/dev/null || echo acl
         command -v ps >/dev/null || echo procps
         command -v prometheus >/dev/null || echo prometheus
+        command -v strace >/dev/null || echo strace
+        command -v mkfs.ext4 >/dev/null || [[ -x /usr/sbin/mkfs.ext4 ]] || echo e2fsprogs
         command -v ip >/dev/null || echo iproute2
         command -v nsenter >/dev/null || echo util-linux
         ;;

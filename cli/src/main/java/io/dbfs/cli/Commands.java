@@ -39,6 +39,7 @@ import io.dbfs.cli.monitor.SupportBundleCommand;
 import io.dbfs.cli.monitor.TasksCommand;
 import io.dbfs.cli.monitor.TopCommand;
 import io.dbfs.cli.security.CertCommand;
+import io.dbfs.cli.security.EncryptionCommand;
 import io.dbfs.cli.security.ExportCommand;
 import io.dbfs.cli.security.SecurityCommand;
 import io.dbfs.cli.security.TokenCommand;
@@ -126,6 +127,7 @@ final class Commands {
             new Entry("user", UserCommand.class, SECURITY),
             new Entry("export", ExportCommand.class, SECURITY),
             new Entry("security", SecurityCommand.class, SECURITY),
+            new Entry("encryption", EncryptionCommand.class, SECURITY),
             new Entry("supernode", SupernodeCommand.class, SERVERS),
             new Entry("node", NodeCommand.class, SERVERS),
             new Entry("gateway", GatewayCommand.class, SERVERS),

@@ -2,6 +2,7 @@ package io.dbfs.supernode;
 
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.rpc.audit.AuditedCalls;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.authority.AuthorityKeys;
 import io.dbfs.supernode.authority.AuthorityUpkeep;
@@ -9,6 +10,8 @@ import io.dbfs.supernode.authority.ProvisionalCertificate;
 import io.dbfs.supernode.authority.SharedSecrets;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.TokenRequests;
+import io.dbfs.supernode.encryption.EncryptionService;
+import io.dbfs.supernode.encryption.KeyRing;
 import io.dbfs.supernode.gateway.CallerAddress;
 import io.dbfs.supernode.gateway.CapabilityReplies;
 import io.dbfs.supernode.gateway.CapabilityService;
@@ -24,7 +27,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The certificate authority's part of a supernode process. Thread-safe. */
 final class SecurityParts {
@@ -33,18 +36,19 @@ final class SecurityParts {
     private final Optional<ProvisionalCertificate> provisional;
     private final List<BindableService> services;
     private final CapabilityReplies capabilities;
+    private final KeyRing storageKeys;
+    private final EncryptionService encryption;
 
     /**
      * @param directory of the authority's files; empty: this process certifies nobody
-     * @param servers returns "host:port" of all processes of the group
      */
     SecurityParts(
-            Namespace namespace,
+            Supernode supernode,
             Optional<Path> directory,
-            Supplier<List<String>> servers,
             TransportSecurity security,
             AuditLog audit,
             InstantSource clock) {
+        Namespace namespace = supernode.namespace();
         Optional<AuthorityFiles> files = directory.map(AuthorityFiles::new);
         AuthorityKeys keys = new AuthorityKeys(files);
         SystemAuthority authority = new SystemAuthority(namespace, keys, clock);
@@ -53,11 +57,14 @@ final class SecurityParts {
         upkeep = new AuthorityUpkeep(namespace, authority, files, secrets);
         provisional = directory.map(own -> new ProvisionalCertificate(namespace, keys, own, security, clock));
         services = List.of(
-                new SecurityService(namespace, authority, keys, new TokenRequests(authority, servers), secrets, audit),
+                new SecurityService(
+                        namespace, authority, keys, new TokenRequests(authority, supernode::addresses), secrets, audit),
                 new UsersService(namespace, authority, audit),
                 new ExportsService(namespace, authority, audit),
                 new CapabilityService(namespace, secrets));
         capabilities = new CapabilityReplies(namespace, secrets);
+        storageKeys = supernode.keyRing(keys::groupKey);
+        encryption = new EncryptionService(namespace.replies(), storageKeys, supernode.directories());
     }
 
     /** The audit log beside the authority's files; without them nothing is written. */
@@ -65,9 +72,10 @@ final class SecurityParts {
         return new AuditLog(directory.map(path -> path.resolve(AuditLog.FILE)), AuditLog.DEFAULT_BYTES_MAX, clock);
     }
 
-    List<ServerServiceDefinition> services() {
-        return services.stream()
-                .map(service -> ServerInterceptors.intercept(service, new CallerAddress()))
+    List<ServerServiceDefinition> services(AuditedCalls audit) {
+        return Stream.concat(
+                        services.stream().map(service -> ServerInterceptors.intercept(service, new CallerAddress())),
+                        Stream.of(audit.record(encryption.bindService(), "names")))
                 .toList();
     }
 
@@ -80,5 +88,6 @@ final class SecurityParts {
     void tick() {
         provisional.ifPresent(ProvisionalCertificate::tick);
         upkeep.tick();
+        storageKeys.tick();
     }
 }

@@ -14,6 +14,9 @@ import io.dbfs.raft.changes.ChangeLogService;
 import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import io.dbfs.rpc.invalidation.WatchService;
 import io.dbfs.supernode.check.NamespaceChecksService;
+import io.dbfs.supernode.encryption.DirectoryReports;
+import io.dbfs.supernode.encryption.KeyRing;
+import io.dbfs.supernode.encryption.NodeKeys;
 import io.dbfs.supernode.export.ExportedStreams;
 import io.dbfs.supernode.export.SessionOwners;
 import io.dbfs.supernode.gateway.ExportedNames;
@@ -197,6 +200,15 @@ final class Supernode implements AutoCloseable {
 
     Namespace namespace() {
         return namespace;
+    }
+
+    /** Returns the keys of encryption at rest, which are sealed with this key. */
+    KeyRing keyRing(Supplier<byte[]> groupKey) {
+        return new KeyRing(namespace, registry, new NodeKeys(groupKey));
+    }
+
+    DirectoryReports directories() {
+        return system.directories();
     }
 
     private List<SupernodeRecord> otherRecords(SupernodeMember self) {

@@ -91,12 +91,21 @@ public record SupernodeConfig(
 
     /** The same with another owner of the root directory of a new namespace. */
     public SupernodeConfig withRootOwner(Caller owner) {
+        return with(dataDir, owner);
+    }
+
+    /** The same with another directory for the state and the Raft log. */
+    public SupernodeConfig withDataDir(Path directory) {
+        return with(directory, rootOwner);
+    }
+
+    private SupernodeConfig with(Path directory, Caller owner) {
         return new SupernodeConfig(
                 apiBind,
                 self,
                 members,
                 joins,
-                dataDir,
+                directory,
                 electionTimeout,
                 sessionLease,
                 clusterDeadAfter,

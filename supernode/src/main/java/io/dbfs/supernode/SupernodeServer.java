@@ -312,13 +312,8 @@ public final class SupernodeServer implements AutoCloseable {
                 failed,
                 System::nanoTime,
                 new SplittableRandom());
-        SecurityParts certification = new SecurityParts(
-                supernode.namespace(),
-                authority,
-                supernode::addresses,
-                wire.security(),
-                auditLog,
-                InstantSource.system());
+        SecurityParts certification =
+                new SecurityParts(supernode, authority, wire.security(), auditLog, InstantSource.system());
         IndexKeeper index =
                 resources.add(new IndexKeeper(group, supernode::addresses, channels, searchIndex, TimeSource.SYSTEM));
         SearchService search = resources.add(new SearchService(group, index, channels));
@@ -333,7 +328,7 @@ public final class SupernodeServer implements AutoCloseable {
                 resources.add(new WebConsoleService(supernode.namespace(), links, authority.map(AuditTail::new)));
         services.add(ServerInterceptors.intercept(audit.record(console.bindService(), "names"), console));
         services.add(search.bindService());
-        services.addAll(certification.services());
+        services.addAll(certification.services(audit));
         RpcServer server = resources.add(RpcServer.start(apiBind, services, List.of(), wire, audit, Runnable::run));
         resources.add(supernode);
         // After the server: this process has its address by then.

@@ -2,6 +2,7 @@ package io.dbfs.cli.monitor;
 
 import io.dbfs.admin.connection.Replicas;
 import io.dbfs.admin.connection.StatusMerge;
+import io.dbfs.admin.node.EncryptionView;
 import io.dbfs.admin.status.ChangePins;
 import io.dbfs.admin.status.FindingView;
 import io.dbfs.admin.status.Verdict;
@@ -75,6 +76,11 @@ public record StatusText(Ansi colours) {
                 .append(status.getReleasesPending())
                 .append(" deleted files to release\n")
                 .append(status.getSystemId().isEmpty() ? "" : "System ID: " + status.getSystemId() + "\n")
+                .append(
+                        status.getEncryption().getRecoveryKey().isEmpty()
+                                ? ""
+                                : "Encrypted at rest: "
+                                        + EncryptionView.of(status).summary() + "\n")
                 .append(warning(status.getProtection()));
         return text.toString();
     }

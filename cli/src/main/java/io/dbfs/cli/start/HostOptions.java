@@ -7,6 +7,7 @@ import io.dbfs.host.service.ServerUnit;
 import io.dbfs.host.setup.HostPlan;
 import io.dbfs.host.setup.HostSetup;
 import io.dbfs.host.setup.OutgoingAddress;
+import io.dbfs.host.setup.SupernodeKeyChoice;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.host.HostName;
 import java.io.IOException;
@@ -60,6 +61,19 @@ final class HostOptions {
                     "Mount the filesystem on this directory, now and at every boot. The directory is created if necessary.")
     private @Nullable Path mountPoint;
 
+    @Option(
+            names = "--key-file",
+            paramLabel = "FILE",
+            description =
+                    "In an encrypted system, the file with the key of this host's supernode process, preferably on another disk than the data. It is created if necessary.")
+    private @Nullable Path keyFile;
+
+    @Option(
+            names = "--key-command",
+            paramLabel = "COMMAND",
+            description = "A shell command that prints that key, instead of --key-file.")
+    private @Nullable String keyCommand;
+
     @Option(names = "--no-start", description = "Write the files, but do not start the services.")
     private boolean noStart;
 
@@ -72,8 +86,13 @@ final class HostOptions {
             throw CommandFailure.usage(
                     "--mount cannot be combined with --no-start or --config; mount later with: dbfs mount DIR");
         }
+        if (keyFile != null && keyCommand != null) {
+            throw CommandFailure.usage("--key-file cannot be combined with --key-command");
+        }
         return new HostSetup(
                 plan,
+                new SupernodeKeyChoice(
+                        keyFile == null ? null : keyFile.toAbsolutePath().normalize(), keyCommand),
                 !noStart,
                 mountPoint == null ? null : mountPoint.toAbsolutePath().normalize(),
                 out);

@@ -30,11 +30,16 @@ public final class InitCommand extends BaseCommand {
             description = "The number of replicas of all data, from 1 to 5 (default: 2). It cannot be changed later.")
     private @Nullable Integer replicas;
 
+    @Option(
+            names = "--encrypt",
+            description = "Encrypt the data on all hosts and all backups, and print the recovery key once.")
+    private boolean encrypt;
+
     @Override
     protected void run() throws IOException {
         if (replicas != null) {
             ArgumentChecks.requireRange("--replicas", replicas, 1, REPLICAS_MAX);
         }
-        host.setup(out()).init(replicas);
+        host.setup(out()).init(replicas, encrypt);
     }
 }

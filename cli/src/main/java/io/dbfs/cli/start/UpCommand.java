@@ -13,6 +13,7 @@ import io.dbfs.daemon.MountService;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.ShutdownSequence;
 import io.dbfs.daemon.process.SystemdNotifier;
+import io.dbfs.host.encryption.LocalStorage;
 import io.dbfs.host.local.DefaultData;
 import io.dbfs.host.local.LocalSystem;
 import io.dbfs.host.service.Background;
@@ -68,6 +69,19 @@ public final class UpCommand extends BaseCommand {
                     "The address of the web console, or `off`. Default: 127.0.0.1:7443, or a free port if that one is in use.")
     private String consoleOption = "auto";
 
+    @Option(
+            names = "--encrypt",
+            description =
+                    "Encrypt the data directory, and print its recovery key once. Later starts unlock it without this option.")
+    private boolean encrypt;
+
+    @Option(
+            names = "--key-file",
+            paramLabel = "FILE",
+            description =
+                    "The file with the key of an encrypted data directory, which is created if necessary. Default: the file that was used last, or a new one in ~/.config/dbfs/keys (/etc/dbfs/keys for root).")
+    private @Nullable Path keyFile;
+
     @Mixin
     private MountFlags flags;
 
@@ -103,7 +117,8 @@ public final class UpCommand extends BaseCommand {
         PrivateDirectory.prepareFor(log);
         Logs.toFile(log, verbose(), checked.logs());
         try (ShutdownSequence lifetime = ShutdownSequence.begin()) {
-            LocalSystem system = lifetime.add("servers", LocalSystem.start(data));
+            LocalStorage storage = lifetime.add("data directory", LocalStorage.open(data, encrypt, keyFile, out));
+            LocalSystem system = lifetime.add("servers", LocalSystem.start(storage.contents()));
             MountPlan plan = plan(system.supernode());
             Run run = Run.ofThisProcess(
                     Run.UP, plan.mountPoint(), List.of(system.supernode()), data.toString(), log.toString());
@@ -111,6 +126,7 @@ public final class UpCommand extends BaseCommand {
             system.describe(metrics);
             SupernodeAddresses unused = MountService.start(plan, system.mountSecurity(), run, lifetime, metrics);
             system.awaitCertificates();
+            lifetime.add("encryption reports", system.report(storage));
             Optional<String> url = system.startConsole(console);
             report(system, run, url, Duration.between(began, clock.instant()), out);
             SystemdNotifier.ready("serving " + plan.mountPoint());

@@ -5,12 +5,18 @@ import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemOptions;
 import io.dbfs.host.backup.BackupSummary;
 import io.dbfs.host.backup.HostBackups;
+import io.dbfs.host.backup.ServerRestore;
+import io.dbfs.host.local.ServerFile;
 import io.dbfs.proto.SupernodeStatus;
+import io.dbfs.raft.backup.BackupKey;
+import io.dbfs.rpc.host.HostName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code dbfs backup}. */
@@ -29,7 +35,7 @@ public final class BackupCommand extends BaseCommand {
                 "Backs up all metadata of a running system.",
                 "Writes the backup to a new directory and verifies it. For every file in the backed-up"
                         + " namespace, the backup records the location of its data as of the same time or slightly later.",
-                "Keep the backup secret: it contains token hashes and encrypted keys."
+                "The backup of an encrypted system is encrypted for its recovery key. Keep other backups secret: they contain all names, token hashes and encrypted keys."
             },
             footer = "dbfs backup create /backup/monday")
     void create(
@@ -63,12 +69,14 @@ public final class BackupCommand extends BaseCommand {
             footer = "dbfs backup verify /backup/monday")
     void verify(
             @Mixin Output.Lines output,
+            @Mixin RecoveryKeyOption key,
             @Parameters(
                             paramLabel = "BACKUP",
                             description = "A scheduled backup, or a directory written by `dbfs backup create`.")
                     Path backup)
             throws IOException {
-        BackupSummary summary = BackupSummary.of(backup, progress());
+        BackupSummary summary =
+                BackupSummary.of(backup, key.read().map(BackupKey::of).orElse(BackupKey.NONE), progress());
         output.println(summary.json(), backup + ": " + summary.text());
     }
 
@@ -94,12 +102,27 @@ public final class BackupCommand extends BaseCommand {
                             paramLabel = "FILE",
                             description =
                                     "The configuration file of a supernode or node, such as /etc/dbfs/disk1.yaml.")
-                    List<Path> files)
+                    List<Path> files,
+            @Mixin RecoveryKeyOption key,
+            @Option(
+                            names = "--replace",
+                            description =
+                                    "Set aside the metadata that the servers still have, instead of refusing them.")
+                    boolean replaces,
+            @Option(
+                            names = "--name",
+                            paramLabel = "NAME",
+                            description =
+                                    "The name that this host had in the system, if an encrypted backup must also restore its certificates (default: its host name).")
+                    @Nullable
+                    String name)
             throws IOException {
-        files.forEach(HostBackups::restorableRole);
-        for (Path file : files) {
-            out().println(file + ": "
-                    + (HostBackups.restore(backup, file, progress())
+        List<ServerFile> servers = files.stream().map(ServerFile::of).toList();
+        ServerRestore restore =
+                new ServerRestore(backup, key.read(), name == null ? HostName.current() : name, replaces, progress());
+        for (ServerFile server : servers) {
+            out().println(server.path() + ": "
+                    + (restore.restore(server)
                             ? "metadata restored"
                             : "will receive its metadata from the other servers when it starts"));
         }

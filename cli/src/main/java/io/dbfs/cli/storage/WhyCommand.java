@@ -77,7 +77,7 @@ public final class WhyCommand extends BaseCommand {
     private static String verified(CopyGroup group) {
         return group.verified().entrySet().stream()
                 .map(entry -> entry.getKey() + " "
-                        + (entry.getValue().equals(CopyGroup.NOT_YET) ? "not yet scrubbed" : entry.getValue()))
+                        + (entry.getValue().equals(CopyGroup.NOT_YET) ? "(no full scrub yet)" : entry.getValue()))
                 .collect(Collectors.joining(", "));
     }
 }

@@ -73,6 +73,11 @@ public record NodeConfig(
         return with(self, leading.withSilence(suspect, dead));
     }
 
+    /** The same with another data directory. */
+    public NodeConfig withDataDirectory(Path directory) {
+        return new NodeConfig(self, directory, leading, background, reserveBytes, electionTimeout, reads, directIo);
+    }
+
     private NodeConfig with(NodeDescription newSelf, LeaderSettings newLeading) {
         return new NodeConfig(
                 newSelf, dataDirectory, newLeading, background, reserveBytes, electionTimeout, reads, directIo);

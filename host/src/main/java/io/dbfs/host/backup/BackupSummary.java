@@ -7,6 +7,7 @@ import io.dbfs.common.config.Quantities;
 import io.dbfs.names.state.NamesTables;
 import io.dbfs.proto.BackupHeader;
 import io.dbfs.proto.InodeType;
+import io.dbfs.raft.backup.BackupKey;
 import io.dbfs.raft.backup.BackupReader;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;
@@ -26,47 +27,46 @@ public record BackupSummary(Instant time, long files, long directories, long byt
      *
      * @throws IOException if it is damaged or incomplete; the message is one line
      */
-    public static BackupSummary of(Path directory, Progress progress) throws IOException {
-        BackupHeader names;
-        try (BackupReader reader = BackupReader.open(directory, SupernodeServer.GROUP_ID, bytes -> {})) {
-            names = reader.header();
-        }
+    public static BackupSummary of(Path directory, BackupKey key, Progress progress) throws IOException {
+        BackupHeader names = BackupReader.header(directory, SupernodeServer.GROUP_ID);
         long size = names.getGroupsList().stream()
                 .mapToLong(group -> BackupReader.file(directory, group).toFile().length())
                 .sum();
         try (Progress.Step step = progress.start(Progress.BYTES, size)) {
-            return of(directory, names, step);
+            return of(directory, names, key, step);
         }
     }
 
-    private static BackupSummary of(Path directory, BackupHeader names, Progress.Step step) throws IOException {
+    private static BackupSummary of(Path directory, BackupHeader names, BackupKey key, Progress.Step step)
+            throws IOException {
         long[] files = new long[1];
         long[] directories = new long[1];
-        try (BackupReader reader = BackupReader.open(directory, names.getGroup(), step::add)) {
-            reader.forEach((key, value) -> NamesTables.INODES
-                    .valueOf(key, value)
+        try (BackupReader reader = BackupReader.open(directory, names.getGroup(), key, step::add)) {
+            reader.forEach((record, value) -> NamesTables.INODES
+                    .valueOf(record, value)
                     .ifPresent(inode -> (inode.getType() == InodeType.DIRECTORY ? directories : files)[0]++));
         }
         long bytes = 0;
         for (String group : names.getGroupsList()) {
             if (!group.equals(names.getGroup())) {
-                bytes += bytes(directory, group, names, step);
+                bytes += bytes(directory, group, names, key, step);
             }
         }
         Instant time = Instant.ofEpochSecond(0, names.getTimeNanos());
         return new BackupSummary(time.truncatedTo(ChronoUnit.SECONDS), files[0], directories[0], bytes);
     }
 
-    private static long bytes(Path directory, String group, BackupHeader names, Progress.Step step) throws IOException {
+    private static long bytes(Path directory, String group, BackupHeader names, BackupKey key, Progress.Step step)
+            throws IOException {
         long[] bytes = new long[1];
-        try (BackupReader reader = BackupReader.open(directory, group, step::add)) {
+        try (BackupReader reader = BackupReader.open(directory, group, key, step::add)) {
             if (reader.header().getTimeNanos() != names.getTimeNanos()
                     || !reader.header().getSystemId().equals(names.getSystemId())) {
                 throw new IOException(BackupReader.file(directory, group)
                         + ": does not belong to the same backup as the namespace in this directory");
             }
-            reader.forEach((key, value) -> ContentsTables.FILES
-                    .valueOf(key, value)
+            reader.forEach((record, value) -> ContentsTables.FILES
+                    .valueOf(record, value)
                     .ifPresent(file -> bytes[0] += file.getAttributes().getSize()));
         }
         return bytes[0];

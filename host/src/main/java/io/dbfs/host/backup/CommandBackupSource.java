@@ -1,5 +1,6 @@
 package io.dbfs.host.backup;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.raft.GroupNames;
@@ -36,5 +37,10 @@ record CommandBackupSource(SystemAccess access) implements BackupSource {
     @Override
     public String systemId() {
         return access.statusFromLeader().getSystemId();
+    }
+
+    @Override
+    public ByteString recoveryKey() {
+        return access.statusFromLeader().getEncryption().getRecoveryKey();
     }
 }

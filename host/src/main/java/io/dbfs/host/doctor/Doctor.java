@@ -1,6 +1,7 @@
 package io.dbfs.host.doctor;
 
 import io.dbfs.host.access.HostSettings;
+import io.dbfs.host.local.ServerFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +23,8 @@ public final class Doctor {
             results.addAll(ports.run(server));
             results.addAll(directories.run(server.data()));
         }
+        servers.forEach(server ->
+                EncryptionCheck.run(ServerFile.of(Path.of(server.name()))).ifPresent(results::add));
         results.addAll(SystemCheck.run(
                 HostSettings.of(List.of(config.resolve("client.yaml"))).supernodes()));
         return results;

@@ -7,9 +7,12 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.config.Ports;
 import io.dbfs.common.metrics.Metrics;
+import io.dbfs.common.security.EncryptionMembers;
 import io.dbfs.common.security.LocalPeers;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.host.encryption.LocalStorage;
+import io.dbfs.host.encryption.Vault;
 import io.dbfs.natives.ProcessUser;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.host.FreePorts;
@@ -31,6 +34,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -88,10 +93,11 @@ public final class LocalSystem implements AutoCloseable {
 
     /** Whether a data directory belongs to an all-in-one system, and not to separate servers. */
     public static boolean isAt(Path data) {
-        return LocalLayout.read(data)
-                .filter(layout -> SupernodeServer.isDataOf(
-                        layout.supernodeData(), layout.supernode().raft()))
-                .isPresent();
+        return Vault.isAt(data)
+                || LocalLayout.read(data)
+                        .filter(layout -> SupernodeServer.isDataOf(
+                                layout.supernodeData(), layout.supernode().raft()))
+                        .isPresent();
     }
 
     /** Registers the metrics of all servers, each with a label {@code server}. */
@@ -153,6 +159,17 @@ public final class LocalSystem implements AutoCloseable {
                 .orElseThrow();
         servers.add(0, RunningConsole.start(bind, supernode, layout.security(), certificates.security(Role.SUPERNODE)));
         return supernode.consoleLinks().url();
+    }
+
+    /** Reports the data directory to the supernode for all servers, until the result is closed. */
+    public AutoCloseable report(LocalStorage storage) {
+        Stream<String> nodes = IntStream.range(0, nodes())
+                .mapToObj(index -> EncryptionMembers.node(cluster(), LocalLayout.nodeName(index)));
+        return storage.report(
+                Stream.concat(Stream.of(EncryptionMembers.supernode(supernode())), nodes)
+                        .toList(),
+                layout.security(),
+                supernode());
     }
 
     /** Name of its cluster. */

@@ -4,12 +4,13 @@ import io.dbfs.cluster.node.NodeConfig;
 import io.dbfs.cluster.node.NodeDescription;
 import io.dbfs.cluster.node.NodeGuests;
 import io.dbfs.cluster.node.NodeServer;
-import io.dbfs.common.Progress;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.ServerAddress;
 import io.dbfs.common.log.LogFormat;
 import io.dbfs.common.security.Role;
-import io.dbfs.raft.backup.BackupReader;
+import io.dbfs.host.encryption.ProtectedServer;
+import io.dbfs.host.encryption.ProtectedServer.Running;
+import io.dbfs.host.encryption.SupernodeLink;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.rpc.audit.AuditedCalls;
@@ -91,27 +92,10 @@ public final class Servers {
      * @throws io.dbfs.common.DataDirectoryException if it is not empty, or if the other processes are not a majority
      */
     public static void replaceLostSupernode(Path file) throws IOException {
-        SupernodeServer.replaceLost(SupernodeSettings.read(file));
-    }
-
-    /**
-     * Prepares the data directory of a supernode process or a node from a backup.
-     *
-     * @return whether it has the metadata now; otherwise the others send it
-     * @throws io.dbfs.common.DataDirectoryException if it has metadata already
-     */
-    public static boolean restore(String role, Path file, Path backup, Progress progress) throws IOException {
-        boolean ofSupernode = role.equals(SupernodeSettings.SCHEMA.role());
-        String group = ofSupernode
-                ? SupernodeServer.GROUP_ID
-                : NodeServer.groupId(NodeSettings.read(file).self().cluster());
-        long size = BackupReader.file(backup, group).toFile().length();
-        try (Progress.Step step = progress.start(Progress.BYTES, size);
-                BackupReader reader = BackupReader.open(backup, group, step::add)) {
-            return ofSupernode
-                    ? SupernodeServer.restore(SupernodeSettings.read(file), reader)
-                    : NodeServer.restore(NodeSettings.read(file), reader);
-        }
+        Path unused = new ServerFile(Role.SUPERNODE, file).unlocked(directory -> {
+            SupernodeServer.replaceLost(SupernodeSettings.read(file).withDataDir(directory));
+            return directory;
+        });
     }
 
     /** The format of the logs that a server's file asks for. */
@@ -136,6 +120,24 @@ public final class Servers {
 
     static Server supernode(Path file, Companion companion) throws IOException {
         SupernodeConfig config = SupernodeSettings.read(file);
+        return start(
+                "supernode " + config.self().apiAddress(),
+                new ServerFile(Role.SUPERNODE, file),
+                directory -> runSupernode(file, config.withDataDir(directory), companion));
+    }
+
+    private static Server start(String name, ServerFile file, ProtectedServer.Starter starter) throws IOException {
+        if (!file.hasKeys()) {
+            Running running = starter.start(file.data());
+            return new Server(name, running.status(), running.failed(), running.handle());
+        }
+        SupernodeLink link = file.link();
+        ProtectedServer server = new ProtectedServer(file.member(), file.storage(link), link, starter);
+        server.start();
+        return new Server(name, server::listen, server.failed(), server);
+    }
+
+    private static Running runSupernode(Path file, SupernodeConfig config, Companion companion) throws IOException {
         ServerSecurity security = new ServerSecurity(SupernodeSettings.SCHEMA, file);
         ServerMetrics metrics = new ServerMetrics(SupernodeSettings.SCHEMA, file, security, Role.SUPERNODE);
         SupernodeServer server = StartFailures.naming(
@@ -152,18 +154,25 @@ public final class Servers {
             metrics.close();
             throw e;
         }
-        return new Server(
-                "supernode " + server.address(), listener -> listener.accept("serving"), server.failed(), () -> {
-                    started.close();
-                    security.close();
-                    server.close();
-                    metrics.close();
-                });
+        return new Running(listener -> listener.accept("serving"), server.failed(), server::addresses, () -> {
+            started.close();
+            security.close();
+            server.close();
+            metrics.close();
+        });
     }
 
     /** Starts a storage node, which joins its cluster after this returns. */
     public static Server node(Path file) throws IOException {
         NodeConfig config = NodeSettings.read(file);
+        return start(
+                "node " + config.self().name() + " at "
+                        + config.self().address().api(),
+                new ServerFile(Role.NODE, file),
+                directory -> runNode(file, config.withDataDirectory(directory)));
+    }
+
+    private static Running runNode(Path file, NodeConfig config) throws IOException {
         ServerSecurity security = new ServerSecurity(NodeSettings.SCHEMA, file);
 
         // It serves files as a gateway, since a node itself may not change names.
@@ -180,14 +189,13 @@ public final class Servers {
         server.describe(metrics.of(Role.NODE));
         files.describe(metrics.of(Role.GATEWAY));
         security.keep(files::supernodes, Role.NODE, Role.GATEWAY);
-        return new Server(
-                "node " + config.self().name() + " at " + server.address(), server::listen, server.failed(), () -> {
-                    security.close();
-                    files.endStreams();
-                    server.stop();
-                    files.close();
-                    metrics.close();
-                });
+        return new Running(server::listen, server.failed(), files::supernodes, () -> {
+            security.close();
+            files.endStreams();
+            server.stop();
+            files.close();
+            metrics.close();
+        });
     }
 
     private static String hostOf(NodeConfig config) {

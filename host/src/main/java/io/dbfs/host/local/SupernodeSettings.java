@@ -10,7 +10,9 @@ import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.SettingType;
 import io.dbfs.common.config.Settings;
 import io.dbfs.common.log.LogFormat;
+import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.host.encryption.LocalKey;
 import io.dbfs.rpc.metrics.MetricsEndpoint;
 import io.dbfs.supernode.SupernodeConfig;
 import io.dbfs.supernode.SupernodeMember;
@@ -111,6 +113,17 @@ public final class SupernodeSettings {
             "The address of the web console, such as `0.0.0.0:7443`, which requires `security`. With `auto`, the console uses port 7443 on the"
                     + " API's address if `security` is set and the port is free. If `off` or empty, the console is disabled.");
 
+    static final Setting<Optional<Path>> KEY_FILE = Setting.of(
+            "key_file",
+            SettingType.optional(SettingType.absolutePath()),
+            "",
+            "In an encrypted system, the file with the key that unlocks `data`. If empty, it is `supernode/storage.key` in `security`.");
+    static final Setting<Optional<String>> KEY_COMMAND = Setting.of(
+            "key_command",
+            SettingType.optional(SettingType.text()),
+            "",
+            "A shell command that prints the key, instead of `key_file`.");
+
     /** All settings. */
     public static final Schema SCHEMA = new Schema(
             "supernode",
@@ -132,6 +145,8 @@ public final class SupernodeSettings {
                     BACKUP_DIRECTORY,
                     CONSOLE,
                     SecurityDirectory.SETTING,
+                    KEY_FILE,
+                    KEY_COMMAND,
                     MetricsEndpoint.SETTING,
                     LogFormat.SETTING,
                     MemorySetting.SETTING));
@@ -162,6 +177,9 @@ public final class SupernodeSettings {
         if (RunningConsole.isAddress(settings.get(CONSOLE))
                 && settings.get(SecurityDirectory.SETTING).isEmpty()) {
             throw settings.refuse(CONSOLE, "no console without `security`, because logins use certificates");
+        }
+        if (settings.get(KEY_COMMAND).isPresent() && settings.get(KEY_FILE).isPresent()) {
+            throw settings.refuse(KEY_FILE, "either `key_file` or `key_command`");
         }
         return new SupernodeConfig(
                 settings.get(LISTEN).orElse(address.api()),
@@ -197,5 +215,16 @@ public final class SupernodeSettings {
 
     private static SupernodeMember member(ServerAddress address) {
         return new SupernodeMember(address.api(), address.raft());
+    }
+
+    /** Returns the source of the key that unlocks the data directory. */
+    public static LocalKey key(Path file, SecurityDirectory certificates) {
+        Settings settings = SCHEMA.read(file);
+        return settings.get(KEY_COMMAND)
+                .map(command -> new LocalKey(LocalKey.Kind.COMMAND, command))
+                .or(() -> settings.get(KEY_FILE).map(path -> new LocalKey(LocalKey.Kind.FILE, path.toString())))
+                .orElseGet(() -> new LocalKey(
+                        LocalKey.Kind.MANAGED_FILE,
+                        certificates.of(Role.SUPERNODE).resolve("storage.key").toString()));
     }
 }

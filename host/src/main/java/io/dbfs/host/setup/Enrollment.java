@@ -5,12 +5,14 @@ import io.dbfs.client.membership.CertificateRefusedException;
 import io.dbfs.client.membership.CertificateRenewal;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
+import io.dbfs.common.PrivateDirectory;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.text.UserText;
+import io.dbfs.host.encryption.EncryptionMark;
 import io.dbfs.proto.JoinSystemReply;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import java.io.IOException;
@@ -104,6 +106,11 @@ public final class Enrollment {
             throws IOException {
         Credentials credentials = exchange.credentials(reply);
         Role role = credentials.identity().role();
+        if (role == Role.SUPERNODE || role == Role.NODE) {
+            // Before the certificate, so that no server can start without it.
+            PrivateDirectory.prepare(directory.of(role));
+            new EncryptionMark(directory.of(role)).write(reply.getRecoveryKey());
+        }
         credentials.store(directory.of(role));
         if (role == Role.SUPERNODE) {
             new AuthorityFiles(directory.of(role))

@@ -3,9 +3,13 @@ package io.dbfs.host.setup;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.crypto.RecoveryKey;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.host.access.HostCertificate;
+import io.dbfs.host.encryption.EncryptionMark;
+import io.dbfs.host.encryption.RecoveryText;
+import io.dbfs.host.encryption.ServerStorage;
 import io.dbfs.host.local.NodeSettings;
 import io.dbfs.host.local.SupernodeSettings;
 import io.dbfs.host.persistent.HostMounts;
@@ -41,6 +45,7 @@ public final class HostSetup {
 
     private final InstantSource clock = InstantSource.system();
     private final HostPlan plan;
+    private final SupernodeKeyChoice key;
     private final boolean starts;
     private final @Nullable Path mountPoint;
     private final PrintWriter out;
@@ -57,8 +62,10 @@ public final class HostSetup {
      * @param out receives a line for each step
      * @throws CommandFailure if this host cannot have a persistent mount
      */
-    public HostSetup(HostPlan plan, boolean starts, @Nullable Path mountPoint, PrintWriter out) throws IOException {
+    public HostSetup(HostPlan plan, SupernodeKeyChoice key, boolean starts, @Nullable Path mountPoint, PrintWriter out)
+            throws IOException {
         this.plan = plan;
+        this.key = key;
         this.starts = starts;
         this.mountPoint = mountPoint;
         this.out = out;
@@ -72,13 +79,19 @@ public final class HostSetup {
     }
 
     /** Creates a certificate authority, a supernode and a cluster with this number of replicas, or the default if it is null. */
-    public void init(@Nullable Integer replicas) throws IOException {
+    public void init(@Nullable Integer replicas, boolean encrypt) throws IOException {
         if (replicas != null && Files.exists(plan.nodeFile()) && NodeSettings.replicas(plan.nodeFile()) != replicas) {
             throw CommandFailure.usage(
                     "--replicas: " + replicas + " (expected: " + NodeSettings.replicas(plan.nodeFile()) + ", as in "
                             + plan.nodeFile() + "; the number is fixed when the system is created)");
         }
         requireUsableData();
+        boolean beginsEncryption = encrypt && mark(Role.SUPERNODE).read().isEmpty();
+        if (beginsEncryption) {
+            requireEncryptable();
+        } else if (!encrypt && key.isGiven()) {
+            throw CommandFailure.usage("--key-file and --key-command need --encrypt");
+        }
         HostFiles.directory(plan.security().path());
         if (plan.security().has(Role.ADMIN)) {
             out.println("kept     " + plan.security().path());
@@ -90,8 +103,16 @@ public final class HostSetup {
             out.println(
                     "written  " + plan.security().path() + ": a certificate authority, and this host's certificates");
         }
+        if (beginsEncryption) {
+            RecoveryKey recovery = RecoveryKey.create();
+            out.println();
+            RecoveryText.print(recovery, out);
+            out.println();
+            mark(Role.NODE).write(recovery.publicKey());
+            mark(Role.SUPERNODE).write(recovery.publicKey());
+        }
         List<String> supernodes = List.of(plan.supernode());
-        write(supernode, plan.supernodeText(false));
+        write(supernode, plan.supernodeText(false) + key.yaml());
         write(
                 node,
                 plan.nodeText(
@@ -127,6 +148,13 @@ public final class HostSetup {
         Enrollment.enrollMissing(token, plan.security(), plan.name(), true, out);
         boolean runsSupernode = token.roles().contains(Role.SUPERNODE)
                 || (stores && plan.security().has(Role.SUPERNODE));
+        if (runsSupernode && Files.notExists(plan.supernodeFile())) {
+            mark(Role.SUPERNODE).requireSuitable(plan.data().resolve("supernode"));
+            key.prepare(supernode);
+        }
+        if (stores && Files.notExists(plan.nodeFile())) {
+            mark(Role.NODE).requireSuitable(plan.data().resolve("disk1"));
+        }
         List<String> supernodes = Enrollment.currentSupernodes(token, plan.security());
         // A supernode host must be able to administer the system when the other hosts are gone.
         List<String> known = Stream.concat(
@@ -135,7 +163,7 @@ public final class HostSetup {
                 .toList();
         files.write(plan.clientFile(), plan.clientText(known));
         if (runsSupernode) {
-            write(supernode, plan.supernodeText(true));
+            write(supernode, plan.supernodeText(true) + key.yaml());
             if (starts) {
                 services.start(supernode);
                 addSupernode(supernodes);
@@ -159,6 +187,20 @@ public final class HostSetup {
         if (token.roles().contains(Role.MOUNT)) {
             printMountHint();
         }
+    }
+
+    private EncryptionMark mark(Role role) {
+        return new EncryptionMark(plan.security().of(role));
+    }
+
+    private void requireEncryptable() throws IOException {
+        if (Files.exists(plan.supernodeFile()) || Files.exists(plan.clientFile())) {
+            throw CommandFailure.failed(
+                    "--encrypt: this host already belongs to a system; to encrypt that, run: dbfs encryption enable");
+        }
+        ServerStorage.requireSuitable(plan.data().resolve("supernode"));
+        ServerStorage.requireSuitable(plan.data().resolve("disk1"));
+        key.prepare(supernode);
     }
 
     private void requireUsableData() throws IOException {

@@ -8,6 +8,7 @@ import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.text.UserText;
 import io.dbfs.daemon.process.User;
 import io.dbfs.fuse.mount.MountPoints;
+import io.dbfs.host.encryption.EncryptionMark;
 import io.dbfs.host.local.NodeSettings;
 import io.dbfs.host.service.Launcher;
 import io.dbfs.rpc.HostPort;
@@ -62,6 +63,10 @@ public record NewDisk(Path config, PrintWriter out) {
                 .orElse(null);
         if (added == null) {
             requireSeparate(data, services);
+            Optional<Path> certificates = nodes.get(0).certificates();
+            if (certificates.isPresent()) {
+                new EncryptionMark(new SecurityDirectory(certificates.get()).of(Role.NODE)).requireSuitable(data);
+            }
             added = write(nodes, data, name, port);
         } else {
             out.println("kept     " + added.path());

@@ -71,7 +71,7 @@ public record ServiceFile(String role, Path path) {
     }
 
     /** Lets the unit's user read the certificates that it needs. */
-    void giveCertificates(SecurityDirectory certificates) throws IOException {
+    public void giveCertificates(SecurityDirectory certificates) throws IOException {
         for (Role needed : List.of(Role.SUPERNODE, Role.NODE, Role.GATEWAY)) {
             // A storage node serves files as a gateway.
             if (certificates.has(needed) && (isOf(needed) || (isOf(Role.NODE) && needed == Role.GATEWAY))) {

@@ -4,6 +4,7 @@ import io.dbfs.admin.check.CheckAdmin;
 import io.dbfs.admin.connection.FailureCauses;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.health.HealthAdmin;
+import io.dbfs.admin.node.EncryptionAdmin;
 import io.dbfs.admin.node.NodeAdmin;
 import io.dbfs.admin.node.SupernodeAdmin;
 import io.dbfs.admin.placement.MirrorAdmin;
@@ -101,6 +102,10 @@ public record AdminClient(SystemAccess access) implements AutoCloseable {
 
     public HealthAdmin health() {
         return new HealthAdmin(access);
+    }
+
+    public EncryptionAdmin encryption() {
+        return new EncryptionAdmin(access);
     }
 
     public TokenAdmin tokens() {

@@ -30,7 +30,8 @@ public final class DataDirectory implements AutoCloseable {
     /** Exists in every data directory from its creation on. */
     public static final String LOCK_FILE = "LOCK";
 
-    private static final String IDENTITY_FILE = "IDENTITY";
+    /** Names the role and the format of a data directory. */
+    public static final String IDENTITY_FILE = "IDENTITY";
     /** Files allowed in a directory that is used for the first time: those of a new filesystem, and the log of this start. */
     private static final Set<String> MAY_BE_THERE = Set.of("lost+found", "log");
 
@@ -70,7 +71,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Removing permissions would lock the other users of a shared directory out. */
-    private static void requireOwn(Path path) throws IOException {
+    public static void requireOwn(Path path) throws IOException {
         if (Files.exists(path.resolve(LOCK_FILE)) || Files.exists(path.resolve(IDENTITY_FILE))) {
             return;
         }
@@ -131,8 +132,9 @@ public final class DataDirectory implements AutoCloseable {
         lockChannel.close();
     }
 
+    /** Takes the lock of a directory, which is released when the channel is closed. */
     @SuppressWarnings("try") // The lock is released with its channel.
-    private static FileChannel lock(Path path) throws IOException {
+    public static FileChannel lock(Path path) throws IOException {
         FileChannel channel =
                 FileChannel.open(path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {

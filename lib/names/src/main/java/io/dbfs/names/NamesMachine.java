@@ -25,6 +25,7 @@ import io.dbfs.names.operation.SetPolicy;
 import io.dbfs.names.operation.SetXattr;
 import io.dbfs.names.operation.TouchInodes;
 import io.dbfs.names.operation.Unlink;
+import io.dbfs.names.security.EncryptionCommands;
 import io.dbfs.names.security.SecurityCommands;
 import io.dbfs.names.state.LeaseTable;
 import io.dbfs.names.state.NameIndex;
@@ -63,6 +64,7 @@ public final class NamesMachine implements StateMachine {
                     PUT_PAIR,
                     MUTE_FINDINGS,
                     EXPECT_MOUNT,
+                    ENCRYPTION,
                     ASSIGN_SYSTEM_ID,
                     SKIP_INODES,
                     SET_POLICY -> NameOutcome.getDefaultInstance();
@@ -186,6 +188,7 @@ public final class NamesMachine implements StateMachine {
             case PUT_PAIR -> ClusterCommands.putPair(transaction, command.getPutPair());
             case MUTE_FINDINGS -> FindingMutes.mute(transaction, command.getMuteFindings());
             case EXPECT_MOUNT -> ExpectedMounts.change(transaction, command.getExpectMount());
+            case ENCRYPTION -> EncryptionCommands.apply(transaction.state(), command.getEncryption());
             case SET_POLICY -> new SetPolicy(command.getSetPolicy()).apply(transaction);
             case DELETE_ORPHANS ->
                 command.getDeleteOrphans()

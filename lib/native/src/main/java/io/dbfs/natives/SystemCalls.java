@@ -93,6 +93,8 @@ final class SystemCalls {
 
         int adjtimex(Pointer status);
 
+        int ioctl(int descriptor, long request, byte[] argument);
+
         String strerror(int errno);
     }
 }

@@ -55,14 +55,14 @@ public final class AuthorityKeys {
 
     /** An authority of the state with its private key; EIO if this process cannot open it. */
     CertificateAuthority open(AuthorityRecord record) {
-        return opened.computeIfAbsent(record.getKeyHash(), unused -> {
-            byte[] key = requireGroupKey()
-                    .open(record.getSealedKey(), record.getKeyHash())
-                    .orElseThrow(() -> new FsException(
-                            Errno.EIO,
-                            "this supernode process cannot certify: its file group.key is of another group"));
-            return new CertificateAuthority(Der.certificate(record.getCertificate()), privateKey(key));
-        });
+        return opened.computeIfAbsent(record.getKeyHash(), unused -> open(requireGroupKey(), record));
+    }
+
+    static CertificateAuthority open(GroupKey groupKey, AuthorityRecord record) {
+        byte[] key = groupKey.open(record.getSealedKey(), record.getKeyHash())
+                .orElseThrow(() -> new FsException(
+                        Errno.EIO, "this supernode process cannot certify: its file group.key is of another group"));
+        return new CertificateAuthority(Der.certificate(record.getCertificate()), privateKey(key));
     }
 
     /** Encrypts a secret of the state; EIO without the group key. */

@@ -3,6 +3,7 @@ package io.dbfs.supernode.authority;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.KeyProof;
@@ -139,7 +140,7 @@ public final class Recertification {
      */
     private CompletableFuture<Issued> rejoin(PublicKey key, CertificateRecord newest) {
         ByteString secretHash =
-                TokenRequests.secretHash(HexFormat.of().formatHex(GroupKey.random(JoinToken.SECRET_BYTES)));
+                TokenRequests.secretHash(HexFormat.of().formatHex(SecretBox.random(JoinToken.SECRET_BYTES)));
         TokenRecord.Builder token = TokenRecord.newBuilder()
                 .setSecretHash(secretHash)
                 .addRoles(newest.getRole())

@@ -1,6 +1,7 @@
 package io.dbfs.supernode.authority;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.proto.AddCapabilityKeyCommand;
 import io.dbfs.proto.CapabilityKeyRecord;
@@ -75,7 +76,7 @@ public final class SharedSecrets {
     /** The command that adds the next key; EIO without the group key. */
     public SecurityCommand.Builder successor(SecurityReader security) {
         int number = newest(security) + 1;
-        ByteString secret = authority.sealSecret(GroupKey.random(CapabilityKey.SECRET_BYTES), owner(number));
+        ByteString secret = authority.sealSecret(SecretBox.random(CapabilityKey.SECRET_BYTES), owner(number));
         return SecurityCommand.newBuilder()
                 .setAddCapabilityKey(AddCapabilityKeyCommand.newBuilder()
                         .setKey(CapabilityKeyRecord.newBuilder()

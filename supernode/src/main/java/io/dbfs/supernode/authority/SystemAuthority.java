@@ -145,11 +145,14 @@ public final class SystemAuthority {
     }
 
     Trust trust(SecurityReader security) {
-        SecurityRecord authorities = require(security);
+        return trust(security, require(security), now());
+    }
+
+    static Trust trust(SecurityReader security, SecurityRecord authorities, long now) {
         return Trust.newBuilder()
                 .setSystem(authorities.getSystem())
                 .addAllAuthorities(authorities.getAuthoritiesList().stream()
-                        .filter(authority -> authority.getTrustedUntil() == 0 || authority.getTrustedUntil() > now())
+                        .filter(authority -> authority.getTrustedUntil() == 0 || authority.getTrustedUntil() > now)
                         .map(AuthorityRecord::getCertificate)
                         .toList())
                 .addAllRevokedSerials(security.revokedSerials())

@@ -3,6 +3,7 @@ package io.dbfs.supernode.authority;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
@@ -65,7 +66,7 @@ public final class TokenRequests {
                 "roles: " + String.join(", ", request.getRolesList()),
                 "only mount, because the token is for an export");
         requireSupernodeUses(request, roles);
-        String secret = HexFormat.of().formatHex(GroupKey.random(JoinToken.SECRET_BYTES));
+        String secret = HexFormat.of().formatHex(SecretBox.random(JoinToken.SECRET_BYTES));
         TokenRecord record = record(request, creator)
                 .setSecretHash(secretHash(secret))
                 .addAllRoles(roles.stream().map(Role::text).toList())

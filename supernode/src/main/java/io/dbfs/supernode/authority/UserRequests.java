@@ -1,6 +1,7 @@
 package io.dbfs.supernode.authority;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.security.BearerToken;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.names.state.SecurityReader;
@@ -94,7 +95,7 @@ public final class UserRequests {
     public CompletableFuture<CreateUserTokenReply> createToken(CreateUserTokenRequest request) {
         RequestChecks.requireName(request.getName());
         long lifetime = RequestChecks.lifetime(request.getLifetimeSeconds(), DEFAULT_LIFETIME_SECONDS);
-        String secret = HexFormat.of().formatHex(GroupKey.random(JoinToken.SECRET_BYTES));
+        String secret = HexFormat.of().formatHex(SecretBox.random(JoinToken.SECRET_BYTES));
         return authority.authorities().thenCompose(authorities -> {
             String hash = HexFormat.of()
                     .formatHex(authorities.getAuthorities(0).getKeyHash().toByteArray());

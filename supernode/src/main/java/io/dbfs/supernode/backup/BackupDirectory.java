@@ -7,6 +7,7 @@ import io.dbfs.common.file.FileTrees;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.proto.BackupHeader;
 import io.dbfs.raft.GroupNames;
+import io.dbfs.raft.backup.BackupKey;
 import io.dbfs.raft.backup.BackupReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,9 +114,7 @@ final class BackupDirectory implements AutoCloseable {
     }
 
     private static BackupHeader header(Path backup) throws IOException {
-        try (BackupReader reader = BackupReader.open(backup, GroupNames.SUPERNODE, bytes -> {})) {
-            return reader.header();
-        }
+        return BackupReader.header(backup, GroupNames.SUPERNODE);
     }
 
     Path path() {
@@ -143,12 +142,12 @@ final class BackupDirectory implements AutoCloseable {
     }
 
     /** Verifies the files of the new backup, and makes it the newest one. */
-    StoredBackup commit() throws IOException {
+    StoredBackup commit(BackupKey key) throws IOException {
         Path unfinished = directory.resolve(UNFINISHED);
         BackupHeader header = header(unfinished);
         for (String group : header.getGroupsList()) {
-            try (BackupReader reader = BackupReader.open(unfinished, group, bytes -> {})) {
-                reader.forEach((key, value) -> {});
+            try (BackupReader reader = BackupReader.open(unfinished, group, key, bytes -> {})) {
+                reader.forEach((record, value) -> {});
             }
         }
         DurableFiles.sync(unfinished);

@@ -6,6 +6,7 @@ import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.ScheduledBackupStatus;
 import io.dbfs.raft.backup.BackupDownload;
+import io.dbfs.raft.backup.BackupKey;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.host.DiskSpace;
 import java.io.IOException;
@@ -80,13 +81,14 @@ public final class BackupWorker implements AutoCloseable {
         long[] writtenBytes = {0};
         // Servers refuse backups over plain connections, even while a system is being moved to TLS.
         try (Channels channels = new Channels(security.alwaysEncrypted())) {
-            BackupDownload.to(directory.begin(), GrpcBackupSource.connect(channels, supernodes.get()), now, page -> {
-                space.makeRoom(directory, writtenBytes[0], page.getSerializedSize());
-                writtenBytes[0] += page.getSerializedSize();
-                pause();
-            });
+            BackupKey key = BackupDownload.to(
+                    directory.begin(), GrpcBackupSource.connect(channels, supernodes.get()), now, page -> {
+                        space.makeRoom(directory, writtenBytes[0], page.getSerializedSize());
+                        writtenBytes[0] += page.getSerializedSize();
+                        pause();
+                    });
+            return directory.commit(key);
         }
-        return directory.commit();
     }
 
     private static void pause() throws InterruptedIOException {

@@ -1,5 +1,6 @@
 package io.dbfs.supernode.backup;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.refusal.Refusals;
@@ -90,6 +91,11 @@ final class GrpcBackupSource implements BackupSource {
     @Override
     public String systemId() {
         return status(supernode).getSystemId();
+    }
+
+    @Override
+    public ByteString recoveryKey() {
+        return status(supernode).getEncryption().getRecoveryKey();
     }
 
     /** One process that is expected to lead its group. */

@@ -89,7 +89,9 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
         JoinSystemReply.Builder reply = JoinSystemReply.newBuilder()
                 .setOffersSupernode(joined.offersSupernode())
                 .addAllChain(issued.chain())
-                .setTrust(issued.trust());
+                .setTrust(issued.trust())
+                .setRecoveryKey(namespace.readHere(
+                        names -> names.security().encryption().getRecoveryKey()));
         if (issued.identity().role() == Role.SUPERNODE) {
             reply.setGroupKey(ByteString.copyFrom(keys.groupKey()));
         }

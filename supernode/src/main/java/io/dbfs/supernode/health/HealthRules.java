@@ -12,6 +12,7 @@ final class HealthRules {
             UnrenewedCertificates::check,
             MountRules::check,
             SupernodeRules::check,
+            EncryptionRules::check,
             ReleaseRules::check);
 
     private HealthRules() {}

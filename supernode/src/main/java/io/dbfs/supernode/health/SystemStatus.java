@@ -13,6 +13,7 @@ import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.SlowMount;
 import io.dbfs.proto.SlowOperation;
 import io.dbfs.proto.SupernodeStatus;
+import io.dbfs.supernode.encryption.DirectoryReports;
 import io.dbfs.supernode.mirror.Pairs;
 import io.dbfs.supernode.registry.ClusterCapacity;
 import io.dbfs.supernode.registry.ClusterRegistry;
@@ -33,6 +34,7 @@ public final class SystemStatus {
     private final SessionLeases leases;
     private final Supplier<List<SupernodeStatus>> supernodes;
     private final SupernodePeers peers;
+    private final DirectoryReports directories = new DirectoryReports(System::nanoTime);
     private final TransportSecurity security;
     private final InstantSource clock;
     private final UnrenewedCertificates unrenewed = new UnrenewedCertificates();
@@ -134,6 +136,7 @@ public final class SystemStatus {
                 .setOrphans(counts.getOrphans())
                 .setReleasesPending(counts.getReleasesPending())
                 .setProtection(protection(names))
+                .setEncryption(directories.describe(names.security()))
                 .addAllPins(names.pins());
         List<RegisteredCluster> clusters = names.clusters();
         reply.setPartial(registry.isPartial(
@@ -173,5 +176,10 @@ public final class SystemStatus {
                 .setSilentMillis(leases.silentMillis(id))
                 .setProcess(leases.report(id).process())
                 .build();
+    }
+
+    /** Returns the reports of data directories, which are part of the status. */
+    public DirectoryReports directories() {
+        return directories;
     }
 }

@@ -11,6 +11,7 @@ import io.dbfs.proto.BackupHeader;
 import io.dbfs.proto.StateRecord;
 import io.dbfs.proto.StateRecords;
 import io.dbfs.raft.GroupNames;
+import io.dbfs.raft.backup.BackupKey;
 import io.dbfs.raft.backup.BackupReader;
 import io.dbfs.raft.backup.BackupWriter;
 import io.dbfs.rpc.host.DiskSpace;
@@ -91,7 +92,7 @@ final class BackupScheduleTest {
                 writer.finish();
             }
         }
-        return directory.commit();
+        return directory.commit(BackupKey.NONE);
     }
 
     private long freeBytes() throws IOException {

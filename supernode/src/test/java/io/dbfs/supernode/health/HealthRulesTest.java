@@ -3,11 +3,14 @@ package io.dbfs.supernode.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.common.health.HealthCode;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.CertificateRecord;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.DirectoryProtection;
+import io.dbfs.proto.DirectoryStatus;
 import io.dbfs.proto.ExpectedMount;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;
@@ -259,6 +262,10 @@ class HealthRulesTest {
                 system -> system.status.addForeignPeersBuilder().setHost("b").setDetail("another system"));
         faults.put(HealthCode.VERSIONS_DIFFER, system -> system.node().setVersion("2"));
         faults.put(HealthCode.UPGRADE_NOT_FINALIZED, system -> system.status.setFeatureLevel(FeatureLevel.NEWEST - 1));
+        faults.put(
+                HealthCode.NOT_ENCRYPTED,
+                system -> system.directory().setProtection(DirectoryProtection.DIRECTORY_PLAIN));
+        faults.put(HealthCode.KEY_ON_DATA_DISK, system -> system.directory().setExposedKeyFile("/etc/dbfs/key"));
         faults.put(HealthCode.SECURITY_OFF, system -> system.status.setProtection(Protection.PROTECTION_OFF));
         faults.put(HealthCode.SECURITY_OPTIONAL, system -> system.status.setProtection(Protection.PROTECTION_OPTIONAL));
     }
@@ -329,5 +336,12 @@ class HealthRulesTest {
     @Test
     void aClusterThatWaitsForItsNodesIsNotFull() {
         finds(HealthCode.CLUSTER_SHORT_OF_NODES, () -> cluster().setReplicas(4).setFreeBytes(0));
+    }
+
+    private DirectoryStatus.Builder directory() {
+        return status.getEncryptionBuilder()
+                .setRecoveryKey(ByteString.copyFromUtf8("key"))
+                .addDirectoriesBuilder()
+                .setMember("supernode a:7400");
     }
 }

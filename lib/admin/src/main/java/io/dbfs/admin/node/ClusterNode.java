@@ -1,5 +1,6 @@
 package io.dbfs.admin.node;
 
+import io.dbfs.common.security.EncryptionMembers;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ListedNode;
 
@@ -17,5 +18,10 @@ public record ClusterNode(ClusterStatus cluster, ListedNode listed) {
     /** Returns the ID, which is unique in the cluster. */
     public int id() {
         return listed.getRecord().getNodeId();
+    }
+
+    /** Returns the name of the node in the status of encryption. */
+    public String member() {
+        return EncryptionMembers.node(cluster.getName(), name());
     }
 }

@@ -81,6 +81,9 @@ public record NodeAdmin(SystemAccess access) {
      * @throws io.dbfs.common.FsException if the cluster needs it, with the reason
      */
     public void drain(ClusterNode node, boolean undo) {
+        if (undo) {
+            new EncryptionAdmin(access).retire(node, true);
+        }
         access.cluster(
                 node.cluster(),
                 MembersGrpc.getDrainMethod(),
@@ -109,6 +112,8 @@ public record NodeAdmin(SystemAccess access) {
      * @throws io.dbfs.common.FsException if the cluster needs it, with the reason
      */
     public void remove(ClusterNode node, boolean force) {
+        // The keys outlive a removal that is refused, because the cluster still lists the node.
+        new EncryptionAdmin(access).retire(node, false);
         access.cluster(
                 node.cluster(),
                 MembersGrpc.getLeaveMethod(),

@@ -238,7 +238,17 @@ public enum HealthCode {
             Severity.SEVERITY_WARNING,
             Duration.ofHours(1),
             "processes without certificates are still accepted",
-            "find the processes that lack one, then require certificates; see: dbfs security status");
+            "find the processes that lack one, then require certificates; see: dbfs security status"),
+    NOT_ENCRYPTED(
+            Severity.SEVERITY_WARNING,
+            Duration.ZERO,
+            "a server of an encrypted system stores its data unencrypted",
+            "run: dbfs encryption enable"),
+    KEY_ON_DATA_DISK(
+            Severity.SEVERITY_WARNING,
+            Duration.ZERO,
+            "a supernode process keeps its key on the disk that the key protects",
+            "move the key to another device, and set `key_file` or `key_command`");
 
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\b(?:ROLE/NAME|HOST:PORT|NAME|CLUSTER|HOST|DIR|TIME)\\b");

@@ -7,8 +7,10 @@ import io.dbfs.machine.StateReader;
 import io.dbfs.proto.CapabilityKeyRecord;
 import io.dbfs.proto.CapabilityKeysRecord;
 import io.dbfs.proto.CertificateRecord;
+import io.dbfs.proto.EncryptionRecord;
 import io.dbfs.proto.ExportRecord;
 import io.dbfs.proto.IdentityRecord;
+import io.dbfs.proto.NodeKeysRecord;
 import io.dbfs.proto.SecurityRecord;
 import io.dbfs.proto.TokenRecord;
 import io.dbfs.proto.UserInfo;
@@ -130,5 +132,26 @@ public final class SecurityReader {
     public interface IdentityVisitor {
         /** Returns whether to continue; {@code key} is where a later scan goes on. */
         boolean visit(ByteString key, IdentityRecord identity);
+    }
+
+    /** Returns the record of encryption at rest, which has no recovery key if the system is not encrypted. */
+    public EncryptionRecord encryption() {
+        return SecurityTables.ENCRYPTION.get(state).orElse(EncryptionRecord.getDefaultInstance());
+    }
+
+    public Optional<NodeKeysRecord> nodeKeys(String member) {
+        return SecurityTables.NODE_KEYS.get(state, ByteString.copyFromUtf8(member));
+    }
+
+    /** Returns the keys of the nodes that are being removed. */
+    public List<NodeKeysRecord> retiringNodeKeys() {
+        List<NodeKeysRecord> retiring = new ArrayList<>();
+        SecurityTables.NODE_KEYS.scan(state, (member, keys) -> {
+            if (keys.getRetiring()) {
+                retiring.add(keys);
+            }
+            return true;
+        });
+        return retiring;
     }
 }

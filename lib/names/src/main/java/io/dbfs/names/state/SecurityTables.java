@@ -7,8 +7,10 @@ import io.dbfs.machine.table.KeySet;
 import io.dbfs.machine.table.Singleton;
 import io.dbfs.machine.table.Table;
 import io.dbfs.proto.CapabilityKeysRecord;
+import io.dbfs.proto.EncryptionRecord;
 import io.dbfs.proto.ExportRecord;
 import io.dbfs.proto.IdentityRecord;
+import io.dbfs.proto.NodeKeysRecord;
 import io.dbfs.proto.SecurityRecord;
 import io.dbfs.proto.TokenRecord;
 import io.dbfs.proto.TokenUseRecord;
@@ -46,7 +48,20 @@ public final class SecurityTables {
     public static final Table<ByteString, ExportRecord> EXPORTS =
             new Table<>(29, KeyCodec.NAME, Codec.of(ExportRecord.parser()));
 
+    /** Present if the system is encrypted at rest. */
+    public static final Singleton<EncryptionRecord> ENCRYPTION =
+            new Singleton<>(30, Codec.of(EncryptionRecord.parser()));
+
+    /** The wrapping keys of storage nodes, by member. */
+    public static final Table<ByteString, NodeKeysRecord> NODE_KEYS =
+            new Table<>(31, KeyCodec.NAME, Codec.of(NodeKeysRecord.parser()));
+
     private SecurityTables() {}
+
+    /** Returns whether a key of the state belongs to one of these tables. */
+    public static boolean owns(byte[] key) {
+        return key[0] >= 20 && key[0] <= 39;
+    }
 
     /** The key of an identity: {@code ROLE/NAME}. */
     public static ByteString identity(String role, String name) {

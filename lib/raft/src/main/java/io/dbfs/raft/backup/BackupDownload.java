@@ -1,6 +1,9 @@
 package io.dbfs.raft.backup;
 
 import com.google.common.io.Closer;
+import com.google.protobuf.ByteString;
+import io.dbfs.common.crypto.RecoveryKey;
+import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.proto.BackupHeader;
 import io.dbfs.proto.StateRecords;
 import java.io.IOException;
@@ -8,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Copies the state of all groups of a running system to files, with one page of about 1 MiB in memory at a time. */
@@ -27,8 +31,10 @@ public final class BackupDownload {
      *
      * @param directory exists, and is empty
      * @param now the backup's time
+     * @return the key that reads the new backup
      */
-    public static void to(Path directory, BackupSource source, Instant now, PageListener listener) throws IOException {
+    public static BackupKey to(Path directory, BackupSource source, Instant now, PageListener listener)
+            throws IOException {
         try (Closer opened = Closer.create()) {
             List<GroupState> groups = new ArrayList<>();
             // Names first, and nothing read before all are open: until then, no contents of deleted files are dropped.
@@ -36,22 +42,32 @@ public final class BackupDownload {
             for (BackupSource.Group cluster : source.clusters()) {
                 groups.add(open(cluster, opened));
             }
-            BackupHeader header = BackupHeader.newBuilder()
+            BackupHeader.Builder header = BackupHeader.newBuilder()
                     .setSystemId(source.systemId())
                     .setTimeNanos(TimeUnit.SECONDS.toNanos(now.getEpochSecond()) + now.getNano())
-                    .addAllGroups(groups.stream().map(GroupState::group).toList())
-                    .build();
+                    .addAllGroups(groups.stream().map(GroupState::group).toList());
+            BackupKey key = encrypt(header, source.recoveryKey());
             List<BackupWriter> files = new ArrayList<>();
             for (GroupState group : groups) {
                 files.add(opened.register(BackupWriter.create(
                         directory,
-                        header.toBuilder()
-                                .setGroup(group.group())
-                                .setOrigin(group.origin())
-                                .build())));
+                        header.setGroup(group.group()).setOrigin(group.origin()).build(),
+                        key)));
             }
             copy(groups, files, listener);
+            return key;
         }
+    }
+
+    private static BackupKey encrypt(BackupHeader.Builder header, ByteString recoveryKey) {
+        if (recoveryKey.isEmpty()) {
+            return BackupKey.NONE;
+        }
+        byte[] key = SecretBox.random(SecretBox.KEY_BYTES);
+        header.getEncryptionBuilder()
+                .setRecoveryKey(recoveryKey)
+                .setSealedKey(RecoveryKey.seal(recoveryKey, key, BackupKey.PURPOSE));
+        return (file, read) -> Optional.of(new SecretBox(key));
     }
 
     private static GroupState open(BackupSource.Group group, Closer opened) {

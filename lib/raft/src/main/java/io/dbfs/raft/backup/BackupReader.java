@@ -22,15 +22,16 @@ public final class BackupReader implements AutoCloseable {
     private final FileChannel in;
     private final BackupHeader header;
     private final LongConsumer progress;
+    private Optional<BackupCipher> cipher = Optional.empty();
     private long records;
 
     private BackupReader(Path path, FileChannel in, LongConsumer progress) throws IOException {
         this.path = path;
         this.in = in;
         this.progress = progress;
-        BackupFile.readBeginning(in, path);
-        BackupFrame first = BackupFile.read(in, path);
-        if (!first.hasHeader()) {
+        boolean encrypted = BackupFile.readBeginning(in, path);
+        BackupFrame first = BackupFile.read(in, path, Optional.empty());
+        if (!first.hasHeader() || first.getHeader().hasEncryption() != encrypted) {
             throw BackupFile.damaged(path, 0);
         }
         header = first.getHeader();
@@ -49,6 +50,19 @@ public final class BackupReader implements AutoCloseable {
      * @throws IOException if it is missing, damaged, or of another group; the message is one line
      */
     public static BackupReader open(Path directory, String group, LongConsumer progress) throws IOException {
+        return open(directory, group, BackupKey.NONE, progress);
+    }
+
+    /** Reads the header of a group's file, which needs no key. It is not authenticated. */
+    public static BackupHeader header(Path directory, String group) throws IOException {
+        try (BackupReader reader = open(directory, group, (file, header) -> Optional.empty(), bytes -> {})) {
+            return reader.header;
+        }
+    }
+
+    /** Opens the file of a group with a key. */
+    public static BackupReader open(Path directory, String group, BackupKey key, LongConsumer progress)
+            throws IOException {
         Path path = file(directory, group);
         if (Files.notExists(path)) {
             throw new IOException(path + ": missing (expected: a complete directory created by dbfs backup create)");
@@ -60,6 +74,7 @@ public final class BackupReader implements AutoCloseable {
                 throw new IOException(path + ": has the state of " + Quoting.line(reader.header.getGroup())
                         + " (expected: " + group + ")");
             }
+            reader.cipher = key.open(path, reader.header).map(box -> new BackupCipher(box, reader.header));
             return reader;
         } catch (IOException | RuntimeException e) {
             in.close();
@@ -102,7 +117,7 @@ public final class BackupReader implements AutoCloseable {
      */
     public Optional<StateRecords> next() throws IOException {
         long position = in.position();
-        BackupFrame frame = BackupFile.read(in, path);
+        BackupFrame frame = BackupFile.read(in, path, cipher);
         progress.accept(in.position() - position);
         if (frame.hasRecords()) {
             records += frame.getRecords().getRecordsCount();

@@ -1,5 +1,6 @@
 package io.dbfs.raft.backup;
 
+import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
 import java.util.List;
 
@@ -13,6 +14,9 @@ public interface BackupSource {
 
     /** Returns the system's ID, or an empty string if it has none yet. */
     String systemId();
+
+    /** Returns the public half of the recovery key, or no bytes if the system is not encrypted. */
+    ByteString recoveryKey();
 
     /** A Raft group, by its name, and the way to its leader. */
     record Group(String name, Leader leader) {}

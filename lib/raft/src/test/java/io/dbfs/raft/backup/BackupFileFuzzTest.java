@@ -38,7 +38,7 @@ public final class BackupFileFuzzTest {
 
     private static void write(Path file, ByteBuffer input) throws IOException {
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            BackupFile.writeBeginning(out);
+            BackupFile.writeBeginning(out, false);
             while (input.hasRemaining()) {
                 int length = Byte.toUnsignedInt(input.get());
                 byte[] frame = new byte[length == RAW ? input.remaining() : Math.min(length, input.remaining())];

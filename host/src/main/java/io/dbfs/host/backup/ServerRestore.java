@@ -1,0 +1,125 @@
+package io.dbfs.host.backup;
+
+import io.dbfs.cluster.node.NodeServer;
+import io.dbfs.common.DataDirectory;
+import io.dbfs.common.DataDirectoryException;
+import io.dbfs.common.Progress;
+import io.dbfs.common.crypto.RecoveryKey;
+import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.security.Role;
+import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.host.encryption.BackupSecrets;
+import io.dbfs.host.encryption.KeyRecovery;
+import io.dbfs.host.encryption.Vault;
+import io.dbfs.host.local.NodeSettings;
+import io.dbfs.host.local.ServerFile;
+import io.dbfs.host.local.SupernodeSettings;
+import io.dbfs.host.service.UnitUser;
+import io.dbfs.host.setup.ServiceFile;
+import io.dbfs.raft.backup.BackupKey;
+import io.dbfs.raft.backup.BackupReader;
+import io.dbfs.supernode.SupernodeServer;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Restores the metadata of stopped servers on this host.
+ *
+ * @param recovery the key of an encrypted backup
+ * @param hostName the name in the certificates that are issued if this host has none
+ * @param replaces whether metadata that a server still has is set aside; otherwise that server is refused
+ */
+public record ServerRestore(
+        Path backup, Optional<RecoveryKey> recovery, String hostName, boolean replaces, Progress progress) {
+    private static final List<String> METADATA = List.of("raft", "state");
+
+    /** Restores one server. Returns whether it has the metadata now; otherwise the others send it. */
+    public boolean restore(ServerFile server) throws IOException {
+        // A wrong or missing key is reported before anything is changed.
+        BackupReader.open(backup, group(server), key(), bytes -> {}).close();
+        boolean ofUnit = UnitUser.owns(server.data());
+        boolean restored = recovery.isPresent()
+                ? restoreEncrypted(server, recovery.get())
+                : server.unlocked(directory -> load(server, directory));
+        if (ofUnit) {
+            UnitUser.give(server.data());
+        }
+        return restored;
+    }
+
+    private boolean restoreEncrypted(ServerFile server, RecoveryKey key) throws IOException {
+        BackupSecrets secrets = BackupSecrets.read(backup, key);
+        SecurityDirectory certificates = server.requireCertificates();
+        for (Role role : server.role() == Role.NODE ? List.of(Role.NODE, Role.GATEWAY) : List.of(Role.SUPERNODE)) {
+            secrets.equip(certificates, role, hostName, InstantSource.system().instant());
+        }
+        ServiceFile service = new ServiceFile(
+                server.role().text(), server.path().toAbsolutePath().normalize());
+        if (service.unit().isPresent()) {
+            service.giveCertificates(certificates);
+        }
+        if (server.role() == Role.SUPERNODE) {
+            if (Vault.isAt(server.data()) && !server.key().unlocks(server.data())) {
+                new KeyRecovery(key).recoverSupernode(server.data(), server.key());
+            }
+            return server.unlocked(directory -> load(server, directory));
+        }
+        Optional<Vault> unlocked = new KeyRecovery(key).restoreNode(server.data(), server.member(), secrets);
+        if (unlocked.isEmpty()) {
+            return load(server, server.data());
+        }
+        try (Vault vault = unlocked.get()) {
+            return load(server, vault.contents());
+        }
+    }
+
+    private BackupKey key() {
+        return recovery.map(BackupKey::of).orElse(BackupKey.NONE);
+    }
+
+    private static String group(ServerFile server) {
+        return server.role() == Role.SUPERNODE
+                ? SupernodeServer.GROUP_ID
+                : NodeServer.groupId(NodeSettings.read(server.path()).self().cluster());
+    }
+
+    private boolean load(ServerFile server, Path directory) throws IOException {
+        if (METADATA.stream().anyMatch(name -> Files.exists(directory.resolve(name)))) {
+            if (replaces) {
+                setAside(server, directory);
+            } else if (!directory.equals(server.data()) && Files.exists(directory.resolve("state"))) {
+                throw new DataDirectoryException(
+                        server.data() + " already has metadata; to set it aside, use --replace");
+            }
+        }
+        String group = group(server);
+        try (Progress.Step step = progress.start(Progress.BYTES, Files.size(BackupReader.file(backup, group)));
+                BackupReader reader = BackupReader.open(backup, group, key(), step::add)) {
+            return server.role() == Role.SUPERNODE
+                    ? SupernodeServer.restore(
+                            SupernodeSettings.read(server.path()).withDataDir(directory), reader)
+                    : NodeServer.restore(NodeSettings.read(server.path()).withDataDirectory(directory), reader);
+        }
+    }
+
+    private void setAside(ServerFile server, Path directory) throws IOException {
+        try (BackupReader reader = BackupReader.open(backup, group(server), key(), bytes -> {})) {
+            reader.requireSystemOf(List.of(directory));
+            reader.forEach((record, value) -> {});
+        }
+        FileChannel lock = DataDirectory.lock(directory);
+        try (lock) {
+            for (String name : METADATA) {
+                if (Files.exists(directory.resolve(name))) {
+                    FileTrees.delete(directory.resolve(name + ".replaced"));
+                    Files.move(directory.resolve(name), directory.resolve(name + ".replaced"));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.dbfs.host.encryption;
+
+import com.google.protobuf.ByteString;
+import io.dbfs.proto.ReportDirectoryReply;
+import io.dbfs.proto.ReportDirectoryRequest;
+import java.io.IOException;
+import java.util.List;
+
+/** Where the wrapping key of a data directory is kept. */
+public interface KeyCustody {
+    /**
+     * Returns the wrapping keys, the current one first.
+     *
+     * @param create whether a key is created if there is none
+     * @throws DataDirectoryException if there is no key
+     * @throws KeyUnreachableException if it may be available later
+     */
+    List<byte[]> keys(boolean create) throws IOException;
+
+    /** Says where the key comes from and what helps if it is wrong, to complete "cannot be unlocked with". */
+    String describeWrongKey();
+
+    /** Prepares a directory that has just been unlocked or created, with the key that it was given. */
+    void adopt(Vault vault, byte[] wrappingKey, ByteString recoveryKey) throws IOException;
+
+    /** Adds the state of the keys to a report. */
+    void describe(Vault vault, ReportDirectoryRequest.Builder report) throws IOException;
+
+    /** Changes the keys as the supernode asks. */
+    void follow(Vault vault, ReportDirectoryReply reply) throws IOException;
+}

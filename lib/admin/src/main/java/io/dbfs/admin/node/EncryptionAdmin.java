@@ -1,0 +1,201 @@
+package io.dbfs.admin.node;
+
+import com.google.protobuf.ByteString;
+import io.dbfs.admin.connection.Polling;
+import io.dbfs.admin.connection.Replicas;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.node.EncryptionView.Member;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.ExitCode;
+import io.dbfs.common.refusal.Refusals;
+import io.dbfs.proto.ConvertDirectoryRequest;
+import io.dbfs.proto.EnableEncryptionRequest;
+import io.dbfs.proto.EncryptionGrpc;
+import io.dbfs.proto.EncryptionReply;
+import io.dbfs.proto.GetStatusReply;
+import io.dbfs.proto.Health;
+import io.dbfs.proto.Protection;
+import io.dbfs.proto.ReplicaState;
+import io.dbfs.proto.RetireNodeKeysRequest;
+import io.dbfs.proto.RotateKeysRequest;
+import io.grpc.MethodDescriptor;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Enables encryption at rest and rotates its keys. */
+public record EncryptionAdmin(SystemAccess access) {
+    /** Servers report every few seconds, and a new leader knows nothing until they have. */
+    private static final Duration REPORTS = Duration.ofSeconds(30);
+
+    private static final int FEATURE_LEVEL = 2;
+
+    private static final Duration RECOVERY = Duration.ofMinutes(10);
+
+    /** Renewed while a node is converted, so that it ends soon if the command is interrupted. */
+    private static final Duration MAINTENANCE = Duration.ofHours(1);
+
+    /** Returns the state as it is known now. */
+    public EncryptionView view() {
+        return EncryptionView.of(access.statusFromLeader());
+    }
+
+    /**
+     * Returns the state once all servers have reported and can be encrypted.
+     *
+     * @throws CommandFailure if one does not report, or cannot
+     */
+    public EncryptionView requireConvertible() {
+        if (access.statusFromLeader().getProtection() != Protection.PROTECTION_REQUIRED) {
+            throw CommandFailure.failed(
+                    "encryption at rest requires TLS for all connections; see: dbfs security enable --help");
+        }
+        if (access.statusFromLeader().getFeatureLevel() < FEATURE_LEVEL) {
+            throw CommandFailure.failed("encryption at rest requires a finalized upgrade: dbfs upgrade finalize");
+        }
+        EncryptionView view = await(state -> state.members().stream().allMatch(Member::hasReported), REPORTS);
+        for (Member member : view.members()) {
+            if (!member.hasReported()) {
+                throw CommandFailure.failed(member.name()
+                        + " does not report its data directory; start or remove it. To encrypt a system of"
+                        + " `dbfs up`, stop it and run: dbfs up DIR --encrypt");
+            }
+            if (!member.isEncrypted() && !member.problem().isEmpty()) {
+                throw CommandFailure.failed(member.name() + ": " + member.problem());
+            }
+        }
+        return view;
+    }
+
+    /** Makes new data directories and backups encrypted. */
+    public void enable(ByteString recoveryKey) {
+        call(
+                EncryptionGrpc.getEnableEncryptionMethod(),
+                EnableEncryptionRequest.newBuilder().setRecoveryKey(recoveryKey).build());
+    }
+
+    /** Encrypts the remaining directories, each while all other servers are running, and first one that is under way. */
+    public void convertAll(BiConsumer<String, String> steps) {
+        while (true) {
+            Optional<Member> next = requireConvertible().members().stream()
+                    .filter(member -> !member.isEncrypted())
+                    .min(Comparator.comparing(member -> !member.encryption().equals("converting")));
+            if (next.isEmpty()) {
+                return;
+            }
+            convert(next.get(), steps);
+        }
+    }
+
+    private void convert(Member member, BiConsumer<String, String> steps) {
+        String name = member.name();
+        if (member.encryption().equals("none")
+                && !Polling.await(
+                        () -> current(access::status)
+                                .filter(EncryptionAdmin::isComplete)
+                                .isPresent(),
+                        RECOVERY)) {
+            throw CommandFailure.failed(
+                    name
+                            + " is not stopped while a server is down or chunks lack replicas; see `dbfs health`, then run this command again");
+        }
+        steps.accept("waiting", "for " + name + " to encrypt its data directory");
+        NodeAdmin nodes = new NodeAdmin(access);
+        Optional<ClusterNode> node =
+                nodes.list().stream().filter(one -> one.member().equals(name)).findFirst();
+        if (member.encryption().equals("none")) {
+            node.ifPresent(one -> nodes.maintain(one, MAINTENANCE));
+            call(
+                    EncryptionGrpc.getConvertDirectoryMethod(),
+                    ConvertDirectoryRequest.newBuilder().setMember(name).build());
+        }
+        while (!Polling.await(
+                () -> current(access::statusFromLeader)
+                        .filter(status ->
+                                !status.getEncryption().getConverting().equals(name))
+                        .isPresent(),
+                RECOVERY)) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw CommandFailure.failed("interrupted; run this command again to continue");
+            }
+            node.ifPresent(one -> nodes.maintain(one, MAINTENANCE));
+        }
+        node.ifPresent(one -> nodes.maintain(one, Duration.ZERO));
+        Predicate<EncryptionView> isDone =
+                view -> view.members().stream().anyMatch(other -> other.name().equals(name) && other.isEncrypted());
+        if (!isDone.test(await(isDone, REPORTS))) {
+            throw CommandFailure.failed(
+                    name + " could not encrypt its data directory; see its log and: dbfs encryption status");
+        }
+        steps.accept("done", name);
+    }
+
+    private static boolean isComplete(GetStatusReply status) {
+        return !Refusals.refused(status.getRefusal())
+                && !status.getPartial()
+                && status.getSupernodesList().stream()
+                        .allMatch(supernode -> supernode.getReplica().getState() == ReplicaState.REPLICA_RUNNING)
+                && status.getClustersList().stream()
+                        .allMatch(cluster -> !cluster.getLeader().isEmpty()
+                                && (cluster.getFigures().getChunksBelowCopies() == 0
+                                        || cluster.getNodesCount() < cluster.getReplicas())
+                                && cluster.getNodesList().stream()
+                                        .allMatch(node -> node.getHealth() == Health.HEALTHY
+                                                && !node.getStopped()
+                                                && node.getReplica().getState() != ReplicaState.REPLICA_REFILLING
+                                                && !Replicas.isIdle(node.getReplica())));
+    }
+
+    /**
+     * Makes all servers replace their wrapping keys, and returns the state when they have or stop making progress.
+     *
+     * @param recoveryKey the public half of a new recovery key, or no bytes
+     */
+    public EncryptionView rotate(ByteString recoveryKey) {
+        call(
+                EncryptionGrpc.getRotateKeysMethod(),
+                RotateKeysRequest.newBuilder().setRecoveryKey(recoveryKey).build());
+        return await(view -> view.members().stream().allMatch(Member::rotated), REPORTS);
+    }
+
+    /** Has the keys of a node destroyed once it has left its cluster, or cancels that. It does nothing if the system is not encrypted. */
+    public void retire(ClusterNode node, boolean undo) {
+        if (!access.statusFromLeader().getEncryption().getRecoveryKey().isEmpty()) {
+            call(
+                    EncryptionGrpc.getRetireNodeKeysMethod(),
+                    RetireNodeKeysRequest.newBuilder()
+                            .setMember(node.member())
+                            .setUndo(undo)
+                            .build());
+        }
+    }
+
+    private EncryptionView await(Predicate<EncryptionView> condition, Duration patience) {
+        boolean unused = Polling.await(
+                () -> current(access::statusFromLeader)
+                        .map(EncryptionView::of)
+                        .filter(condition)
+                        .isPresent(),
+                patience);
+        return view();
+    }
+
+    /** The supernode is unavailable while its only process or its leader restarts. */
+    private static Optional<GetStatusReply> current(Supplier<GetStatusReply> status) {
+        try {
+            return Optional.of(status.get());
+        } catch (CommandFailure e) {
+            if (e.exitCode() != ExitCode.UNAVAILABLE) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private <Q> void call(MethodDescriptor<Q, EncryptionReply> method, Q request) {
+        EncryptionReply unused = access.encrypted().supernode(method, request);
+    }
+}
