@@ -155,7 +155,7 @@ final class Supernode implements AutoCloseable {
                 failure -> namespace.replies().refusal("watch", failure),
                 nanoTime);
         changeLog = new ChangeLogService(group, namespace.replies());
-        backup = new BackupService(group, namespace.replies(), releases, nanoTime);
+        backup = new BackupService(group, namespace.replies(), releases, nanoTime, this::isEncrypted);
         leaderContact = new LeaderContact(nanoTime);
         upgrade = new UpgradeFinalizer(namespace, registry, () -> others(self.get()), memberQuery);
         indexer = new NameIndexer(namespace);
@@ -209,6 +209,11 @@ final class Supernode implements AutoCloseable {
 
     DirectoryReports directories() {
         return system.directories();
+    }
+
+    private boolean isEncrypted() {
+        return !namespace.readHere(
+                names -> names.security().encryption().getRecoveryKey().isEmpty());
     }
 
     private List<SupernodeRecord> otherRecords(SupernodeMember self) {

@@ -125,7 +125,8 @@ public final class EncryptionCommand extends BaseCommand {
                 .filter(member -> member.rotated() && member.encryption().equals("fscrypt"))
                 .forEach(member -> out().println(
                                 member.externalKey()
-                                        ? "kept     the key of " + member.name() + ", which you supply"
+                                        ? "checked  " + member.name()
+                                                + ", which now needs only the first key that you supply"
                                         : "rotated  " + member.name()));
         List<String> pending = members.stream()
                 .filter(member -> !member.rotated())

@@ -121,6 +121,9 @@ public final class BackupCommand extends BaseCommand {
         ServerRestore restore =
                 new ServerRestore(backup, key.read(), name == null ? HostName.current() : name, replaces, progress());
         for (ServerFile server : servers) {
+            restore.check(server);
+        }
+        for (ServerFile server : servers) {
             out().println(server.path() + ": "
                     + (restore.restore(server)
                             ? "metadata restored"

@@ -160,7 +160,7 @@ public final class ClusterLeader implements AutoCloseable {
                 failure -> replies.refusal("watch", failure),
                 nanoClock);
         changeLog = new ChangeLogService(group.group(), replies);
-        backup = new BackupService(group.group(), replies, ReleasePause.NONE, nanoClock);
+        backup = new BackupService(group.group(), replies, ReleasePause.NONE, nanoClock, () -> false);
         ContentsQueries queries = new ContentsQueries(nodes);
         copied = new CopiedChanges(group, nanoClock);
         contentsService = new ContentsService(group, this, replies, queries, packed, allocator, subscribers);

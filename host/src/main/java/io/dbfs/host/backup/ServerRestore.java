@@ -5,7 +5,6 @@ import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.Progress;
 import io.dbfs.common.crypto.RecoveryKey;
-import io.dbfs.common.file.FileTrees;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.host.encryption.BackupSecrets;
@@ -38,16 +37,28 @@ public record ServerRestore(
         Path backup, Optional<RecoveryKey> recovery, String hostName, boolean replaces, Progress progress) {
     private static final List<String> METADATA = List.of("raft", "state");
 
+    /** Refuses a wrong or missing key, and a restore that would discard all keys, without changing anything. */
+    public void check(ServerFile server) throws IOException {
+        BackupReader.open(backup, group(server), key(), bytes -> {}).close();
+        if (recovery.isEmpty() && replaces && server.role() == Role.SUPERNODE && Vault.isAt(server.data())) {
+            throw new DataDirectoryException(
+                    backup
+                            + " was created before the system was encrypted, and would discard the keys of all nodes; use a later backup");
+        }
+    }
+
     /** Restores one server. Returns whether it has the metadata now; otherwise the others send it. */
     public boolean restore(ServerFile server) throws IOException {
-        // A wrong or missing key is reported before anything is changed.
-        BackupReader.open(backup, group(server), key(), bytes -> {}).close();
+        check(server);
         boolean ofUnit = UnitUser.owns(server.data());
         boolean restored = recovery.isPresent()
                 ? restoreEncrypted(server, recovery.get())
                 : server.unlocked(directory -> load(server, directory));
         if (ofUnit) {
             UnitUser.give(server.data());
+            if (server.role() == Role.SUPERNODE && Vault.isAt(server.data())) {
+                server.key().giveToUnit();
+            }
         }
         return restored;
     }
@@ -116,8 +127,10 @@ public record ServerRestore(
         try (lock) {
             for (String name : METADATA) {
                 if (Files.exists(directory.resolve(name))) {
-                    FileTrees.delete(directory.resolve(name + ".replaced"));
-                    Files.move(directory.resolve(name), directory.resolve(name + ".replaced"));
+                    Files.move(
+                            directory.resolve(name),
+                            directory.resolve(
+                                    name + ".replaced-" + InstantSource.system().millis()));
                 }
             }
         }

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -47,9 +48,9 @@ public record BackupSecrets(SecurityReader security, ByteString groupKey) {
         return new BackupSecrets(security, ByteString.copyFrom(groupKey));
     }
 
-    /** Returns the newest wrapping key of a node. */
-    byte[] wrappingKey(NodeKeysRecord node) {
-        return new NodeKeys(groupKey::toByteArray).open(node).get(0);
+    /** Returns the wrapping keys of a node, the newest first. */
+    List<byte[]> wrappingKeys(NodeKeysRecord node) {
+        return new NodeKeys(groupKey::toByteArray).open(node);
     }
 
     /** Gives a host the certificate of a role if it has none, and a supernode process its file group.key. */

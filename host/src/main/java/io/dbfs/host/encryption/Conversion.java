@@ -129,6 +129,11 @@ public final class Conversion {
             if (cancelled.getAsBoolean()) {
                 throw new InterruptedIOException("the encryption of " + data + " continues at the next start");
             }
+            if (Files.isSymbolicLink(source)) {
+                throw new DataDirectoryException(
+                        source
+                                + " is a symbolic link, which cannot be encrypted; put its target in its place, and start the server again");
+            }
             Path target = targets.apply(source);
             if (Files.isDirectory(source, LinkOption.NOFOLLOW_LINKS)) {
                 moveDirectory(source, target);

@@ -2,6 +2,7 @@ package io.dbfs.host.encryption;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,17 @@ public record Disks(Path blocks) {
             present = present.resolveSibling(".").normalize();
         }
         return present;
+    }
+
+    /** Resolves the symbolic links in the part of a path that exists. */
+    static Path resolved(Path path) {
+        Path whole = path.toAbsolutePath().normalize();
+        Path present = existing(whole);
+        try {
+            return present.toRealPath().resolve(present.relativize(whole));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static long device(Path path) throws IOException {
@@ -80,7 +92,8 @@ public record Disks(Path blocks) {
     }
 
     private static boolean isEncryptedDataset(String dataset) throws IOException {
-        Process zfs = new ProcessBuilder("zfs", "get", "-H", "-o", "value", "encryption", dataset)
+        // Through env, so that a missing program is an answer and not a failure.
+        Process zfs = new ProcessBuilder("env", "zfs", "get", "-H", "-o", "value", "encryption", dataset)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try (BufferedReader output = zfs.inputReader(StandardCharsets.UTF_8)) {

@@ -17,6 +17,11 @@ public interface KeyCustody {
      */
     List<byte[]> keys(boolean create) throws IOException;
 
+    /** Returns whether a directory is known to have used this key. */
+    default boolean hasServed() throws IOException {
+        return false;
+    }
+
     /** Says where the key comes from and what helps if it is wrong, to complete "cannot be unlocked with". */
     String describeWrongKey();
 

@@ -2,6 +2,7 @@ package io.dbfs.host.encryption;
 
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.crypto.RecoveryKey;
+import io.dbfs.host.service.UnitUser;
 import io.dbfs.proto.DirectoryKeys;
 import io.dbfs.proto.NodeKeysRecord;
 import io.dbfs.proto.RecoveryWrapping;
@@ -25,6 +26,9 @@ public record KeyRecovery(RecoveryKey recovery) {
         try (Vault vault = unlock(data, keys, List.of(keys.getRecovery()))) {
             vault.wrap(key.keys(true).get(0));
         }
+        if (UnitUser.owns(data)) {
+            key.giveToUnit();
+        }
     }
 
     /** Recovers the directory of a node for the running supernode, which creates a key if the node has none. */
@@ -32,10 +36,10 @@ public record KeyRecovery(RecoveryKey recovery) {
             throws IOException {
         requireEncrypted(data);
         NodeKey key = new NodeKey(member, supernode);
-        List<RecoveryWrapping> wrappings = backup.isPresent()
-                ? keysOf(backup.get(), member).getRecoveryList()
-                : key.ask(false).getRecoveryList();
-        try (Vault vault = unlock(data, remainingKeys(data), wrappings)) {
+
+        try (Vault vault = backup.isPresent()
+                ? unlock(data, member, backup.get())
+                : unlock(data, remainingKeys(data), key.ask(false).getRecoveryList())) {
             vault.wrap(key.keys(true).get(0));
         }
     }
@@ -47,13 +51,22 @@ public record KeyRecovery(RecoveryKey recovery) {
         }
         NodeKeysRecord node = keysOf(backup, member);
         Vault vault = Vault.isAt(data)
-                ? unlock(data, remainingKeys(data), node.getRecoveryList())
-                : Vault.create(data, backup.wrappingKey(node), DirectoryKeys.getDefaultInstance());
+                ? unlock(data, member, backup)
+                : Vault.create(data, backup.wrappingKeys(node).get(0), DirectoryKeys.getDefaultInstance());
         return Optional.of(vault.orClose(() -> {
             // The present wrapping stays, because a supernode that is not restored has the newer key.
-            vault.addWrapping(backup.wrappingKey(node));
+            vault.addWrapping(backup.wrappingKeys(node).get(0));
             vault.convert(() -> false);
         }));
+    }
+
+    /** A node that was down while the recovery key was replaced has no wrapping for it, but its own key is in the backup. */
+    private Vault unlock(Path data, String member, BackupSecrets backup) throws IOException {
+        NodeKeysRecord node = keysOf(backup, member);
+        DirectoryKeys keys = remainingKeys(data);
+        Optional<byte[]> key = Vault.unwrap(keys, backup.wrappingKeys(node));
+        Optional<Vault> vault = key.isPresent() ? Vault.unlock(data, key.get(), keys) : Optional.empty();
+        return vault.isPresent() ? vault.get() : unlock(data, keys, node.getRecoveryList());
     }
 
     private static NodeKeysRecord keysOf(BackupSecrets backup, String member) throws IOException {

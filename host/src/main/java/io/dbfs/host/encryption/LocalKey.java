@@ -5,6 +5,7 @@ import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.security.Sha256;
+import io.dbfs.host.service.UnitUser;
 import io.dbfs.proto.DirectoryKeys;
 import io.dbfs.proto.RecoveryWrapping;
 import io.dbfs.proto.ReportDirectoryReply;
@@ -72,8 +73,9 @@ public record LocalKey(Kind kind, String source) implements KeyCustody {
                 .toList();
         if (lines.isEmpty()
                 || !lines.stream().allMatch(line -> line.length() >= KEY_CHARACTERS_MIN && line.matches("[ -~]+"))) {
-            throw new DataDirectoryException(name() + " is not a key (expected: a line of at least "
-                    + KEY_CHARACTERS_MIN + " ASCII characters, such as the output of: openssl rand -hex 32)");
+            throw new DataDirectoryException(
+                    name() + " is not a key (expected: a line of at least " + KEY_CHARACTERS_MIN
+                            + " ASCII characters, such as the output of: openssl rand -hex 32); move a damaged file away before you recover");
         }
         return lines;
     }
@@ -135,6 +137,18 @@ public record LocalKey(Kind kind, String source) implements KeyCustody {
         DirectoryKeys stored = Vault.keysOf(data);
         return (kind == Kind.COMMAND || Files.exists(Path.of(source)))
                 && Vault.unwrap(stored, keys(false)).isPresent();
+    }
+
+    /** Returns the key file, if there is one. */
+    public List<Path> files() {
+        return kind == Kind.COMMAND ? List.of() : List.of(Path.of(source));
+    }
+
+    /** Lets the systemd units read a key file that root may have created. */
+    public void giveToUnit() throws IOException {
+        if (kind != Kind.COMMAND) {
+            UnitUser.give(Path.of(source));
+        }
     }
 
     /** Returns the key file if it is on a disk of this data directory. */

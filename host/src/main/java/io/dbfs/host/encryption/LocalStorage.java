@@ -46,8 +46,9 @@ public final class LocalStorage implements AutoCloseable {
         }
         LocalKey key = key(data, keyFile);
         Path contents = data.resolve(Vault.CONTENTS);
-        ServerStorage storage =
-                ServerStorage.ofSupernode(data, key, new EncryptionMark(contents.resolve("security/supernode")));
+        ServerStorage storage = ServerStorage.ofSupernode(
+                        data, key, new EncryptionMark(contents.resolve("security/supernode")))
+                .needing(key.files());
         DirectoryKeys.Builder settings = DirectoryKeys.newBuilder()
                 .setKeyFile(key.source())
                 .setExternalKey(key.kind() != LocalKey.Kind.MANAGED_FILE);

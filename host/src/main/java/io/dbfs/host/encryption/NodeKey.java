@@ -13,6 +13,7 @@ import io.dbfs.proto.ReportDirectoryReply;
 import io.dbfs.proto.ReportDirectoryRequest;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** The wrapping key of a storage node, which only the supernode stores. Not thread-safe. */
 final class NodeKey implements KeyCustody {
@@ -31,20 +32,31 @@ final class NodeKey implements KeyCustody {
         return ask(create).getKeysList().stream().map(ByteString::toByteArray).toList();
     }
 
+    @Override
+    public boolean hasServed() throws IOException {
+        return find(false).filter(known -> known.getRecoveryCount() > 0).isPresent();
+    }
+
     GetNodeKeysReply ask(boolean create) throws IOException {
+        return find(create)
+                .orElseThrow(
+                        () -> new DataDirectoryException(
+                                "the supernode has no key for " + member
+                                        + ", because the node was removed or the supernode was restored from an earlier backup; see: dbfs encryption recover --help"));
+    }
+
+    private Optional<GetNodeKeysReply> find(boolean create) throws IOException {
         try {
             supernode.ensureValid();
-            return supernode.call(
+            return Optional.of(supernode.call(
                     EncryptionGrpc.getGetNodeKeysMethod(),
                     GetNodeKeysRequest.newBuilder()
                             .setMember(member)
                             .setCreate(create)
-                            .build());
+                            .build()));
         } catch (FsException e) {
             if (e.errno() == Errno.ENOENT) {
-                throw new DataDirectoryException(
-                        "the supernode has no key for " + member
-                                + ", probably because the node was removed; empty its data directory, or see: dbfs encryption recover --help");
+                return Optional.empty();
             }
             if (e.errno() == Errno.EACCES || e.errno() == Errno.EINVAL || e.errno() == Errno.ENOSPC) {
                 throw new DataDirectoryException("the supernode refuses the key of " + member + ": " + e.getMessage());
@@ -58,8 +70,7 @@ final class NodeKey implements KeyCustody {
 
     @Override
     public String describeWrongKey() {
-        return "the supernode's key for " + member
-                + "; if the node was removed, empty the directory, and otherwise see: dbfs encryption recover --help";
+        return "the supernode's key for " + member + "; see: dbfs encryption recover --help";
     }
 
     @Override

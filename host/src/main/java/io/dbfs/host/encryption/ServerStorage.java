@@ -1,5 +1,6 @@
 package io.dbfs.host.encryption;
 
+import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.proto.DirectoryKeys;
 import io.dbfs.proto.DirectoryProtection;
@@ -28,6 +29,8 @@ public final class ServerStorage implements Closeable {
     private final KeyCustody custody;
     private final EncryptionMark mark;
     private @Nullable Vault vault;
+    private List<Path> neededToUnlock = List.of();
+    private @Nullable Boolean onEncryptedDevice;
     private String problem = "";
 
     ServerStorage(Path data, KeyCustody custody, EncryptionMark mark) {
@@ -77,15 +80,44 @@ public final class ServerStorage implements Closeable {
                     keys.get(0),
                     cancelled);
         }
-        if (!mark.read().isEmpty() && Conversion.isUnused(data) && !Disks.OF_HOST.isEncrypted(data)) {
+        if (!mark.read().isEmpty() && Conversion.isUnused(data) && !isOnEncryptedDevice()) {
+            if (Files.notExists(data.resolve(DataDirectory.LOCK_FILE)) && custody.hasServed()) {
+                throw new DataDirectoryException(data
+                        + " is empty, but this server has stored data; mount its disk, or to start without that data, create the empty file "
+                        + data.resolve(DataDirectory.LOCK_FILE) + " as the server's user");
+            }
             requireSuitable(data);
             return encrypt(wrappingKey(), DirectoryKeys.getDefaultInstance(), cancelled);
         }
         return data;
     }
 
+    /** Names the files that are read before the directory is unlocked, and therefore cannot be inside it. Returns this. */
+    public ServerStorage needing(List<Path> files) {
+        neededToUnlock = files;
+        return this;
+    }
+
+    private Optional<String> misplaced() {
+        return neededToUnlock.stream()
+                .filter(file -> Disks.resolved(file).startsWith(Disks.resolved(data)))
+                .findFirst()
+                .map(file -> file + " is needed to unlock " + data + ", so it cannot be inside it; move it elsewhere");
+    }
+
+    private boolean isOnEncryptedDevice() throws IOException {
+        if (onEncryptedDevice == null) {
+            onEncryptedDevice = Disks.OF_HOST.isEncrypted(data);
+        }
+        return onEncryptedDevice;
+    }
+
     /** Returns the key for {@link #encrypt}, which should be at hand before a server is stopped. */
     byte[] wrappingKey() throws IOException {
+        Optional<String> misplaced = misplaced();
+        if (misplaced.isPresent()) {
+            throw new DataDirectoryException(misplaced.get());
+        }
         return custody.keys(true).get(0);
     }
 
@@ -124,13 +156,13 @@ public final class ServerStorage implements Closeable {
                     .setProtection(DirectoryProtection.DIRECTORY_FSCRYPT)
                     .setGeneration(vault.keys().getGeneration());
             custody.describe(vault, report);
-        } else if (Disks.OF_HOST.isEncrypted(data)) {
+        } else if (isOnEncryptedDevice()) {
             directory.setProtection(DirectoryProtection.DIRECTORY_ON_ENCRYPTED_DEVICE);
             report.getRecoveryBuilder().setRecoveryKey(mark.read());
         } else {
             directory
                     .setProtection(DirectoryProtection.DIRECTORY_PLAIN)
-                    .setProblem(Conversion.obstacle(data).orElse(problem));
+                    .setProblem(Conversion.obstacle(data).or(this::misplaced).orElse(problem));
         }
         return report.build();
     }

@@ -57,8 +57,9 @@ public final class Vault implements Closeable {
         try {
             return TextFormat.parse(Files.readString(file, StandardCharsets.ISO_8859_1), DirectoryKeys.class);
         } catch (NoSuchFileException | TextFormat.ParseException e) {
-            throw new DataDirectoryException(file + " is " + (e instanceof NoSuchFileException ? "missing" : "damaged")
-                    + ", so the data cannot be unlocked; see: dbfs encryption recover --help");
+            throw new DataDirectoryException(
+                    file + " is " + (e instanceof NoSuchFileException ? "missing" : "damaged")
+                            + ", so the data cannot be unlocked; for a node, run dbfs encryption recover, and otherwise move the directory away and replace or restore the server");
         }
     }
 

@@ -13,6 +13,7 @@ import io.dbfs.host.encryption.SupernodeLink;
 import io.dbfs.host.encryption.Vault;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -85,9 +86,12 @@ public record ServerFile(Role role, Path path) {
 
     /** Returns the data directory, which is not unlocked yet. */
     public ServerStorage storage(SupernodeLink link) throws IOException {
-        return role == Role.SUPERNODE
-                ? ServerStorage.ofSupernode(data(), key(), mark())
-                : ServerStorage.ofNode(data(), member(), link, mark());
+        List<Path> needed = new ArrayList<>(List.of(path, requireCertificates().path()));
+        if (role == Role.NODE) {
+            return ServerStorage.ofNode(data(), member(), link, mark()).needing(needed);
+        }
+        needed.addAll(key().files());
+        return ServerStorage.ofSupernode(data(), key(), mark()).needing(needed);
     }
 
     /** Returns whether the directory is encrypted or may become so. */

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -153,5 +154,15 @@ final class VaultIT {
         assertThrows(
                 DataDirectoryException.class, () -> DataDirectory.open(directory.resolve("disk/data"), "node", "main"));
         requireWhole("at last");
+    }
+
+    @Test
+    void aKeyInsideTheDirectoryIsRefused() throws IOException {
+        Path disk = directory.resolve("disk");
+        try (ServerStorage storage = storage(disk).needing(List.of(disk.resolve("data/key")))) {
+            assertTrue(assertThrows(DataDirectoryException.class, storage::wrappingKey)
+                    .toString()
+                    .contains("cannot be inside it"));
+        }
     }
 }

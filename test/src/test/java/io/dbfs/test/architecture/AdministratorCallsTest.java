@@ -21,6 +21,8 @@ final class AdministratorCallsTest {
     @ArchTest
     static void administratorsMayCallWhatCommandsCall(JavaClasses commands) {
         List<MethodDescriptor<?, ?>> called = commands.stream()
+                // This package is part of the servers, and uses their certificates.
+                .filter(type -> !type.getPackageName().equals("io.dbfs.host.encryption"))
                 .flatMap(type -> type.getMethodCallsFromSelf().stream())
                 .filter(AdministratorCallsTest::describesMethod)
                 .<MethodDescriptor<?, ?>>map(AdministratorCallsTest::methodOf)

@@ -81,6 +81,9 @@ final class JsonFacts {
         add("token create", "--role mount", "admin.security.HostViews$Token");
         add("token list", "", "admin.security.HostViews$Token");
         add("cert list", "", "admin.security.HostViews$Certificate");
+        // The supernode of this system has no console.
+        shape.addDeclared("console ", load("admin.security.ConsoleAdmin$Link"));
+        add("encryption status", "", "admin.node.EncryptionView");
         add("security status", "", "cli.security.SecurityCommand$View");
     }
 

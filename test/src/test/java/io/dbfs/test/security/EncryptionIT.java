@@ -85,6 +85,9 @@ final class EncryptionIT {
         EncryptedDisks.writeMarkers(a, "secret");
 
         String key = saveKey(a.dbfs("encryption", "rotate", "--recovery-key"), "key");
+        c.run("sed 's#^data:.*#data: /var/lib/dbfs/unmounted#' " + NODE + " >/run/unmounted.yaml");
+        assertRefused(c, "mount its disk", "node", "-c", "/run/unmounted.yaml");
+        c.run("test ! -e /var/lib/dbfs/unmounted");
         removeNode(a, c);
         Path backup = directory.resolve("backup");
         a.dbfs("backup", "create", backup.toString());

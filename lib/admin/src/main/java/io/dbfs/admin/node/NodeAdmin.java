@@ -2,6 +2,8 @@ package io.dbfs.admin.node;
 
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.ExitCode;
+import io.dbfs.common.FsException;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DrainRequest;
@@ -112,12 +114,23 @@ public record NodeAdmin(SystemAccess access) {
      * @throws io.dbfs.common.FsException if the cluster needs it, with the reason
      */
     public void remove(ClusterNode node, boolean force) {
-        // The keys outlive a removal that is refused, because the cluster still lists the node.
-        new EncryptionAdmin(access).retire(node, false);
-        access.cluster(
-                node.cluster(),
-                MembersGrpc.getLeaveMethod(),
-                LeaveRequest.newBuilder().setNodeId(node.id()).setForce(force).build());
+        EncryptionAdmin keys = new EncryptionAdmin(access);
+        keys.retire(node, false);
+        try {
+            access.cluster(
+                    node.cluster(),
+                    MembersGrpc.getLeaveMethod(),
+                    LeaveRequest.newBuilder()
+                            .setNodeId(node.id())
+                            .setForce(force)
+                            .build());
+        } catch (FsException | CommandFailure e) {
+            // If the cluster did not respond, it may have accepted the removal.
+            if (!(e instanceof CommandFailure failure && failure.exitCode() == ExitCode.UNAVAILABLE)) {
+                keys.retire(node, true);
+            }
+            throw e;
+        }
     }
 
     /**

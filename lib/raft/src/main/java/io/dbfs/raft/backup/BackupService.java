@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase implements Au
     private final Replies replies;
     private final ReleasePause pause;
     private final LongSupplier nanoTime;
+    private final BooleanSupplier isEncrypted;
     private final Map<Long, StateCopy> copies = new HashMap<>();
     private long lastId;
 
@@ -42,7 +44,13 @@ public final class BackupService extends BackupGrpc.BackupImplBase implements Au
      * @param pause begins before a view is opened, and ends with its first read
      * @param nanoTime monotonic clock; the ids of views begin with it, so that they differ from those of an earlier process
      */
-    public BackupService(ReplicatedGroup group, Replies replies, ReleasePause pause, LongSupplier nanoTime) {
+    public BackupService(
+            ReplicatedGroup group,
+            Replies replies,
+            ReleasePause pause,
+            LongSupplier nanoTime,
+            BooleanSupplier isEncrypted) {
+        this.isEncrypted = isEncrypted;
         this.group = group;
         this.replies = replies;
         this.pause = pause;
@@ -54,7 +62,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase implements Au
     public void openState(OpenStateRequest request, StreamObserver<OpenStateReply> client) {
         pause.begin();
         CompletableFuture<OpenStateReply> opened = group.readBarrier()
-                .thenApply(passed -> open())
+                .thenApply(passed -> open(request))
                 .whenComplete((reply, failure) -> {
                     if (failure != null) {
                         pause.end();
@@ -63,7 +71,12 @@ public final class BackupService extends BackupGrpc.BackupImplBase implements Au
         replies.send("backup", opened, OpenStateReply.getDefaultInstance(), client);
     }
 
-    private synchronized OpenStateReply open() {
+    private synchronized OpenStateReply open(OpenStateRequest request) {
+        if (!request.getCanEncrypt() && isEncrypted.getAsBoolean()) {
+            throw new FsException(
+                    Errno.EPERM,
+                    "the system is encrypted, but this release of dbfs cannot encrypt backups; upgrade it");
+        }
         if (copies.size() >= COPIES_MAX) {
             throw new FsException(Errno.EBUSY, COPIES_MAX + " backups are already in progress");
         }

@@ -22,7 +22,10 @@ final class GroupState implements Closeable {
     /** Opens a view. */
     GroupState(BackupSource.Group group) {
         this.group = group;
-        this.opened = group.leader().call(BackupGrpc.getOpenStateMethod(), OpenStateRequest.getDefaultInstance());
+        this.opened = group.leader()
+                .call(
+                        BackupGrpc.getOpenStateMethod(),
+                        OpenStateRequest.newBuilder().setCanEncrypt(true).build());
     }
 
     /** The name of the Raft group. */

@@ -38,8 +38,9 @@ final class BackupServiceTest implements ReleasePause {
             () -> Instant.ofEpochSecond(1));
     private long nanos;
     private int pauses;
-    private final BackupService service =
-            new BackupService(group, new Replies(leader -> "", (operation, cause) -> operation), this, () -> nanos);
+    private boolean encrypted;
+    private final BackupService service = new BackupService(
+            group, new Replies(leader -> "", (operation, cause) -> operation), this, () -> nanos, () -> encrypted);
 
     @Override
     public void begin() {
@@ -155,5 +156,12 @@ final class BackupServiceTest implements ReleasePause {
             }
         });
         return replies.get(0);
+    }
+
+    @Test
+    void anEncryptedSystemRefusesAClientThatWouldWritePlaintext() {
+        encrypted = true;
+        OpenStateReply reply = call(service::openState, OpenStateRequest.getDefaultInstance());
+        assertEquals(Errno.EPERM.code(), reply.getRefusal().getErrno());
     }
 }
