@@ -24,6 +24,9 @@ import picocli.CommandLine.Model.OptionSpec;
 final class ManualTest {
     /** These do something, or serve, and print at most a line for people. */
     private static final Set<String> WITHOUT_DATA = Set.of(
+            "encryption enable",
+            "encryption recover",
+            "encryption rotate",
             "csi",
             "init",
             "node add",

@@ -7,6 +7,7 @@ import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.MountProcess;
+import io.dbfs.test.posix.libc.User;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,13 @@ record ExportMount(String name, Path exported, MountProcess process) implements 
                 "the mount is ready",
                 Duration.ofMinutes(1),
                 () -> Files.readString(log).contains("mounted from"));
+        // The kernel drops the reply to its first request for the root's attributes if an invalidation overtakes it,
+        // and then refuses that call.
+        UserOperation list = new UserOperation(UserOperation.Action.LIST, User.ALICE, "", "", 0, User.ALICE, 0, false);
+        Await.until(
+                "the kernel knows the mode of the root",
+                Duration.ofMinutes(1),
+                () -> new SystemCallTree(process.path()).perform(list).equals(TreeAccess.OK));
         return new ExportMount(name, exported, process);
     }
 
