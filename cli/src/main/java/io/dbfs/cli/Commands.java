@@ -71,7 +71,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.HelpCommand;
 
-/** All top-level commands, in the order of the help. A command is only inspected when it is used, which halves the start time. */
+/** All top-level commands, in the order of the help. A command is only inspected when it is used, which shortens the start. */
 final class Commands {
     /** @param group null for a hidden command */
     record Entry(String name, Class<?> type, @Nullable CommandGroup group) {}
