@@ -274,6 +274,11 @@ public interface FileSystem extends AutoCloseable {
         throw new FsException(Errno.ENOSYS);
     }
 
+    /** Returns the access to snapshots. ENOSYS if not supported. */
+    default SnapshotAccess snapshots() {
+        throw new FsException(Errno.ENOSYS);
+    }
+
     /** Writes back all buffered data and closes the connections to the servers. No other call is running or follows. */
     @Override
     void close();

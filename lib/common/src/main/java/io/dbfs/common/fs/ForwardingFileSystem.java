@@ -300,4 +300,9 @@ public abstract class ForwardingFileSystem implements FileSystem {
     public void close() {
         delegate.get().close();
     }
+
+    @Override
+    public SnapshotAccess snapshots() {
+        return delegate.get().snapshots();
+    }
 }
