@@ -2,6 +2,7 @@ package io.dbfs.client;
 
 import io.dbfs.client.handle.OpenFlags;
 import io.dbfs.client.inflight.TrackedFileSystem;
+import io.dbfs.client.snapshot.SnapshotFileSystem;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
@@ -17,6 +18,7 @@ import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.KernelCache;
 import io.dbfs.common.fs.OwnerIndex;
 import io.dbfs.common.fs.RequestOrder;
+import io.dbfs.common.fs.SnapshotNames;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.rpc.Channels;
 import java.nio.ByteBuffer;
@@ -82,9 +84,23 @@ public final class DbfsFileSystem implements FileSystem {
         return connection.system().addresses();
     }
 
-    /** The same filesystem for a kernel or a gateway, whose slow operations are reported to the supernode. */
+    /** Returns this filesystem with its snapshots, and with its operations listed while they wait. Files keep their set-ID bits. */
     public FileSystem tracked() {
-        return new TrackedFileSystem(this, parts.operations);
+        return tracked(Optional.of(Name.of(SnapshotNames.DIRECTORY)), false);
+    }
+
+    /**
+     * As {@link #tracked()}, for the kernel, which must not run the programs in snapshots with their privileges.
+     *
+     * @param snapshotDirectory the name of the unlisted directory of snapshots; empty for none
+     */
+    public FileSystem forKernel(Optional<Name> snapshotDirectory) {
+        return tracked(snapshotDirectory, true);
+    }
+
+    private FileSystem tracked(Optional<Name> snapshotDirectory, boolean hidesPrivileges) {
+        return new TrackedFileSystem(
+                new SnapshotFileSystem(this, parts.snapshots, snapshotDirectory, hidesPrivileges), parts.operations);
     }
 
     /**

@@ -31,6 +31,7 @@ import io.dbfs.client.operations.StatfsCache;
 import io.dbfs.client.operations.XattrOperations;
 import io.dbfs.client.read.ReadServices;
 import io.dbfs.client.read.ReadSources;
+import io.dbfs.client.snapshot.SnapshotServices;
 import io.dbfs.client.upload.HomeClusters;
 import io.dbfs.client.write.DurableVersions;
 import io.dbfs.client.write.Flusher;
@@ -71,6 +72,7 @@ final class MountParts {
     final RemoteInvalidations remoteInvalidations;
     final OperationsInFlight operations = new OperationsInFlight(System::nanoTime);
     final ExportedTree tree;
+    final SnapshotServices snapshots;
 
     private final MountThreads threads;
     private final HomeClusters homes;
@@ -143,6 +145,14 @@ final class MountParts {
         this.changes = new AttributeChanges(names, files, stats, services.time().wallClock());
         this.directories = new Directories(supernode, nameCaches, stats, services.budget(), session::releaseOrphan);
         this.flags = new FlagOperations(names, files, stats, notices);
+        this.snapshots = new SnapshotServices(
+                services.connection().snapshots(),
+                factory,
+                files,
+                services.budget(),
+                threads.timer(),
+                threads.workers(),
+                services.time().wallClock());
         this.owned = new OwnedNames(supernode, stats);
         this.remoteInvalidations = new RemoteInvalidations(open, notices, nameNotices, eofPages, nameCaches);
     }

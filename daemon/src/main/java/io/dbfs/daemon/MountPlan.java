@@ -2,6 +2,7 @@ package io.dbfs.daemon;
 
 import io.dbfs.client.MountConfig;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.Name;
 import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.Settings;
 import io.dbfs.common.log.LogFormat;
@@ -23,6 +24,7 @@ import java.util.Optional;
  * @param security the {@link SecurityDirectory}; empty: no encryption
  * @param metrics where they are served; empty: nowhere
  * @param logs format of the log
+ * @param snapshotDirectory the name of the unlisted directory of snapshots; empty for none
  */
 public record MountPlan(
         Path mountPoint,
@@ -30,7 +32,8 @@ public record MountPlan(
         MountOptions options,
         Optional<Path> security,
         Optional<String> metrics,
-        LogFormat logs) {
+        LogFormat logs,
+        Optional<Name> snapshotDirectory) {
     private static final String ORIGIN = "-o";
     private static final List<String> KEYS =
             MountSettings.SCHEMA.settings().stream().map(Setting::key).toList();
@@ -62,7 +65,10 @@ public record MountPlan(
                 parsed.withSource(String.join(",", config.supernodes())),
                 settings.get(SecurityDirectory.SETTING),
                 settings.get(MetricsEndpoint.SETTING),
-                LogFormat.of(settings.get(LogFormat.SETTING)));
+                LogFormat.of(settings.get(LogFormat.SETTING)),
+                Optional.of(settings.get(MountSettings.SNAPSHOT_DIRECTORY))
+                        .filter(name -> !name.equals("off"))
+                        .map(Name::of));
     }
 
     /**

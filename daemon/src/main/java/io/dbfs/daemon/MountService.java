@@ -123,17 +123,16 @@ public final class MountService {
 
     private static Mount mount(DbfsFileSystem fileSystem, MountPlan plan, Metrics metrics) {
         return Mounts.mount(
-                forKernel(fileSystem),
+                forKernel(fileSystem, plan),
                 plan.mountPoint(),
                 fileSystem.tree().readOnly() ? plan.options().asReadOnly() : plan.options(),
                 operations(metrics));
     }
 
-    static FileSystem forKernel(DbfsFileSystem fileSystem) {
+    static FileSystem forKernel(DbfsFileSystem fileSystem, MountPlan plan) {
         ExportedTree tree = fileSystem.tree();
-        return tree.squash() == ExportedTree.Squash.NONE
-                ? fileSystem.tracked()
-                : new SquashedFileSystem(fileSystem.tracked(), tree);
+        FileSystem files = fileSystem.forKernel(plan.snapshotDirectory());
+        return tree.squash() == ExportedTree.Squash.NONE ? files : new SquashedFileSystem(files, tree);
     }
 
     private static CallTimes operations(Metrics metrics) {

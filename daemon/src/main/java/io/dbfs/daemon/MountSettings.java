@@ -9,6 +9,7 @@ import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.SettingType;
 import io.dbfs.common.config.Settings;
+import io.dbfs.common.fs.SnapshotNames;
 import io.dbfs.common.log.LogFormat;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.fuse.MountOptions;
@@ -95,6 +96,12 @@ public final class MountSettings {
                     + " become durable after `fsync` or about 100 ms later. Ignored with `sync` or `dirsync`, and"
                     + " on mounts of an export.");
 
+    static final Setting<String> SNAPSHOT_DIRECTORY = Setting.of(
+            "snapshot_directory",
+            SettingType.entryName(),
+            SnapshotNames.DIRECTORY,
+            "The name of the unlisted directory in which every directory shows its snapshots. `off` disables it.");
+
     public static final Schema SCHEMA = new Schema(
             "mount",
             List.of(
@@ -111,6 +118,7 @@ public final class MountSettings {
                     BLOCK_CACHE,
                     READ_HOST_FILES,
                     LEASES,
+                    SNAPSHOT_DIRECTORY,
                     SecurityDirectory.SETTING,
                     MetricsEndpoint.SETTING,
                     LogFormat.SETTING,

@@ -169,7 +169,7 @@ public final class WaitingMount implements AutoCloseable {
             current = mount(traits);
             kernel = current;
         }
-        current.fileSystem().connect(MountService.forKernel(fileSystem));
+        current.fileSystem().connect(MountService.forKernel(fileSystem, plan));
         serving.countDown();
         return true;
     }

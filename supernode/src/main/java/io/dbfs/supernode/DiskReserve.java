@@ -42,4 +42,9 @@ final class DiskReserve {
     boolean exhausted() {
         return exhausted;
     }
+
+    /** Whether less than twice the reserve is left. */
+    boolean isLow() {
+        return usableBytes.getAsLong() / 2 < reserveBytes;
+    }
 }

@@ -1,6 +1,7 @@
 package io.dbfs.supernode;
 
 import io.dbfs.common.Caller;
+import io.dbfs.common.TimeSource;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.machine.FeatureLevel;
@@ -11,6 +12,7 @@ import io.dbfs.proto.SupernodeRecord;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.raft.backup.BackupService;
 import io.dbfs.raft.changes.ChangeLogService;
+import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import io.dbfs.rpc.invalidation.WatchService;
 import io.dbfs.supernode.check.NamespaceChecksService;
@@ -47,6 +49,7 @@ import io.dbfs.supernode.session.MountProfiles;
 import io.dbfs.supernode.session.OrphanHolders;
 import io.dbfs.supernode.session.SessionKeeper;
 import io.dbfs.supernode.session.SessionLeases;
+import io.dbfs.supernode.snapshot.SnapshotKeeper;
 import io.dbfs.supernode.upgrade.NameIndexer;
 import io.dbfs.supernode.upgrade.UpgradeFinalizer;
 import io.grpc.ServerInterceptors;
@@ -209,6 +212,10 @@ final class Supernode implements AutoCloseable {
 
     DirectoryReports directories() {
         return system.directories();
+    }
+
+    SnapshotKeeper snapshotKeeper(Channels channels) {
+        return new SnapshotKeeper(group, namespace, registry, channels, disk::isLow, TimeSource.SYSTEM);
     }
 
     private boolean isEncrypted() {

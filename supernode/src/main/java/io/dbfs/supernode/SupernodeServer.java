@@ -36,6 +36,8 @@ import io.dbfs.supernode.backup.BackupWorker;
 import io.dbfs.supernode.gateway.WebConsoleService;
 import io.dbfs.supernode.member.GrpcMemberQuery;
 import io.dbfs.supernode.release.GrpcContentsDropper;
+import io.dbfs.supernode.snapshot.SnapshotKeeper;
+import io.dbfs.supernode.snapshot.SnapshotsService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
@@ -328,6 +330,8 @@ public final class SupernodeServer implements AutoCloseable {
                 resources.add(new WebConsoleService(supernode.namespace(), links, authority.map(AuditTail::new)));
         services.add(ServerInterceptors.intercept(audit.record(console.bindService(), "names"), console));
         services.add(search.bindService());
+        SnapshotKeeper snapshots = resources.add(supernode.snapshotKeeper(channels));
+        services.add(audit.record(new SnapshotsService(supernode.namespace(), snapshots).bindService(), "names"));
         services.addAll(certification.services(audit));
         RpcServer server = resources.add(RpcServer.start(apiBind, services, List.of(), wire, audit, Runnable::run));
         resources.add(supernode);
@@ -335,6 +339,7 @@ public final class SupernodeServer implements AutoCloseable {
         resources.add(new BackgroundWork(() -> {
             supernode.tick();
             certification.tick();
+            snapshots.tick();
         }));
         resources.add(scrubbing(group, self));
         resources.measure(channels::describe);

@@ -5,11 +5,11 @@ import io.dbfs.client.model.Identity;
 import io.dbfs.common.Attributes;
 
 /** Merges an inode's identity and contents' attributes into those of stat(2). */
-final class AttributeViews {
+public final class AttributeViews {
     private AttributeViews() {}
 
     /** {@code contents} is ignored unless the inode is a regular file with a record in its cluster. */
-    static Attributes merge(Identity identity, ContentsAttributes contents) {
+    public static Attributes merge(Identity identity, ContentsAttributes contents) {
         boolean own = identity.isRegular() && contents.exists();
         return new Attributes(
                 identity.inode(),

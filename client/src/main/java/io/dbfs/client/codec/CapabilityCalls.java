@@ -23,8 +23,9 @@ public final class CapabilityCalls {
     public record Granted(List<SignedCapability> capabilities, Duration validity) {}
 
     /** The rights to at most 1000 files. */
-    public static RemoteCall<Granted> get(List<InodeId> inodes) {
+    public static RemoteCall<Granted> get(long epoch, List<InodeId> inodes) {
         GetCapabilitiesRequest request = GetCapabilitiesRequest.newBuilder()
+                .setEpoch(epoch)
                 .addAllInodes(inodes.stream().map(InodeId::value).toList())
                 .build();
         return RemoteCall.of(CapabilitiesGrpc.getGetCapabilitiesMethod(), request)

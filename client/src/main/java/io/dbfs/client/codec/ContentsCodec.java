@@ -107,6 +107,7 @@ final class ContentsCodec {
     private static CloneOperation.Builder clone(ContentsCommand.Clone clone) {
         return CloneOperation.newBuilder()
                 .setSource(clone.source().value())
+                .setSourceEpoch(clone.sourceEpoch())
                 .setSourceOffset(clone.sourceOffset())
                 .setTarget(clone.target().value())
                 .setTargetOffset(clone.targetOffset())

@@ -54,6 +54,7 @@ public final class NameCommandCodec {
                     .setUmask(caller.umask())
                     .setDevice(create.device())
                     .setSymlinkTarget(ByteString.copyFrom(create.symlinkTarget()))
+                    .setHomeCluster(create.home() == null ? 0 : create.home().value())
                     .setExclusive(create.exclusive()));
         } else if (command instanceof NameCommand.Link link) {
             return operation.setLink(LinkOperation.newBuilder()

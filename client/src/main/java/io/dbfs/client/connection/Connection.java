@@ -108,6 +108,14 @@ public final class Connection implements AutoCloseable {
         return home.contents;
     }
 
+    /** Returns the requests on snapshots. */
+    public SnapshotClient snapshots() {
+        return new SnapshotClient(
+                groups.supernode(),
+                cluster -> clusters.computeIfAbsent(cluster, this::connect).calls(),
+                capabilities);
+    }
+
     private Home connect(ClusterId cluster) {
         GroupCalls calls = groups.cluster(cluster);
         LongSupplier watcher = () -> watches.contents(cluster).watcher();

@@ -37,7 +37,7 @@ final class FileCapabilities {
     private final @Nullable GroupCalls supernode;
 
     private final LongSupplier nanoTime;
-    private final Cache<InodeId, Held> held =
+    private final Cache<Subject, Held> held =
             Caffeine.newBuilder().maximumSize(FILES_MAX).build();
 
     /** Rights that are still valid are not renewed before this. */
@@ -72,6 +72,11 @@ final class FileCapabilities {
      * @param files not called if this mount needs none
      */
     <R> R with(Supplier<List<InodeId>> files, Function<List<SignedCapability>, R> request) {
+        return with(0, files, request);
+    }
+
+    /** As above, for the files in the snapshot with this epoch. */
+    <R> R with(long epoch, Supplier<List<InodeId>> files, Function<List<SignedCapability>, R> request) {
         if (supernode == null) {
             return request.apply(List.of());
         }
@@ -80,28 +85,28 @@ final class FileCapabilities {
             return request.apply(List.of());
         }
         try {
-            return request.apply(get(supernode, named));
+            return request.apply(get(supernode, epoch, named));
         } catch (FsException refusal) {
             if (refusal.errno() != Errno.EACCES) {
                 throw refusal;
             }
-            held.invalidateAll(named);
-            return request.apply(get(supernode, named));
+            named.forEach(file -> held.invalidate(new Subject(epoch, file)));
+            return request.apply(get(supernode, epoch, named));
         }
     }
 
     /** Keeps a right that has just come with another reply. */
     void keep(InodeId file, SignedCapability capability) {
-        held.put(file, Held.of(capability, nanoTime.getAsLong(), CapabilityKeys.FILE_LIFETIME));
+        held.put(new Subject(0, file), Held.of(capability, nanoTime.getAsLong(), CapabilityKeys.FILE_LIFETIME));
     }
 
-    private List<SignedCapability> get(GroupCalls calls, List<InodeId> files) {
+    private List<SignedCapability> get(GroupCalls calls, long epoch, List<InodeId> files) {
         long now = nanoTime.getAsLong();
         boolean paused = pausedUntilNanos - now > 0;
         Map<InodeId, SignedCapability> known = new HashMap<>();
         List<InodeId> due = new ArrayList<>();
         for (InodeId file : files) {
-            Held earlier = held.getIfPresent(file);
+            Held earlier = held.getIfPresent(new Subject(epoch, file));
             if (earlier != null && earlier.endNanos - now > 0) {
                 known.put(file, earlier.capability);
             }
@@ -110,7 +115,7 @@ final class FileCapabilities {
             }
         }
         if (!due.isEmpty()) {
-            renew(calls, due, known);
+            renew(calls, epoch, due, known);
         }
         return files.stream()
                 .map(file -> known.getOrDefault(file, SignedCapability.NONE))
@@ -118,12 +123,12 @@ final class FileCapabilities {
     }
 
     /** Open files can be used for a while without a supernode. */
-    private void renew(GroupCalls calls, List<InodeId> due, Map<InodeId, SignedCapability> known) {
+    private void renew(GroupCalls calls, long epoch, List<InodeId> due, Map<InodeId, SignedCapability> known) {
         boolean valid = known.keySet().containsAll(due);
         long deadline = valid ? calls.deadlineNanos(RENEWAL_PATIENCE) : calls.deadlineNanos();
         try {
             for (int from = 0; from < due.size(); from += REQUEST_MAX) {
-                fetch(calls, due.subList(from, Math.min(due.size(), from + REQUEST_MAX)), deadline, known);
+                fetch(calls, epoch, due.subList(from, Math.min(due.size(), from + REQUEST_MAX)), deadline, known);
             }
         } catch (FsException e) {
             if (!valid || e.errno() != Errno.ETIMEDOUT) {
@@ -134,15 +139,22 @@ final class FileCapabilities {
     }
 
     private void fetch(
-            GroupCalls calls, List<InodeId> files, long deadlineNanos, Map<InodeId, SignedCapability> known) {
+            GroupCalls calls,
+            long epoch,
+            List<InodeId> files,
+            long deadlineNanos,
+            Map<InodeId, SignedCapability> known) {
         long now = nanoTime.getAsLong();
-        CapabilityCalls.Granted granted = calls.call(CapabilityCalls.get(files), deadlineNanos);
+        CapabilityCalls.Granted granted = calls.call(CapabilityCalls.get(epoch, files), deadlineNanos);
         for (int i = 0; i < files.size(); i++) {
             SignedCapability capability = granted.capabilities().get(i);
             known.put(files.get(i), capability);
             if (!capability.isEmpty()) {
-                held.put(files.get(i), Held.of(capability, now, granted.validity()));
+                held.put(new Subject(epoch, files.get(i)), Held.of(capability, now, granted.validity()));
             }
         }
     }
+
+    /** A file in a snapshot, or the live file for epoch 0. */
+    private record Subject(long epoch, InodeId file) {}
 }

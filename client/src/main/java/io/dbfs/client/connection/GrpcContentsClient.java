@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Client for one cluster's contents over gRPC. */
@@ -56,9 +57,23 @@ final class GrpcContentsClient implements ContentsClient {
 
     @Override
     public ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence) {
-        return capabilities.with(
-                command::files,
-                rights -> stamps.with(id -> cluster.call(ContentsCalls.execute(id, command, fence, rights))));
+        if (command instanceof ContentsCommand.Clone clone && clone.sourceEpoch() != 0) {
+            return capabilities.with(
+                    clone.sourceEpoch(),
+                    () -> List.of(clone.source()),
+                    source -> capabilities.with(
+                            () -> List.of(clone.target()),
+                            target -> execute(
+                                    command,
+                                    fence,
+                                    Stream.concat(source.stream(), target.stream())
+                                            .toList())));
+        }
+        return capabilities.with(command::files, rights -> execute(command, fence, rights));
+    }
+
+    private ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence, List<SignedCapability> rights) {
+        return stamps.with(id -> cluster.call(ContentsCalls.execute(id, command, fence, rights)));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.dbfs.client.handle;
 
 import io.dbfs.client.file.FileState;
+import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.read.FileReader;
 import io.dbfs.client.read.ReadAhead;
@@ -32,13 +33,27 @@ public final class FileFactory {
         InodeId inode = identity.inode();
         HomeCluster home = home(identity);
         FileState state = new FileState(inode, home.sender(), writing.files());
-        FileReader reader =
-                new FileReader(inode, state, home, reading, writing.time().monotonic());
+        FileReader reader = new FileReader(
+                inode,
+                state,
+                home,
+                home.contents()::extents,
+                reading,
+                writing.time().monotonic());
         return new OpenFile(identity, state, reader, new FileWriter(inode, state, home, writing));
     }
 
     /** Creates the read-ahead of one handle. */
     public ReadAhead readAhead(Identity identity) {
         return new ReadAhead(home(identity).transport(), reading.readAhead(), reading.fileReadAheadBytes());
+    }
+
+    /** Returns a reader of a file that cannot change, beginning with the extents that opening it has returned. */
+    public FileReader reader(Identity identity, FileExtents opened, FileReader.Extents extents) {
+        HomeCluster home = home(identity);
+        FileState state = new FileState(identity.inode(), home.sender(), writing.files());
+        state.opened(opened);
+        return new FileReader(
+                identity.inode(), state, home, extents, reading, writing.time().monotonic());
     }
 }

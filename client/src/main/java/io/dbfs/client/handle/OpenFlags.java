@@ -2,6 +2,9 @@ package io.dbfs.client.handle;
 
 /** Flags of open(2), with the values of {@code asm-generic/fcntl.h}. */
 public record OpenFlags(int bits) {
+    /** O_RDWR. */
+    public static final OpenFlags READ_WRITE = new OpenFlags(02);
+
     private static final int ACCESS_MODE = 03;
     private static final int READ_ONLY = 0;
     private static final int WRITE_ONLY = 01;

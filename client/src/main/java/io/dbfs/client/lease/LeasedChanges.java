@@ -35,6 +35,10 @@ record LeasedChanges(
             return touch(caller, touch);
         }
 
+        if (command instanceof NameCommand.Create create && create.home() != null) {
+            // A file that is created under a lease gets the home cluster of the journal.
+            return send(caller, command);
+        }
         boolean removesTree = TreeRemoval.includes(command) && removal.removing(command);
         if (command instanceof NameCommand.OfEntry change
                 && !held.covers(change.entry().parent())

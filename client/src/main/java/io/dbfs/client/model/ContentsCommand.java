@@ -93,7 +93,14 @@ public sealed interface ContentsCommand {
     }
 
     /** copy_file_range(2): the target range shares the chunks of the source range, which may be in the same file. */
-    record Clone(InodeId source, long sourceOffset, InodeId target, long targetOffset, long length, long nowNanos)
+    record Clone(
+            InodeId source,
+            long sourceEpoch,
+            long sourceOffset,
+            InodeId target,
+            long targetOffset,
+            long length,
+            long nowNanos)
             implements ContentsCommand {
         @Override
         public List<InodeId> files() {

@@ -2,6 +2,7 @@ package io.dbfs.client.model;
 
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.AttributeChange.TimeChange;
+import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
@@ -10,6 +11,7 @@ import io.dbfs.common.fs.FileSystem.XattrMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** A change of the namespace, which the supernode applies atomically. */
 public sealed interface NameCommand {
@@ -38,7 +40,14 @@ public sealed interface NameCommand {
      * @param symlinkTarget of a symlink, otherwise empty
      * @param exclusive an existing entry fails with EEXIST; otherwise an existing regular file is returned as it is
      */
-    record Create(EntryName entry, InodeType type, int mode, long device, byte[] symlinkTarget, boolean exclusive)
+    record Create(
+            EntryName entry,
+            InodeType type,
+            int mode,
+            long device,
+            byte[] symlinkTarget,
+            boolean exclusive,
+            @Nullable ClusterId home)
             implements OfEntry {
         private static final byte[] NO_TARGET = {};
         private static final int SYMLINK_MODE = 0777;
@@ -50,20 +59,25 @@ public sealed interface NameCommand {
         }
 
         public static Create file(EntryName entry, int mode, boolean exclusive) {
-            return new Create(entry, InodeType.REGULAR, mode & PERMISSIONS, 0, NO_TARGET, exclusive);
+            return new Create(entry, InodeType.REGULAR, mode & PERMISSIONS, 0, NO_TARGET, exclusive, null);
+        }
+
+        /** A new regular file whose contents are to be in a given cluster. */
+        public static Create fileIn(EntryName entry, int mode, ClusterId home) {
+            return new Create(entry, InodeType.REGULAR, mode & PERMISSIONS, 0, NO_TARGET, true, home);
         }
 
         public static Create directory(EntryName entry, int mode) {
-            return new Create(entry, InodeType.DIRECTORY, mode & PERMISSIONS, 0, NO_TARGET, true);
+            return new Create(entry, InodeType.DIRECTORY, mode & PERMISSIONS, 0, NO_TARGET, true, null);
         }
 
         /** The mode includes the type bits, as in mknod(2). */
         public static Create node(EntryName entry, int mode, long device) {
-            return new Create(entry, InodeType.ofMode(mode), mode & PERMISSIONS, device, NO_TARGET, true);
+            return new Create(entry, InodeType.ofMode(mode), mode & PERMISSIONS, device, NO_TARGET, true, null);
         }
 
         public static Create symlink(EntryName entry, byte[] target) {
-            return new Create(entry, InodeType.SYMLINK, SYMLINK_MODE, 0, target, true);
+            return new Create(entry, InodeType.SYMLINK, SYMLINK_MODE, 0, target, true, null);
         }
 
         @Override

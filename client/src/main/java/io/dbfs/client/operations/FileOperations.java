@@ -18,11 +18,13 @@ import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
+import io.dbfs.client.model.SnapshotFile;
 import io.dbfs.client.namespace.NameOperations;
 import io.dbfs.client.read.FileReader;
 import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.client.write.ContentsChange;
 import io.dbfs.common.Caller;
+import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeFlags;
@@ -79,11 +81,25 @@ public final class FileOperations {
     }
 
     public FileSystem.Created create(Caller caller, InodeId parent, Name name, int mode, OpenFlags flags) {
-        return handles.opening(caller, memory -> create(caller, new EntryName(parent, name), mode, flags, memory));
+        return handles.opening(
+                caller,
+                memory -> create(
+                        caller,
+                        NameCommand.Create.file(new EntryName(parent, name), mode, flags.exclusive()),
+                        flags,
+                        memory));
     }
 
-    private FileSystem.Created create(Caller caller, EntryName entry, int mode, OpenFlags flags, Reservation memory) {
-        NameOutcome outcome = names.execute(caller, NameCommand.Create.file(entry, mode, flags.exclusive()));
+    /** Creates a new file in a given cluster, and opens it for reading and writing. */
+    public FileSystem.Created createIn(Caller caller, EntryName entry, int mode, ClusterId home) {
+        return handles.opening(
+                caller,
+                memory -> create(caller, NameCommand.Create.fileIn(entry, mode, home), OpenFlags.READ_WRITE, memory));
+    }
+
+    private FileSystem.Created create(Caller caller, NameCommand.Create command, OpenFlags flags, Reservation memory) {
+        EntryName entry = command.entry();
+        NameOutcome outcome = names.execute(caller, command);
         Identity identity = outcome.inode();
         if (!outcome.created()) {
             requireOwner(caller, identity, flags);
@@ -477,19 +493,34 @@ public final class FileOperations {
     public long copyRange(Caller caller, FileSystem.FileRange source, FileSystem.FileRange target, long length) {
         FileHandle from = handles.get(source.handle());
         FileHandle to = handles.get(target.handle());
-        if (!from.file().identity().home().equals(to.file().identity().home())) {
+        prepareClone(caller, from.file().identity(), from.file().contents().sizeBytes(), to);
+        commit(from);
+        return clone(source.inode(), 0, source.offset(), target, length);
+    }
+
+    /** As {@link #copyRange}, from a file in a snapshot. */
+    public long copyRange(Caller caller, SnapshotFile source, long offset, FileSystem.FileRange target, long length) {
+        prepareClone(caller, source.identity(), source.sizeBytes(), handles.get(target.handle()));
+        return clone(source.identity().inode(), source.epoch(), offset, target, length);
+    }
+
+    private void prepareClone(Caller caller, Identity source, long sourceBytes, FileHandle to) {
+        if (!source.home().equals(to.file().identity().home())) {
             throw new FsException(
-                    Errno.EXDEV, source.inode() + " and " + target.inode() + " are in different clusters");
+                    Errno.EXDEV, source.inode() + " and " + to.file().inode() + " are in different clusters");
         }
-        if (to.file().writer().canDefer(from.file().contents().sizeBytes())) {
+        if (to.file().writer().canDefer(sourceBytes)) {
             // The kernel then reads and writes by itself.
             throw new FsException(
                     Errno.EXDEV, "cloning " + source.inode() + " would require a commit, so copying is cheaper");
         }
         dropCapability(caller, to.file());
-        commit(from);
+    }
+
+    private long clone(InodeId source, long epoch, long offset, FileSystem.FileRange target, long length) {
+        FileHandle to = handles.get(target.handle());
         commit(to);
-        long copied = to.file().writer().copyFrom(source.inode(), source.offset(), target.offset(), length);
+        long copied = to.file().writer().copyFrom(source, epoch, offset, target.offset(), length);
         kernel.eofPages().extendedPastPages(to.file());
         return copied;
     }

@@ -43,14 +43,28 @@ public final class FileReader {
     private final InodeId inode;
     private final FileState file;
     private final HomeCluster home;
+    private final Extents extents;
     private final ReadServices services;
     private final PlacementRenewal renewal;
     private volatile long windowBytes = WINDOW_BYTES;
 
-    public FileReader(InodeId inode, FileState file, HomeCluster home, ReadServices services, LongSupplier nanoTime) {
+    /** Fetches the extents of a range of the file from its cluster. */
+    @FunctionalInterface
+    public interface Extents {
+        FileExtents fetch(InodeId inode, long offset, long length, int extentsMax);
+    }
+
+    public FileReader(
+            InodeId inode,
+            FileState file,
+            HomeCluster home,
+            Extents extents,
+            ReadServices services,
+            LongSupplier nanoTime) {
         this.inode = inode;
         this.file = file;
         this.home = home;
+        this.extents = extents;
         this.services = services;
         this.renewal = new PlacementRenewal(nanoTime);
     }
@@ -127,8 +141,7 @@ public final class FileReader {
     }
 
     private void fetchExtents(long from) {
-        FileExtents reply =
-                home.contents().extents(inode, from, Math.min(windowBytes, Long.MAX_VALUE - from), EXTENTS_MAX);
+        FileExtents reply = extents.fetch(inode, from, Math.min(windowBytes, Long.MAX_VALUE - from), EXTENTS_MAX);
         if (reply.inlineBytes() > INLINE_REPLY_BYTES) {
             windowBytes = INLINE_WINDOW_BYTES;
         }
@@ -180,5 +193,10 @@ public final class FileReader {
         forgetPlacement();
         fetchExtents(0);
         return file.committed().version() != before;
+    }
+
+    /** Drops the cached extents of a file that is no longer open. */
+    public void close() {
+        file.forgetExtents();
     }
 }

@@ -317,12 +317,18 @@ final class BatchCommitter {
     }
 
     /** One step of copying a range of a file in the same cluster. Everything must be committed. */
-    ContentsOutcome copyFrom(InodeId source, long from, long to, long length) {
+    ContentsOutcome copyFrom(InodeId source, long sourceEpoch, long from, long to, long length) {
         return inOrder(() -> {
             long stamp = stamp();
             // The source's chunks are unknown here; the returned attributes tell whether they are durable.
             ContentsOutcome outcome = execute(new ContentsCommand.Clone(
-                    source, from, inode, to, length, services.time().epochNanos()));
+                    source,
+                    sourceEpoch,
+                    from,
+                    inode,
+                    to,
+                    length,
+                    services.time().epochNanos()));
             if (outcome.clonedBytes() > 0) {
                 file.commits().changedUnknown(outcome.attributes(), stamp);
             }

@@ -184,12 +184,12 @@ public final class FileWriter {
      *
      * @return copied bytes; fewer than requested at the end of the source, or after the timeout
      */
-    public long copyFrom(InodeId source, long from, long to, long length) {
+    public long copyFrom(InodeId source, long sourceEpoch, long from, long to, long length) {
         long deadline =
                 services.time().monotonicNanos() + services.limits().timeout().toNanos();
         long done = 0;
         while (done < length && (done == 0 || services.time().monotonicNanos() - deadline < 0)) {
-            ContentsOutcome step = committer.copyFrom(source, from + done, to + done, length - done);
+            ContentsOutcome step = committer.copyFrom(source, sourceEpoch, from + done, to + done, length - done);
             done += step.clonedBytes();
             if (step.cloneComplete()) {
                 break;

@@ -123,7 +123,7 @@ final class ContentsRules {
 
     private static void requireClone(ContentsOperation request, CloneOperation clone, LimitedCaller caller) {
         requireOneEach(request.getCapabilitiesList(), 2);
-        caller.requireFile(clone.getSource(), request.getCapabilities(0), false);
+        caller.requireReadable(clone.getSource(), clone.getSourceEpoch(), request.getCapabilities(0));
         caller.requireFile(clone.getTarget(), request.getCapabilities(1), true);
     }
 
@@ -176,14 +176,14 @@ final class ContentsRules {
     }
 
     private static OpenRequest open(OpenRequest request, LimitedCaller caller) {
-        caller.requireFile(request.getInode(), request.getCapability(), false);
+        caller.requireReadable(request.getInode(), request.getEpoch(), request.getCapability());
         return request.toBuilder()
                 .setWatchedBy(caller.session(request.getWatchedBy()))
                 .build();
     }
 
     private static GetExtentsRequest extents(GetExtentsRequest request, LimitedCaller caller) {
-        caller.requireFile(request.getInode(), request.getCapability(), false);
+        caller.requireReadable(request.getInode(), request.getEpoch(), request.getCapability());
         return request.toBuilder()
                 .setWatchedBy(caller.session(request.getWatchedBy()))
                 .build();
@@ -203,7 +203,7 @@ final class ContentsRules {
     private static StatRequest stat(StatRequest request, LimitedCaller caller) {
         requireOneEach(request.getCapabilitiesList(), request.getInodesCount());
         for (int i = 0; i < request.getInodesCount(); i++) {
-            caller.requireFile(request.getInodes(i), request.getCapabilities(i), false);
+            caller.requireReadable(request.getInodes(i), request.getEpoch(), request.getCapabilities(i));
         }
         return request.toBuilder()
                 .setWatchedBy(caller.session(request.getWatchedBy()))

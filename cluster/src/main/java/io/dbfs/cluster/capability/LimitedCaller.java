@@ -102,4 +102,9 @@ public final class LimitedCaller {
     public String toString() {
         return identity.toString();
     }
+
+    /** Requires the right to read a file in the snapshot with this epoch, or the live file for epoch 0. */
+    void requireReadable(long inode, long epoch, ByteString capability) {
+        require(CapabilitySubject.file(InodeId.of(inode), epoch), capability, false);
+    }
 }

@@ -77,6 +77,13 @@ public final class ContentsMachine implements StateMachine {
     }
 
     @Override
+    public void sweepHistory(Transaction changes) {
+        ContentsState state = new ContentsState(changes);
+        state.sweepHistory();
+        state.flush();
+    }
+
+    @Override
     public void restored(Transaction changes) {
         ContentsState state = new ContentsState(changes);
         ClusterRecordCommands.restored(state);
@@ -87,6 +94,10 @@ public final class ContentsMachine implements StateMachine {
         ContentsState state = new ContentsState(changes);
         try {
             MessageLite outcome = apply(state, command, changes.at());
+            // Snapshots do not keep access times, so that reading a tree costs no space.
+            if (!command.getOperation().hasTouch()) {
+                state.preserve();
+            }
             state.flush();
             return outcome;
         } catch (FsException refused) {

@@ -19,6 +19,7 @@ import io.dbfs.cluster.leader.pack.PackedReplies;
 import io.dbfs.cluster.leader.pack.Packer;
 import io.dbfs.cluster.leader.placement.Allocator;
 import io.dbfs.cluster.leader.placement.ChainPolicy;
+import io.dbfs.cluster.leader.snapshot.HistoryService;
 import io.dbfs.cluster.leader.work.CompactPlanner;
 import io.dbfs.cluster.leader.work.CopyPlanner;
 import io.dbfs.cluster.leader.work.NodeWork;
@@ -39,6 +40,7 @@ import io.dbfs.proto.InternalOutcome;
 import io.dbfs.raft.backup.BackupService;
 import io.dbfs.raft.backup.ReleasePause;
 import io.dbfs.raft.changes.ChangeLogService;
+import io.dbfs.raft.history.HistorySweeper;
 import io.dbfs.raft.reply.Replies;
 import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import io.dbfs.rpc.invalidation.WatchService;
@@ -97,6 +99,8 @@ public final class ClusterLeader implements AutoCloseable {
     private final WatchService watching;
     private final ChangeLogService changeLog;
     private final BackupService backup;
+    private final HistoryService history;
+    private final HistorySweeper sweeper;
     private final LocksService locksService;
     private final ContentsChecksService checksService;
 
@@ -161,6 +165,8 @@ public final class ClusterLeader implements AutoCloseable {
                 nanoClock);
         changeLog = new ChangeLogService(group.group(), replies);
         backup = new BackupService(group.group(), replies, ReleasePause.NONE, nanoClock, () -> false);
+        history = new HistoryService(group, replies);
+        sweeper = new HistorySweeper(group.group());
         ContentsQueries queries = new ContentsQueries(nodes);
         copied = new CopiedChanges(group, nanoClock);
         contentsService = new ContentsService(group, this, replies, queries, packed, allocator, subscribers);
@@ -181,6 +187,7 @@ public final class ClusterLeader implements AutoCloseable {
                 watching.bindService(),
                 changeLog.bindService(),
                 backup.bindService(),
+                history.bindService(),
                 locksService.bindService(),
                 checksService.bindService());
     }
@@ -204,6 +211,7 @@ public final class ClusterLeader implements AutoCloseable {
         maintenance.tick();
         keeper.tick();
         releaseDropped();
+        sweeper.tick();
         locksService.tick();
         watermark
                 .advance(ids.next(), nanoClock.getAsLong())
@@ -412,5 +420,10 @@ public final class ClusterLeader implements AutoCloseable {
             });
             return count[0];
         });
+    }
+
+    /** Deletes the history of snapshots that the supernode no longer has. */
+    public void forgetSnapshots(List<Long> epochs) {
+        sweeper.forget(epochs);
     }
 }

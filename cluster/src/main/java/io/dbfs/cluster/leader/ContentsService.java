@@ -93,7 +93,8 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
         subscribers.watch(request.getWatchedBy(), List.of(request.getInode()));
         replies.send(
                 "open",
-                group.readForClient(view -> queries.open(view, request)).thenCompose(packed::open),
+                group.readForClient(view -> queries.open(view.at(request.getEpoch()), request))
+                        .thenCompose(packed::open),
                 OpenReply.getDefaultInstance(),
                 observer);
     }
@@ -102,8 +103,8 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
     public void getExtents(GetExtentsRequest request, StreamObserver<GetExtentsReply> observer) {
         subscribers.watch(request.getWatchedBy(), List.of(request.getInode()));
         CompletableFuture<GetExtentsReply> stored = request.getFromMirror()
-                ? group.read(view -> queries.extents(view, request))
-                : group.readForClient(view -> queries.extents(view, request));
+                ? group.read(view -> queries.extents(view.at(request.getEpoch()), request))
+                : group.readForClient(view -> queries.extents(view.at(request.getEpoch()), request));
         replies.send(
                 "getExtents",
                 request.getLocatePacks() ? stored : stored.thenCompose(packed::extents),
@@ -116,7 +117,8 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
         subscribers.watch(request.getWatchedBy(), request.getInodesList());
         replies.send(
                 "stat",
-                group.readForClient(view -> queries.stat(view, request)).thenCompose(packed::stat),
+                group.readForClient(view -> queries.stat(view.at(request.getEpoch()), request))
+                        .thenCompose(packed::stat),
                 StatReply.getDefaultInstance(),
                 observer);
     }
@@ -182,7 +184,10 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
     /** Refuses operations that this version does not know: in the log they would halt every replica. */
     private CompletableFuture<ContentsOutcome> propose(ContentsOperation request, boolean hasRoom) {
         if (request.getOperationCase() == ContentsOperation.OperationCase.OPERATION_NOT_SET
-                || (request.hasInitialize() && group.leads() && !knowsInitialize())) {
+                || (request.hasInitialize() && group.leads() && !knowsInitialize())
+                || (request.getClone().getSourceEpoch() != 0
+                        && group.leads()
+                        && group.group().featureLevel() < FeatureLevel.RELEASE_0_3)) {
             return CompletableFuture.completedFuture(ContentsOutcome.newBuilder()
                     .setRefusal(Refusals.of(Errno.EOPNOTSUPP, "operation unknown to this version"))
                     .build());

@@ -141,6 +141,11 @@ final class Reporter {
                 ClusterFigures::getReclaimableBytes);
         ofCluster(
                 metrics,
+                "dbfs_cluster_snapshot_bytes",
+                "Bytes on all replicas that only snapshots hold.",
+                ClusterFigures::getSnapshotBytes);
+        ofCluster(
+                metrics,
                 "dbfs_cluster_under_replicated_chunks",
                 "Chunks with fewer replicas than configured.",
                 ClusterFigures::getChunksBelowCopies);
@@ -184,6 +189,9 @@ final class Reporter {
                     reply.getFeatureLevel() < FeatureLevel.LOCAL_DECISIONS ? ChunkFormat.BLOCKS : ChunkFormat.PAGES);
             if (reply.hasDuty()) {
                 led.leader().ifPresent(leader -> leader.follow(reply.getDuty(), askedNanos));
+            }
+            if (reply.getDeletedEpochsCount() > 0) {
+                led.leader().ifPresent(leader -> leader.forgetSnapshots(reply.getDeletedEpochsList()));
             }
             if (reply.getCapabilityKey() != capabilityKeys.newest()) {
                 capabilityKeys.replace(supernodes.capabilityKeys());
@@ -319,6 +327,9 @@ final class Reporter {
                         .setNodes(Math.max(founders, activeNodes(view)))
                         .setReferencedBytes(record.getReferencedBytes())
                         .setReclaimableBytes(record.getReclaimableBytes())
+                        .setSnapshotBytes(record.getSnapshotBytes())
+                        .setSnapshotMetadataBytes(view.history().summary().getBytes())
+                        .addAllEpochs(view.history().epochs())
                         .setChunksBelowCopies(record.getChunksBelowCopies())
                         .setChunksLost(record.getChunksLost())
                         .setChunksMisplaced(record.getChunksMisplaced())

@@ -30,7 +30,7 @@ public final class Machine {
     final MemoryKvStore store = new MemoryKvStore();
     final List<byte[]> log = new ArrayList<>();
     private final ContentsMachine machine = new ContentsMachine();
-    private final LocalGroup group = new LocalGroup(
+    final LocalGroup group = new LocalGroup(
             machine, store, () -> Instant.ofEpochSecond(0, store.appliedIndex() + 1), FeatureLevel.FIRST);
 
     public Machine() {

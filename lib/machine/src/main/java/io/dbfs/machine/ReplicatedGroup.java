@@ -1,6 +1,8 @@
 package io.dbfs.machine;
 
 import io.dbfs.proto.ChangeLogCommand;
+import io.dbfs.proto.HistoryCommand;
+import io.dbfs.proto.HistoryOutcome;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +35,12 @@ public interface ReplicatedGroup extends AutoCloseable {
 
     /** Changes how long the group's change log is kept; fails as {@link #propose}. */
     CompletableFuture<Boolean> changeLog(ChangeLogCommand command);
+
+    /**
+     * Changes the history of snapshots; fails as {@link #propose}. After a preparation, other proposals wait for the cut. From {@link
+     * FeatureLevel#RELEASE_0_3} on.
+     */
+    CompletableFuture<HistoryOutcome> changeHistory(HistoryCommand command);
 
     /**
      * Completes when views taken afterwards include everything acknowledged before this call; fails with {@link

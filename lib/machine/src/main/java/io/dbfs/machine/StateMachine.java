@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 /**
  * A deterministic state machine. All state is in a {@link KvStore}; the machine itself has none.
  *
- * <p>Keys whose first byte is 0 or at least {@link #RESERVED_FROM} are reserved for the runtime (applied index, stored outcomes, change log).
+ * <p>Keys whose first byte is 0 or at least {@link #RESERVED_FROM} are reserved for the runtime (applied index, stored outcomes, change log). Tags 120 to 123 belong to the history of snapshots.
  */
 public interface StateMachine {
     /** First of the tags that tables of a machine do not have. */
@@ -45,4 +45,9 @@ public interface StateMachine {
      * handed out again. Takes constant time.
      */
     default void restored(Transaction state) {}
+
+    /** Removes the next records of deleted snapshots, and releases what they refer to. Takes bounded time. */
+    default void sweepHistory(Transaction state) {
+        throw new IllegalStateException("this state machine keeps no history");
+    }
 }

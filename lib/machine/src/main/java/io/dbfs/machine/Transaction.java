@@ -7,9 +7,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +75,34 @@ public final class Transaction implements StateReader {
     /** What was published, in order. */
     public List<Change> published() {
         return published;
+    }
+
+    /** Returns the state without the changes of this transaction. */
+    public StateReader before() {
+        return base;
+    }
+
+    /** Whether this transaction has written a key, or deleted a prefix, that a filter accepts. */
+    public boolean changesAny(Predicate<byte[]> filter) {
+        for (byte[] key : changed.keySet()) {
+            if (filter.test(key)) {
+                return true;
+            }
+        }
+        return !deletedPrefixes.isEmpty() && deletedPrefixes.stream().anyMatch(filter);
+    }
+
+    /** Returns the written and deleted keys that a filter accepts, in order. Deleted prefixes that it accepts are expanded. */
+    public NavigableSet<byte[]> changedKeys(Predicate<byte[]> filter) {
+        NavigableSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
+        changed.keySet().stream().filter(filter).forEach(keys::add);
+        deletedPrefixes.stream()
+                .filter(filter)
+                .forEach(prefix -> base.scan(prefix, prefix, (key, value) -> {
+                    keys.add(key);
+                    return true;
+                }));
+        return keys;
     }
 
     /** Forgets all changes. */

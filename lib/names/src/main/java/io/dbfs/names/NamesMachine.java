@@ -11,6 +11,8 @@ import io.dbfs.machine.LogPositions;
 import io.dbfs.machine.MessageCommand;
 import io.dbfs.machine.StateMachine;
 import io.dbfs.machine.Transaction;
+import io.dbfs.machine.history.History;
+import io.dbfs.machine.history.HistorySweep;
 import io.dbfs.names.operation.Create;
 import io.dbfs.names.operation.CreateUnnamed;
 import io.dbfs.names.operation.HomeChoice;
@@ -27,10 +29,13 @@ import io.dbfs.names.operation.TouchInodes;
 import io.dbfs.names.operation.Unlink;
 import io.dbfs.names.security.EncryptionCommands;
 import io.dbfs.names.security.SecurityCommands;
+import io.dbfs.names.snapshot.SnapshotCommands;
 import io.dbfs.names.state.LeaseTable;
 import io.dbfs.names.state.NameIndex;
+import io.dbfs.names.state.NamesTables;
 import io.dbfs.names.state.NamesTransaction;
 import io.dbfs.names.state.Orphans;
+import io.dbfs.proto.CreateSnapshotReply;
 import io.dbfs.proto.EndSessionOutcome;
 import io.dbfs.proto.IndexNamesOutcome;
 import io.dbfs.proto.Inode;
@@ -75,6 +80,7 @@ public final class NamesMachine implements StateMachine {
             case INDEX_NAMES -> IndexNamesOutcome.getDefaultInstance();
             case SECURITY -> SecurityOutcome.getDefaultInstance();
             case LEASE -> JournalReply.getDefaultInstance();
+            case SNAPSHOT -> CreateSnapshotReply.getDefaultInstance();
             case COMMAND_NOT_SET -> throw new IllegalStateException("command of a newer version");
         };
     }
@@ -88,6 +94,10 @@ public final class NamesMachine implements StateMachine {
         MessageLite outcome = message.hasLease()
                 ? LeaseCommands.decide(state, message.getLease())
                 : decideFor(LeaseTable.NOBODY, state, message);
+        // Snapshots do not keep access times, so that reading a tree costs no space.
+        if (!message.getOperation().getOperation().hasTouch()) {
+            NamesTables.HISTORY.preserve(state, History.References.NONE);
+        }
         return command.typed(
                 message.getOperation().getOperation().getWithLogPosition()
                                 && state.at().level() >= FeatureLevel.LOCAL_DECISIONS
@@ -96,6 +106,11 @@ public final class NamesMachine implements StateMachine {
                                         .setLogPosition(LogPositions.of(state.at()))
                                         .build()
                         : outcome);
+    }
+
+    @Override
+    public void sweepHistory(Transaction state) {
+        HistorySweep.run(state, History.References.NONE);
     }
 
     @Override
@@ -183,6 +198,9 @@ public final class NamesMachine implements StateMachine {
             case SECURITY -> {
                 return SecurityCommands.apply(transaction.state(), command.getSecurity());
             }
+            case SNAPSHOT -> {
+                return SnapshotCommands.apply(transaction.state(), command.getSnapshot());
+            }
             case CONFIRM_RELEASED -> ClusterCommands.confirmReleased(transaction, command.getConfirmReleased());
             case CHANGE_SUPERNODES -> SupernodeCommands.change(transaction, command.getChangeSupernodes());
             case PUT_PAIR -> ClusterCommands.putPair(transaction, command.getPutPair());
@@ -214,6 +232,8 @@ public final class NamesMachine implements StateMachine {
             case REGISTER_CLUSTER ->
                 NodeReportReply.newBuilder().setRefusal(refusal).build();
             case SECURITY -> SecurityOutcome.newBuilder().setRefusal(refusal).build();
+            case SNAPSHOT ->
+                CreateSnapshotReply.newBuilder().setRefusal(refusal).build();
             default -> NameOutcome.newBuilder().setRefusal(refusal).build();
         };
     }

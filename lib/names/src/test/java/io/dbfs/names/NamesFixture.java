@@ -97,6 +97,10 @@ final class NamesFixture implements AutoCloseable {
     }
 
     /** The whole state, to be closed. */
+    LocalGroup group() {
+        return group;
+    }
+
     StateView view() {
         return store.view(KvStore.NEWEST);
     }

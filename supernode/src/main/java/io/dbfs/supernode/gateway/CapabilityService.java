@@ -42,8 +42,10 @@ public final class CapabilityService extends CapabilitiesGrpc.CapabilitiesImplBa
                 .replies()
                 .send(
                         "get capabilities",
-                        namespace.readCurrent(
-                                0, names -> sign(names, caller.orElseThrow(CapabilityService::unneeded), request)),
+                        namespace.readAt(
+                                request.getEpoch(),
+                                0,
+                                names -> sign(names, caller.orElseThrow(CapabilityService::unneeded), request)),
                         GetCapabilitiesReply.getDefaultInstance(),
                         client);
     }
@@ -61,7 +63,9 @@ public final class CapabilityService extends CapabilitiesGrpc.CapabilitiesImplBa
         return GetCapabilitiesReply.newBuilder()
                 .setValidSeconds((int) CapabilityKeys.FILE_LIFETIME.toSeconds())
                 .addAllCapabilities(request.getInodesList().stream()
-                        .map(id -> signer.sign(InodeId.of(id)))
+                        .map(id -> request.getEpoch() == 0
+                                ? signer.sign(InodeId.of(id))
+                                : signer.signInSnapshot(InodeId.of(id), request.getEpoch()))
                         .toList())
                 .build();
     }

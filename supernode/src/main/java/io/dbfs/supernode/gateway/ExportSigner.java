@@ -42,4 +42,11 @@ final class ExportSigner {
         return ByteString.copyFrom(
                 keys.sign(subject, writes, holder, CapabilityKeys.FILE_LIFETIME).encoded());
     }
+
+    /** Signs the right to read a file in a snapshot, from which this signer must have been made. Empty if the caller has none. */
+    ByteString signInSnapshot(InodeId file, long epoch) {
+        return scope.right(file) == FileRight.NONE
+                ? ByteString.EMPTY
+                : sign(CapabilitySubject.file(file, epoch), false);
+    }
 }

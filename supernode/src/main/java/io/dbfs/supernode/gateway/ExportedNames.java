@@ -59,14 +59,19 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
     }
 
     private <Q, A extends MessageLite> void serve(
-            Q request, Check<Q> check, BiConsumer<Q, StreamObserver<A>> method, StreamObserver<A> client, A prototype) {
+            Q request,
+            long epoch,
+            Check<Q> check,
+            BiConsumer<Q, StreamObserver<A>> method,
+            StreamObserver<A> client,
+            A prototype) {
         Optional<Holder> holder = ExportScope.holder();
         if (holder.isEmpty()) {
             method.accept(request, client);
             return;
         }
         CompletableFuture<Void> unused = namespace
-                .readCurrent(0, names -> check.apply(holder.get().in(names), names, request))
+                .readAt(epoch, 0, names -> check.apply(holder.get().in(names), names, request))
                 .handle((admitted, failure) -> {
                     if (failure == null) {
                         method.accept(admitted, client);
@@ -88,13 +93,14 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
 
     @Override
     public void execute(NameOperation request, StreamObserver<NameOutcome> client) {
-        serve(request, ExportedChange::admit, service::execute, client, NameOutcome.getDefaultInstance());
+        serve(request, 0, ExportedChange::admit, service::execute, client, NameOutcome.getDefaultInstance());
     }
 
     @Override
     public void lookup(LookupRequest request, StreamObserver<InodeReply> client) {
         serve(
                 request,
+                request.getEpoch(),
                 (scope, names, asked) -> {
                     scope.requireSession(asked.getNamesCachedBy());
                     scope.require(asked.getParent());
@@ -112,6 +118,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
     public void getInodes(GetInodesRequest request, StreamObserver<GetInodesReply> client) {
         serve(
                 request,
+                request.getEpoch(),
                 (scope, names, asked) -> asked.toBuilder()
                         .clearIds()
                         .addAllIds(asked.getIdsList().stream()
@@ -127,6 +134,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
     public void readLink(ReadLinkRequest request, StreamObserver<ReadLinkReply> client) {
         serve(
                 request,
+                request.getEpoch(),
                 within(ReadLinkRequest::getInode),
                 service::readLink,
                 client,
@@ -137,6 +145,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
     public void readDirectory(ReadDirectoryRequest request, StreamObserver<ReadDirectoryReply> client) {
         serve(
                 request,
+                request.getEpoch(),
                 (scope, names, asked) -> {
                     scope.requireSession(asked.getWatchedBy());
                     scope.requireSession(asked.getNamesCachedBy());
@@ -152,6 +161,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
     public void getXattr(GetXattrRequest request, StreamObserver<GetXattrReply> client) {
         serve(
                 request,
+                request.getEpoch(),
                 within(GetXattrRequest::getInode),
                 service::getXattr,
                 client,
@@ -162,6 +172,7 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
     public void listXattrs(ListXattrsRequest request, StreamObserver<ListXattrsReply> client) {
         serve(
                 request,
+                request.getEpoch(),
                 within(ListXattrsRequest::getInode),
                 service::listXattrs,
                 client,

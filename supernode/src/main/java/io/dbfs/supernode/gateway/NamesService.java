@@ -6,6 +6,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.names.NameReads;
 import io.dbfs.names.operation.HomeChoice;
+import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.FindNamesReply;
 import io.dbfs.proto.FindNamesRequest;
 import io.dbfs.proto.GetInodesReply;
@@ -34,6 +35,7 @@ import io.dbfs.proto.StatFilesystemRequest;
 import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import io.dbfs.supernode.registry.ClusterCapacity;
 import io.dbfs.supernode.registry.ClusterRegistry;
+import io.dbfs.supernode.registry.ServedHomes;
 import io.dbfs.supernode.replica.Namespace;
 import io.dbfs.supernode.session.OrphanHolders;
 import io.grpc.stub.StreamObserver;
@@ -114,11 +116,32 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
         if (!namespace.leads()) {
             throw namespace.notLeader();
         }
+        int wanted = request.getCreate().getHomeCluster();
+        if (wanted != 0) {
+            return requestedHome(wanted);
+        }
         ClusterId usual = registry.chooseHomeCluster()
                 .orElseThrow(() -> new FsException(Errno.EAGAIN, "no cluster has reported a leader yet"));
         return new HomeChoice(
                 usual.value(),
                 registry.chooseMirroredHome().map(ClusterId::value).orElse(0));
+    }
+
+    /** A directory whose files must have a mirror overrides the request. */
+    private HomeChoice requestedHome(int wanted) {
+        ServedHomes homes = namespace.readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs()));
+        boolean isHome = namespace.readHere(NamesReader::clusters).stream()
+                .anyMatch(cluster -> homes.servedBy(new ClusterId(cluster.getId()))
+                        .filter(home -> home.value() == wanted)
+                        .isPresent());
+        if (!isHome) {
+            throw new FsException(Errno.EINVAL, "cluster " + wanted + " is not the home of any file");
+        }
+        return new HomeChoice(
+                wanted,
+                homes.mirrored().contains(new ClusterId(wanted))
+                        ? wanted
+                        : registry.chooseMirroredHome().map(ClusterId::value).orElse(0));
     }
 
     private static boolean grows(NameOperation request) {
@@ -137,11 +160,13 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                 .replies()
                 .send(
                         () -> "lookup in " + request.getParent(),
-                        request.getWithLogPosition()
+                        request.getWithLogPosition() && request.getEpoch() == 0
                                 ? namespace.readWithPosition(
                                         request.getNamesCachedBy(), (names, at) -> NameReads.lookup(names, request, at))
-                                : namespace.readCurrent(
-                                        request.getNamesCachedBy(), names -> NameReads.lookup(names, request)),
+                                : namespace.readAt(
+                                        request.getEpoch(),
+                                        request.getNamesCachedBy(),
+                                        names -> NameReads.lookup(names, request)),
                         InodeReply.getDefaultInstance(),
                         client);
     }
@@ -152,7 +177,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                 .replies()
                 .send(
                         () -> "get " + request.getIdsCount() + " inodes",
-                        namespace.readCurrent(0, names -> NameReads.getInodes(names, request)),
+                        namespace.readAt(request.getEpoch(), 0, names -> NameReads.getInodes(names, request)),
                         GetInodesReply.getDefaultInstance(),
                         client);
     }
@@ -163,7 +188,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                 .replies()
                 .send(
                         () -> "readlink " + request.getInode(),
-                        namespace.readCurrent(0, names -> NameReads.readLink(names, request)),
+                        namespace.readAt(request.getEpoch(), 0, names -> NameReads.readLink(names, request)),
                         ReadLinkReply.getDefaultInstance(),
                         client);
     }
@@ -176,8 +201,10 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                 .replies()
                 .send(
                         () -> "readdir " + request.getDirectory(),
-                        namespace.readCurrent(
-                                request.getNamesCachedBy(), names -> NameReads.readDirectory(names, request)),
+                        namespace.readAt(
+                                request.getEpoch(),
+                                request.getNamesCachedBy(),
+                                names -> NameReads.readDirectory(names, request)),
                         ReadDirectoryReply.getDefaultInstance(),
                         client);
     }
@@ -188,7 +215,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                 .replies()
                 .send(
                         () -> "getxattr " + request.getInode(),
-                        namespace.readCurrent(0, names -> NameReads.getXattr(names, request)),
+                        namespace.readAt(request.getEpoch(), 0, names -> NameReads.getXattr(names, request)),
                         GetXattrReply.getDefaultInstance(),
                         client);
     }
@@ -199,7 +226,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                 .replies()
                 .send(
                         () -> "listxattr " + request.getInode(),
-                        namespace.readCurrent(0, names -> NameReads.listXattrs(names, request)),
+                        namespace.readAt(request.getEpoch(), 0, names -> NameReads.listXattrs(names, request)),
                         ListXattrsReply.getDefaultInstance(),
                         client);
     }

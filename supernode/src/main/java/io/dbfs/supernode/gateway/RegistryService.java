@@ -160,16 +160,21 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
                     }
                     ClusterId cluster = new ClusterId(reply.getClusterId());
                     registry.onReport(cluster, report);
-                    return mirrors.duty(report).thenApply(duty -> answer(reply, cluster, duty));
+                    return mirrors.duty(report).thenApply(duty -> answer(reply, report, duty));
                 });
     }
 
-    private NodeReportReply answer(NodeReportReply registered, ClusterId cluster, Optional<ClusterDuty> duty) {
+    private NodeReportReply answer(NodeReportReply registered, NodeReport report, Optional<ClusterDuty> duty) {
+        ClusterId cluster = new ClusterId(registered.getClusterId());
         NodeReportReply.Builder reply = registered.toBuilder()
                 .setFeatureLevel(upgrade.levelFor(cluster))
                 .addAllSupernodes(namespace.readHere(Membership::addresses))
                 .setCapabilityKey(namespace.readHere(names -> SharedSecrets.newest(names.security())));
         duty.ifPresent(reply::setDuty);
+        if (report.getLeads()) {
+            reply.addAllDeletedEpochs(namespace.readHere(
+                    names -> names.snapshots().deletedOf(report.getFigures().getEpochsList())));
+        }
         admission.describe(reply);
         return reply.build();
     }

@@ -137,6 +137,7 @@ public final class SystemStatus {
                 .setReleasesPending(counts.getReleasesPending())
                 .setProtection(protection(names))
                 .setEncryption(directories.describe(names.security()))
+                .setSnapshots(names.snapshots().summary())
                 .addAllPins(names.pins());
         List<RegisteredCluster> clusters = names.clusters();
         reply.setPartial(registry.isPartial(

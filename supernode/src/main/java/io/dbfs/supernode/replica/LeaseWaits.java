@@ -2,6 +2,7 @@ package io.dbfs.supernode.replica;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.SessionId;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.StateView;
@@ -12,9 +13,12 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.JournalState;
 import io.dbfs.rpc.request.RequestWait;
 import io.dbfs.rpc.request.ServedRequest;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -95,6 +99,27 @@ final class LeaseWaits {
         return recalls()
                 .barrier(journals, ThreadLocalRandom.current().nextLong(Long.MIN_VALUE, 0))
                 .completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** As {@link #barrier}, and completes with the sessions whose journals may have entries that the state lacks. */
+    CompletableFuture<List<SessionId>> unflushed(List<JournalState> journals) {
+        Set<Long> missing = ConcurrentHashMap.newKeySet();
+        List<CompletableFuture<Void>> barriers = new ArrayList<>();
+        for (JournalState journal : journals) {
+            if (journal.getLeases() > 0 || journal.getRevokedNanos() != 0) {
+                missing.add(journal.getSession());
+                if (journal.getRevokedNanos() == 0 && recalls().isResponsive(journal.getId())) {
+                    barriers.add(recalls()
+                            .barrier(
+                                    List.of(journal),
+                                    ThreadLocalRandom.current().nextLong(Long.MIN_VALUE, 0))
+                            .thenRun(() -> missing.remove(journal.getSession())));
+                }
+            }
+        }
+        return CompletableFuture.allOf(barriers.toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                .thenApply(done -> missing.stream().map(SessionId::new).toList());
     }
 
     /** Lets requests go on whose leases are free now. */

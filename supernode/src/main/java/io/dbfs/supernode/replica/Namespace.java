@@ -25,6 +25,7 @@ import io.dbfs.proto.AssignSystemIdCommand;
 import io.dbfs.proto.ChangeSupernodesCommand;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.ConfirmReleasedCommand;
+import io.dbfs.proto.CreateSnapshotReply;
 import io.dbfs.proto.DeleteOrphansCommand;
 import io.dbfs.proto.EndSessionCommand;
 import io.dbfs.proto.EndSessionOutcome;
@@ -51,6 +52,8 @@ import io.dbfs.proto.SecurityOutcome;
 import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.SetPolicyCommand;
 import io.dbfs.proto.SkipInodesCommand;
+import io.dbfs.proto.Snapshot;
+import io.dbfs.proto.SnapshotCommand;
 import io.dbfs.proto.StampedNameOperation;
 import io.dbfs.raft.reply.Replies;
 import java.util.List;
@@ -313,6 +316,15 @@ public final class Namespace {
                 });
     }
 
+    /** Changes the list of snapshots; a refusal fails the future with an {@link FsException}. From {@link FeatureLevel#RELEASE_0_3} on. */
+    public CompletableFuture<Snapshot> changeSnapshots(SnapshotCommand.Builder command) {
+        return propose(NamesCommand.newBuilder().setSnapshot(command), CreateSnapshotReply.getDefaultInstance())
+                .thenApply(outcome -> {
+                    Refusals.check(outcome.getRefusal());
+                    return outcome.getSnapshot();
+                });
+    }
+
     /** Raises the namespace's feature level; completes with the level from now on. */
     public CompletableFuture<Integer> raiseFeatureLevel(int level) {
         return group.raiseFeatureLevel(level);
@@ -336,6 +348,16 @@ public final class Namespace {
      */
     public <R> CompletableFuture<R> readCurrent(long session, Function<NamesReader, R> question) {
         return leases.retrying(() -> read(names -> LeaseWaits.answer(names, session, question)));
+    }
+
+    /** Reads the snapshot with this epoch, to which no lease applies. For epoch 0, this is {@link #readCurrent}. */
+    public <R> CompletableFuture<R> readAt(long epoch, long session, Function<NamesReader, R> question) {
+        return epoch == 0 ? readCurrent(session, question) : read(names -> question.apply(names.at(epoch)));
+    }
+
+    /** As {@link #awaitJournals}, and completes with the sessions that have not flushed their journals. */
+    public CompletableFuture<List<SessionId>> flushJournals() {
+        return read(names -> names.leases().journals()).thenCompose(leases::unflushed);
     }
 
     /** Completes when the state has all that mounts have done under leases so far, except those that are silent or take seconds. */

@@ -7,6 +7,7 @@ import io.dbfs.cluster.contents.state.ExtentMap;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.StateReader;
 import io.dbfs.proto.CloneOperation;
 import io.dbfs.proto.ContentsOutcome;
 import io.dbfs.proto.Extent;
@@ -28,7 +29,11 @@ public final class Clone {
         Files.requireSize(operation.getSourceOffset());
         Files.requireSize(operation.getTargetOffset());
         long from = operation.getSourceOffset();
-        long available = Math.max(0, sourceSize(state, sourceId) - from);
+        long epoch = operation.getSourceEpoch();
+        StateReader sources = epoch == 0 ? state.changes() : ContentsTables.HISTORY.at(state.changes(), epoch);
+        boolean released = epoch == 0 && ContentsTables.RELEASING.contains(sources, sourceId);
+        long available =
+                released ? 0 : Math.max(0, attributes(sources, sourceId).getSize() - from);
         long length = Long.compareUnsigned(operation.getLength(), available) < 0 ? operation.getLength() : available;
         if (length == 0) {
             return ContentsOutcome.newBuilder()
@@ -41,21 +46,23 @@ public final class Clone {
                     .build();
         }
         Files.requireSize(operation.getTargetOffset() + length);
-        if (operation.getSource() == operation.getTarget() && Math.abs(operation.getTargetOffset() - from) < length) {
+        if (epoch == 0
+                && operation.getSource() == operation.getTarget()
+                && Math.abs(operation.getTargetOffset() - from) < length) {
             throw new FsException(Errno.EINVAL, "clone: the ranges overlap");
         }
-        return share(state, operation, length);
+        return share(state, sources, operation, length);
     }
 
-    /** A file whose contents are being released counts as empty. */
-    private static long sourceSize(ContentsState state, InodeId inode) {
-        if (ContentsTables.RELEASING.contains(state.changes(), inode)) {
-            return 0;
-        }
-        return state.file(inode).map(file -> file.getAttributes().getSize()).orElse(0L);
+    private static FileAttributes attributes(StateReader state, InodeId inode) {
+        return ContentsTables.FILES
+                .get(state, inode)
+                .orElse(FileRecord.getDefaultInstance())
+                .getAttributes();
     }
 
-    private static ContentsOutcome share(ContentsState state, CloneOperation operation, long length) {
+    private static ContentsOutcome share(
+            ContentsState state, StateReader sources, CloneOperation operation, long length) {
         long from = operation.getSourceOffset();
         long to = operation.getTargetOffset();
         InodeId sourceId = new InodeId(operation.getSource());
@@ -63,17 +70,15 @@ public final class Clone {
         FileRecord.Builder file =
                 Files.openOrCreate(state, targetId, operation.getTimeNanos(), operation.getTimeNanos());
         ExtentMap target = new ExtentMap(state, file);
-        ExtentMap source = sourceId.equals(targetId)
-                ? target
-                : new ExtentMap(state, state.file(sourceId).orElseThrow().toBuilder());
-        List<ExtentRecord> pieces = firstOf(source, from, from + length);
+        List<ExtentRecord> pieces = firstOf(sources, sourceId, from, from + length);
         long done = Math.min(
-                reach(pieces, from + length) - from, reach(firstOf(target, to, to + length), to + length) - to);
+                reach(pieces, from + length) - from,
+                reach(firstOf(state.changes(), targetId, to, to + length), to + length) - to);
 
         FileAttributes.Builder attributes = file.getAttributesBuilder();
         Files.requireWrite(attributes, to);
         Files.changed(attributes);
-        if (sourceIsPending(state, sourceId)) {
+        if (attributes(sources, sourceId).getUnsyncedVersion() != 0) {
             Durability.pending(attributes);
         }
         attributes.setMtimeNanos(operation.getTimeNanos());
@@ -94,14 +99,9 @@ public final class Clone {
                 .build();
     }
 
-    private static boolean sourceIsPending(ContentsState state, InodeId inode) {
-        return state.file(inode)
-                .filter(file -> file.getAttributes().getUnsyncedVersion() != 0)
-                .isPresent();
-    }
-
-    private static List<ExtentRecord> firstOf(ExtentMap map, long from, long to) {
-        return map.first(from, to, ContentsLimits.CLONE_EXTENTS_MAX, ContentsLimits.COMMIT_INLINE_BYTES_MAX);
+    private static List<ExtentRecord> firstOf(StateReader state, InodeId inode, long from, long to) {
+        return ExtentMap.first(
+                state, inode, from, to, ContentsLimits.CLONE_EXTENTS_MAX, ContentsLimits.COMMIT_INLINE_BYTES_MAX);
     }
 
     /** End of the part that this command clones: {@code to}, unless the extents reached a limit. */

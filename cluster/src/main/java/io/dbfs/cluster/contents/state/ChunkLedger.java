@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /**
  * The chunk records changed by one command. {@link #flush} writes them at the command's end, with everything that follows from
- * the changes: a chunk without live bytes is deleted from the records and queued for deletion on its nodes, and an
+ * the changes: a chunk that neither files nor snapshots refer to is deleted from the records and queued for deletion on its nodes, and an
  * under-replicated one is queued for repair.
  */
 public final class ChunkLedger {
@@ -100,6 +100,15 @@ public final class ChunkLedger {
         }
     }
 
+    /** Adds to the chunk bytes that the extents saved for snapshots refer to; negative when these are dropped. */
+    void addPast(ChunkId chunk, long bytes) {
+        ChunkRecord.Builder record = require(chunk);
+        record.setPastBytes(record.getPastBytes() + bytes);
+        if (record.getPastBytes() < 0) {
+            throw new IllegalStateException("chunk " + chunk + ": past bytes " + record.getPastBytes());
+        }
+    }
+
     /** Records a replica on a node; a surplus one is dropped. */
     public void addReplica(ChunkId chunk, int node) {
         Optional<ChunkRecord.Builder> existing = find(chunk);
@@ -170,11 +179,11 @@ public final class ChunkLedger {
     }
 
     private void flush(ChunkId chunk, ChunkRecord.Builder record) {
-        if (record.getLiveBytes() == 0) {
+        if (record.getLiveBytes() == 0 && record.getPastBytes() == 0) {
             release(chunk, record);
             return;
         }
-        if (record.getLiveBytes() == record.getSharedLiveBytes()) {
+        if (record.getLiveBytes() > 0 && record.getLiveBytes() == record.getSharedLiveBytes()) {
             transfer(chunk, record);
         }
         ChunkSpread spread = dropSurplus(chunk, record, spread(record));
@@ -184,7 +193,24 @@ public final class ChunkLedger {
         markMisplaced(chunk, record, spread.misplaced(state.cluster()));
         waste.update(chunk, record);
         count(record, record.getLiveBytes() * record.getReplicasCount());
+        countSnapshotBytes(record);
         ContentsTables.CHUNKS.put(state.changes(), chunk, record.build());
+    }
+
+    /**
+     * Updates the chunk's part of the space that only snapshots hold. That is the whole chunk if no file refers to it. Otherwise it is
+     * an upper bound, because saved extents may overlap each other and live ones.
+     */
+    private void countSnapshotBytes(ChunkRecord.Builder record) {
+        long unused = Math.max(0, Integer.toUnsignedLong(record.getLength()) - record.getLiveBytes());
+        long held = record.getLiveBytes() == 0 && record.getPastBytes() > 0
+                ? unused
+                : Math.min(unused, record.getPastBytes());
+        long more = held * record.getReplicasCount() - record.getSnapshotBytes();
+        if (more != 0) {
+            state.cluster().setSnapshotBytes(state.cluster().getSnapshotBytes() + more);
+            record.setSnapshotBytes(record.getSnapshotBytes() + more);
+        }
     }
 
     /** Updates the chunk's part of the cluster-wide total of referenced bytes. */
@@ -213,6 +239,7 @@ public final class ChunkLedger {
         markMisplaced(chunk, record, false);
         waste.update(chunk, record);
         count(record, 0);
+        countSnapshotBytes(record);
         ContentsTables.CHUNKS.delete(state.changes(), chunk);
         state.cluster().setChunks(state.cluster().getChunks() - 1);
     }

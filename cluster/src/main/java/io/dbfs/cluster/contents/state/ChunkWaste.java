@@ -22,9 +22,12 @@ final class ChunkWaste {
             return;
         }
         markSparse(chunk, record, false);
-        int rank = ContentsLimits.wasteRank(length, live);
+        // Snapshots keep the old chunk beside the rewritten one, so rewriting frees nothing yet and is only worth it
+        // for a small rest.
+        boolean held = record.getPastBytes() > 0;
+        int rank = held && !ContentsLimits.sparse(length, live) ? 0 : ContentsLimits.wasteRank(length, live);
         move(chunk, record, rank);
-        long reclaimable = rank == 0 ? 0 : (length - live) * record.getReplicasCount();
+        long reclaimable = rank == 0 || held ? 0 : (length - live) * record.getReplicasCount();
         if (reclaimable != record.getReclaimableBytes()) {
             state.cluster()
                     .setReclaimableBytes(

@@ -1,10 +1,14 @@
 package io.dbfs.cluster.contents.state;
 
 import io.dbfs.cluster.contents.state.ContentsTables.NodeChunk;
+import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.Transaction;
+import io.dbfs.machine.history.HistorySweep;
 import io.dbfs.proto.ContentsRecord;
+import io.dbfs.proto.Extent;
+import io.dbfs.proto.ExtentRecord;
 import io.dbfs.proto.FileRecord;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;
@@ -113,6 +117,29 @@ public final class ContentsState {
             return found[0] == null;
         });
         return found[0];
+    }
+
+    /**
+     * Saves the replaced records that snapshots still need. This must precede {@link #flush}, which releases the chunks that nothing
+     * refers to.
+     */
+    public void preserve() {
+        ContentsTables.HISTORY.preserve(changes, this::countPastBytes);
+    }
+
+    /** Removes the next records of deleted snapshots. */
+    public void sweepHistory() {
+        HistorySweep.run(changes, this::countPastBytes);
+    }
+
+    private void countPastBytes(byte[] key, byte[] value, int change) {
+        ContentsTables.EXTENTS
+                .valueOf(key, value)
+                .map(ExtentRecord::getExtent)
+                .filter(Extent::hasChunk)
+                .ifPresent(extent -> chunks.addPast(
+                        new ChunkId(extent.getChunk().getChunkId()),
+                        change * Integer.toUnsignedLong(extent.getLength())));
     }
 
     /** Writes the changed records to the transaction. */

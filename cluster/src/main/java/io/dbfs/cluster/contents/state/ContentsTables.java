@@ -5,6 +5,7 @@ import io.dbfs.cluster.contents.state.FileLock.Owner;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.Codec;
+import io.dbfs.machine.history.History;
 import io.dbfs.machine.table.KeyCodec;
 import io.dbfs.machine.table.KeySet;
 import io.dbfs.machine.table.Singleton;
@@ -96,6 +97,10 @@ public final class ContentsTables {
     /** Files in which an owner waits for fcntl locks. */
     public static final KeySet<LockWait> LOCK_WAITS =
             new KeySet<>(33, KeyCodec.of(OWNER, LockWait::owner, ID, LockWait::inode, LockWait::new));
+
+    /** The history of the tables that snapshots include. Chunk records are always read from the live state. */
+    public static final History HISTORY =
+            new History(key -> FILES.owns(key) || EXTENTS.owns(key) || INLINE_BYTES.owns(key));
 
     private ContentsTables() {}
 

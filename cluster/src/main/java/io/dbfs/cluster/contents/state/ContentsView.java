@@ -8,6 +8,7 @@ import io.dbfs.cluster.contents.state.ContentsTables.RankedChunk;
 import io.dbfs.cluster.contents.state.ContentsTables.Sharer;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.StateReader;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.changes.ChangeLogReader;
 import io.dbfs.proto.ChangePin;
@@ -35,11 +36,31 @@ import java.util.stream.Collectors;
 
 /** Reads the contents' state in records. As thread-safe as its {@link StateView}, and to be closed soon. */
 public final class ContentsView implements AutoCloseable {
-    private final StateView view;
+    private final StateView live;
+    private final StateReader view;
 
     /** Takes ownership of {@code view}. */
     public ContentsView(StateView view) {
+        this(view, view);
+    }
+
+    private ContentsView(StateView live, StateReader view) {
+        this.live = live;
         this.view = view;
+    }
+
+    /**
+     * Returns the files as they were in a snapshot, or this view for epoch 0. The result is valid until this view is closed.
+     *
+     * @throws io.dbfs.common.FsException ESTALE if the cluster does not have this epoch
+     */
+    public ContentsView at(long epoch) {
+        return epoch == 0 ? this : new ContentsView(live, ContentsTables.HISTORY.at(live, epoch));
+    }
+
+    /** Returns the history that is kept for snapshots. */
+    public ContentsHistory history() {
+        return new ContentsHistory(live);
     }
 
     /** Settings and counters; the default instance until the cluster is formed. */
@@ -49,12 +70,12 @@ public final class ContentsView implements AutoCloseable {
 
     /** Of the change log, see {@link ChangeLogReader}. */
     public List<ChangePin> pins() {
-        return ChangeLogReader.pins(view);
+        return ChangeLogReader.pins(live);
     }
 
     /** Index of the last log entry after {@code index} that changed a file; {@code index} if there is none. */
     public long lastChange(long index) {
-        return ChangeLogReader.of(view).map(log -> log.lastChange(index)).orElse(index);
+        return ChangeLogReader.of(live).map(log -> log.lastChange(index)).orElse(index);
     }
 
     /** Every node, by id. */
@@ -119,7 +140,7 @@ public final class ContentsView implements AutoCloseable {
     /** Whether a file refers to a chunk that holds no bytes of unrelated files. */
     public boolean refers(InodeId inode, ChunkId chunk) {
         return chunk(chunk)
-                .filter(record -> !record.getPack())
+                .filter(record -> !record.getPack() && record.getLiveBytes() > 0)
                 .filter(record -> record.getInode() == inode.value()
                         || ContentsTables.SHARERS
                                 .get(view, new Sharer(chunk, inode.value()))
@@ -305,6 +326,6 @@ public final class ContentsView implements AutoCloseable {
 
     @Override
     public void close() {
-        view.close();
+        live.close();
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.cluster.contents.state.ContentsTables.ExtentKey;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.StateReader;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.ExtentRecord;
@@ -71,18 +72,20 @@ public final class ExtentMap {
     }
 
     /**
-     * The extents in [from, to), clipped, in order: at most {@code limit}, ending with the one that exceeds
+     * Returns a file's extents in [from, to), clipped, in order: at most {@code limit}, ending with the one that exceeds
      * {@code inlineBytesMax}.
      */
-    public List<ExtentRecord> first(long from, long to, int limit, long inlineBytesMax) {
+    public static List<ExtentRecord> first(
+            StateReader state, InodeId inode, long from, long to, int limit, long inlineBytesMax) {
         List<ExtentRecord> found = new ArrayList<>();
         long[] inlineBytes = new long[1];
-        ContentsTables.EXTENTS.scan(state.changes(), ExtentKey.beyond(inode, from), 1, (key, piece) -> {
+        ContentsTables.EXTENTS.scan(state, ExtentKey.beyond(inode, from), 1, (key, piece) -> {
             long start = piece.getExtent().getOffset();
             if (start >= to) {
                 return false;
             }
-            ExtentRecord part = slice(withBytes(piece), Math.max(from, start), Math.min(to, key.end()));
+            ExtentRecord part =
+                    slice(InlineBytes.with(state, inode, piece), Math.max(from, start), Math.min(to, key.end()));
             found.add(part);
             inlineBytes[0] += part.getExtent().getInline().size();
             return found.size() < limit && inlineBytes[0] <= inlineBytesMax;

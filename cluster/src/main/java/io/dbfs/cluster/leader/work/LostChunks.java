@@ -58,7 +58,10 @@ public final class LostChunks {
                         .setLength(record.getLength())
                         .addAllReplicas(record.getReplicasList()))
                 .addAllDamaged(record.getDamagedList())
-                .addInodes(record.getInode());
+                .setInSnapshots(record.getPastBytes() > 0);
+        if (record.getLiveBytes() > 0) {
+            lost.addInodes(record.getInode());
+        }
         view.sharers(chunk, inode -> {
             if (lost.getInodesCount() == INODES_MAX) {
                 lost.setMoreInodes(true);

@@ -219,4 +219,12 @@ public final class SettingType<T> {
                                 .or(() -> flag().parse(text).map(on -> on ? "auto" : "off"))
                                 .or(() -> address.parse(text)));
     }
+
+    /** A name for a directory entry, without special characters. */
+    public static SettingType<String> entryName() {
+        return new SettingType<>(
+                "a name of up to 63 letters, digits, '.', '_' and '-', other than '.' and '..'",
+                false,
+                text -> Optional.of(text).filter(value -> value.matches("(?!\\.\\.?$)[A-Za-z0-9._-]{1,63}")));
+    }
 }

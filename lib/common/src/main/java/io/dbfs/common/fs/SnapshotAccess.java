@@ -22,7 +22,7 @@ public interface SnapshotAccess {
     boolean isInSnapshot(InodeId inode);
 
     /**
-     * Creates and opens a new regular file in the cluster of {@code source}, which may be in a snapshot, so that {@link
+     * Creates and opens a new regular file in the cluster of {@code source}, a file in a snapshot, so that {@link
      * FileSystem#copyRange} can clone the source. The policy of the parent directory takes precedence, in which case copying fails
      * with EXDEV.
      */

@@ -60,4 +60,8 @@ final class CommandProcessor {
     void changed() {
         decided = true;
     }
+
+    void sweepHistory(Transaction changes) {
+        machine.sweepHistory(changes);
+    }
 }

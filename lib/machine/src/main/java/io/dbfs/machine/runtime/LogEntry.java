@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
  *
  * @param <R> the result for the proposer
  */
-public sealed interface LogEntry<R> permits CommandEntry, BatchEntry, LevelEntry, ChangeLogEntry {
+public sealed interface LogEntry<R> permits CommandEntry, BatchEntry, LevelEntry, ChangeLogEntry, HistoryEntry {
     /** Time of the proposal by its leader's clock, in nanoseconds since the epoch. */
     long timeNanos();
 
@@ -28,9 +28,10 @@ public sealed interface LogEntry<R> permits CommandEntry, BatchEntry, LevelEntry
             case BatchEntry.KIND -> BatchEntry.decode(in, machine);
             case LevelEntry.KIND -> LevelEntry.decode(in);
             case ChangeLogEntry.KIND -> ChangeLogEntry.decode(in);
+            case HistoryEntry.KIND -> HistoryEntry.decode(in);
             default ->
-                throw new IllegalArgumentException("log entry of kind " + kind + " (expected: 1 to "
-                        + ChangeLogEntry.KIND + "; a newer version wrote it)");
+                throw new IllegalArgumentException("log entry of kind " + kind + " (expected: 1 to " + HistoryEntry.KIND
+                        + "; a newer version wrote it)");
         };
     }
 }

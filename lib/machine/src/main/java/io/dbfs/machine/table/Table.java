@@ -87,4 +87,9 @@ public final class Table<K, V> {
         /** Receives one record; false ends the scan. */
         boolean visit(K key, V value);
     }
+
+    /** Returns the prefix of all keys of this table. */
+    public byte[] prefix() {
+        return keys.all();
+    }
 }

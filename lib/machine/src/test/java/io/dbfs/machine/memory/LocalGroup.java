@@ -13,10 +13,13 @@ import io.dbfs.machine.runtime.Applier;
 import io.dbfs.machine.runtime.BatchEntry;
 import io.dbfs.machine.runtime.ChangeLogEntry;
 import io.dbfs.machine.runtime.CommandEntry;
+import io.dbfs.machine.runtime.HistoryEntry;
 import io.dbfs.machine.runtime.LevelEntry;
 import io.dbfs.machine.runtime.LogClock;
 import io.dbfs.machine.runtime.LogEntry;
 import io.dbfs.proto.ChangeLogCommand;
+import io.dbfs.proto.HistoryCommand;
+import io.dbfs.proto.HistoryOutcome;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -70,6 +73,11 @@ public final class LocalGroup implements ReplicatedGroup {
     @Override
     public CompletableFuture<Integer> raiseFeatureLevel(int level) {
         return apply(new LevelEntry(LogClock.stamp(clock), level));
+    }
+
+    @Override
+    public CompletableFuture<HistoryOutcome> changeHistory(HistoryCommand command) {
+        return apply(new HistoryEntry(LogClock.stamp(clock), command));
     }
 
     @Override

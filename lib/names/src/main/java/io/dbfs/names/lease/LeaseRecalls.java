@@ -123,8 +123,7 @@ public final class LeaseRecalls {
         synchronized (this) {
             for (JournalState journal : journals) {
                 Holder holder = holder(journal.getId());
-                if (journal.getLeases() > 0
-                        && nanoTime.getAsLong() - holder.renewedNanos <= LeaseTimes.REVOKE.toNanos()) {
+                if (journal.getLeases() > 0 && isResponsive(journal.getId())) {
                     returns.put(holder, holder.barriers.computeIfAbsent(id, first -> new CompletableFuture<>()));
                     news.add(holder.news);
                 }
@@ -223,5 +222,10 @@ public final class LeaseRecalls {
                 .removeIf(known -> !open.contains(known.getKey())
                         && known.getValue().recalled.isEmpty());
         return expired;
+    }
+
+    /** Whether the mount of a journal has renewed its leases recently. */
+    public synchronized boolean isResponsive(long journal) {
+        return nanoTime.getAsLong() - holder(journal).renewedNanos <= LeaseTimes.REVOKE.toNanos();
     }
 }

@@ -58,6 +58,21 @@ public final class NamesReader {
         return new NamesReader(state, by);
     }
 
+    /**
+     * Reads the files and directories of a snapshot. Everything else, such as exports and sessions, is read from the live state.
+     *
+     * @throws FsException ESTALE if there is no such snapshot
+     */
+    public NamesReader at(long epoch) {
+        snapshots().require(epoch);
+        return new NamesReader(NamesTables.HISTORY.at(state, epoch));
+    }
+
+    /** Returns the snapshots and their schedule. */
+    public SnapshotCatalog snapshots() {
+        return new SnapshotCatalog(state);
+    }
+
     /** Directory leases and their holders. */
     public LeaseTable leases() {
         return new LeaseTable(state);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
 import io.dbfs.machine.Codec;
+import io.dbfs.machine.history.History;
 import io.dbfs.machine.table.KeyCodec;
 import io.dbfs.machine.table.KeySet;
 import io.dbfs.machine.table.Singleton;
@@ -21,6 +22,8 @@ import io.dbfs.proto.OrphanRecord;
 import io.dbfs.proto.RecoveryDirectoriesRecord;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.SessionRecord;
+import io.dbfs.proto.Snapshot;
+import io.dbfs.proto.SnapshotsRecord;
 import io.dbfs.proto.SupernodeRecord;
 
 /** The tables of the namespace's state. */
@@ -90,6 +93,20 @@ public final class NamesTables {
     /** Directories below /lost+found, for the health checks. */
     public static final Singleton<RecoveryDirectoriesRecord> RECOVERY_DIRECTORIES =
             new Singleton<>(40, Codec.of(RecoveryDirectoriesRecord.parser()));
+
+    /** The snapshots by epoch, including pending ones. */
+    public static final Table<Long, Snapshot> SNAPSHOTS = new Table<>(41, ID, Codec.of(Snapshot.parser()));
+
+    public static final Singleton<SnapshotsRecord> SNAPSHOT_SETTINGS =
+            new Singleton<>(42, Codec.of(SnapshotsRecord.parser()));
+
+    /** The history of the tables that snapshots include. */
+    public static final History HISTORY = new History(key -> INODES.owns(key)
+            || ENTRIES.owns(key)
+            || COOKIES.owns(key)
+            || XATTRS.owns(key)
+            || SYMLINKS.owns(key)
+            || LINKS.owns(key));
 
     private NamesTables() {}
 

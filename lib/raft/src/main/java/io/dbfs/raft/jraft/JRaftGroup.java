@@ -19,10 +19,14 @@ import io.dbfs.machine.StateView;
 import io.dbfs.machine.runtime.BatchEntry;
 import io.dbfs.machine.runtime.ChangeLogEntry;
 import io.dbfs.machine.runtime.CommandEntry;
+import io.dbfs.machine.runtime.HistoryEntry;
 import io.dbfs.machine.runtime.LevelEntry;
 import io.dbfs.machine.runtime.LogClock;
 import io.dbfs.machine.runtime.LogEntry;
+import io.dbfs.machine.runtime.ProposalGate;
 import io.dbfs.proto.ChangeLogCommand;
+import io.dbfs.proto.HistoryCommand;
+import io.dbfs.proto.HistoryOutcome;
 import io.dbfs.raft.DamagedStorageException;
 import io.dbfs.raft.DurableKvStore;
 import io.dbfs.raft.jraft.peer.Peers;
@@ -68,6 +72,8 @@ final class JRaftGroup implements ReplicatedGroup {
     private final ReadBarrier readBarrier;
     private final ReplicaTimes times;
     private final RequestWait quorum;
+    private final ProposalGate gate =
+            new ProposalGate(millis -> CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run));
     private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -120,6 +126,15 @@ final class JRaftGroup implements ReplicatedGroup {
     }
 
     @Override
+    public CompletableFuture<HistoryOutcome> changeHistory(HistoryCommand command) {
+        if (featureLevel() < FeatureLevel.RELEASE_0_3) {
+            return CompletableFuture.failedFuture(
+                    new FsException(Errno.EOPNOTSUPP, "snapshots require a finalized upgrade: dbfs upgrade finalize"));
+        }
+        return replicate(new HistoryEntry(LogClock.stamp(clock), command));
+    }
+
+    @Override
     public CompletableFuture<Boolean> changeLog(ChangeLogCommand command) {
         return replicate(new ChangeLogEntry(LogClock.stamp(clock), command));
     }
@@ -140,13 +155,18 @@ final class JRaftGroup implements ReplicatedGroup {
             times.commits().record(times.now() - began);
         });
         ServedRequest.waitFor(pending);
+        Task task = new Task(entry.encode(), pending);
+        gate.submit(entry, () -> append(task));
+        return pending.future();
+    }
+
+    private void append(Task task) {
         try {
-            node.apply(new Task(entry.encode(), pending));
+            node.apply(task);
         } catch (IllegalStateException e) {
             // The node is shutting down, and fails the pending entry as well.
             LOG.debug("propose {}: {}", node.getNodeId(), e.getMessage());
         }
-        return pending.future();
     }
 
     @Override
@@ -273,6 +293,7 @@ final class JRaftGroup implements ReplicatedGroup {
             return;
         }
         leadership.halt();
+        gate.open();
         shutdown();
         store.close();
     }

@@ -9,6 +9,8 @@ import io.dbfs.machine.ReplicaHealth;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.StateView;
 import io.dbfs.proto.ChangeLogCommand;
+import io.dbfs.proto.HistoryCommand;
+import io.dbfs.proto.HistoryOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +85,11 @@ final class SupervisedGroup implements ReplicatedGroup {
     @Override
     public CompletableFuture<Integer> raiseFeatureLevel(int level) {
         return call(group -> group.raiseFeatureLevel(level));
+    }
+
+    @Override
+    public CompletableFuture<HistoryOutcome> changeHistory(HistoryCommand command) {
+        return call(group -> group.changeHistory(command));
     }
 
     @Override

@@ -16,7 +16,8 @@ public record CapabilitySubject(Kind kind, String cluster, long id) {
     enum Kind {
         FILE(1),
         CHUNK(2),
-        NEW_CHUNKS(3);
+        NEW_CHUNKS(3),
+        SNAPSHOT_FILE(4);
 
         /** Part of what is signed. */
         final byte code;
@@ -45,8 +46,16 @@ public record CapabilitySubject(Kind kind, String cluster, long id) {
     public String toString() {
         return switch (kind) {
             case FILE -> "file " + new InodeId(id);
+            case SNAPSHOT_FILE -> "file " + new InodeId(id) + " in the snapshot with epoch " + cluster;
             case CHUNK -> "chunk " + new ChunkId(id);
             case NEW_CHUNKS -> "new chunks";
         };
+    }
+
+    /** Returns a file in the snapshot with this epoch, which takes the place of the cluster, or the live file for epoch 0. */
+    public static CapabilitySubject file(InodeId inode, long epoch) {
+        return epoch == 0
+                ? file(inode)
+                : new CapabilitySubject(Kind.SNAPSHOT_FILE, Long.toString(epoch), inode.value());
     }
 }

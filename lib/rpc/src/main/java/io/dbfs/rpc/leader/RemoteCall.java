@@ -10,12 +10,14 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A request with the code to read its reply. It can be sent to several processes, one after another. Immutable. */
 public final class RemoteCall<R> {
@@ -95,5 +97,19 @@ public final class RemoteCall<R> {
         } catch (ExecutionException e) {
             throw Status.fromThrowable(e).asRuntimeException();
         }
+    }
+
+    /** Takes the result from a supplier, which may throw, if the server is of a release that lacks the method. */
+    public RemoteCall<R> ifUnimplemented(Supplier<R> fallback) {
+        return new RemoteCall<>(method, (channel, timeoutNanos) -> {
+            try {
+                return exchange.send(channel, timeoutNanos);
+            } catch (StatusRuntimeException failure) {
+                if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                    throw failure;
+                }
+                return fallback.get();
+            }
+        });
     }
 }

@@ -1,0 +1,249 @@
+package io.dbfs.client.snapshot;
+
+import io.dbfs.client.handle.OpenFlags;
+import io.dbfs.client.model.EntryName;
+import io.dbfs.client.model.Identity;
+import io.dbfs.client.snapshot.SnapshotNodes.Node;
+import io.dbfs.common.Attributes;
+import io.dbfs.common.Caller;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeFlags;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.Name;
+import io.dbfs.common.fs.DirectorySink;
+import io.dbfs.common.fs.FileSystem;
+import io.dbfs.common.fs.FileSystem.Created;
+import io.dbfs.common.fs.FileSystem.Entry;
+import io.dbfs.common.fs.FileSystem.Opened;
+import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.fs.SnapshotAccess;
+import io.dbfs.proto.FileRange;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Adds an unlisted, read-only directory of snapshots to the directories of a live filesystem. Thread-safe.
+ *
+ * <p>It exists only in directories that some snapshot contains, and a real entry with its name takes precedence. Programs that create
+ * such an entry themselves, as in a newly cloned repository, therefore keep working.
+ */
+public final class SnapshotFileSystem extends ReadOnlySnapshots {
+    private final Optional<Name> listingName;
+    private final SnapshotServices services;
+    private final SnapshotNodes nodes =
+            new SnapshotNodes(ThreadLocalRandom.current().nextLong());
+    private final SnapshotInodes inodes;
+    private final SnapshotTree tree;
+    private final OpenSnapshotFiles files;
+
+    /**
+     * @param listingName the name of the directory of snapshots; empty for none
+     * @param hidesPrivileges whether files in snapshots lose their set-ID bits and capabilities
+     */
+    public SnapshotFileSystem(
+            FileSystem live, SnapshotServices services, Optional<Name> listingName, boolean hidesPrivileges) {
+        super(live);
+        this.listingName = listingName;
+        this.services = services;
+        this.inodes = new SnapshotInodes(services.client());
+        this.tree = new SnapshotTree(services.client(), nodes, inodes, services.clock(), hidesPrivileges);
+        this.files = new OpenSnapshotFiles(services.client(), services.factory(), services.budget());
+    }
+
+    @Override
+    public Entry lookup(Caller caller, InodeId parent, Name name) {
+        if (SnapshotNodes.contains(parent)) {
+            return tree.lookup(nodes.node(parent), name);
+        }
+        if (!isListingName(name)) {
+            return super.lookup(caller, parent, name);
+        }
+        try {
+            return super.lookup(caller, parent, name);
+        } catch (FsException missing) {
+            if (missing.errno() != Errno.ENOENT) {
+                throw missing;
+            }
+            return tree.listingOf(parent).orElseThrow(() -> missing);
+        }
+    }
+
+    private boolean isListingName(Name name) {
+        return listingName.isPresent() && listingName.get().equals(name);
+    }
+
+    @Override
+    public Entry lookupSelf(Caller caller, InodeId inode) {
+        return SnapshotNodes.contains(inode) ? tree.entry(nodes.node(inode)) : super.lookupSelf(caller, inode);
+    }
+
+    @Override
+    public Entry lookupParent(Caller caller, InodeId directory) {
+        return SnapshotNodes.contains(directory)
+                ? lookupSelf(caller, tree.parent(nodes.node(directory)))
+                : super.lookupParent(caller, directory);
+    }
+
+    @Override
+    public long attributesValidNanos(InodeId inode) {
+        return SnapshotNodes.contains(inode) ? SnapshotTree.LISTING_VALID_NANOS : super.attributesValidNanos(inode);
+    }
+
+    @Override
+    public long missingValidNanos(InodeId parent, Name name) {
+        return SnapshotNodes.contains(parent) || isListingName(name) ? 0 : super.missingValidNanos(parent, name);
+    }
+
+    @Override
+    public Attributes getAttributes(Caller caller, InodeId inode, Optional<HandleId> handle) {
+        return SnapshotNodes.contains(inode)
+                ? tree.entry(nodes.node(inode)).attributes()
+                : super.getAttributes(caller, inode, handle);
+    }
+
+    @Override
+    public byte[] readLink(Caller caller, InodeId inode) {
+        return SnapshotNodes.contains(inode) ? tree.readLink(nodes.node(inode)) : super.readLink(caller, inode);
+    }
+
+    @Override
+    public Opened open(Caller caller, InodeId inode, int flags) {
+        if (!SnapshotNodes.contains(inode)) {
+            return super.open(caller, inode, flags);
+        }
+        OpenFlags wanted = new OpenFlags(flags);
+        if (wanted.writes() || wanted.truncates()) {
+            requireLive(inode);
+        }
+        Node node = nodes.node(inode);
+        return new Opened(files.open(caller, node.epoch(), identity(node)), false, false);
+    }
+
+    private Identity identity(Node node) {
+        if (node.isListing()) {
+            throw new FsException(Errno.EISDIR);
+        }
+        return inodes.get(node).identity();
+    }
+
+    @Override
+    public int read(InodeId inode, HandleId handle, long offset, ByteBuffer target) {
+        if (!OpenSnapshotFiles.contains(handle)) {
+            return super.read(inode, handle, offset, target);
+        }
+        OpenSnapshotFiles.Open file = files.get(handle);
+        return file.reader().read(offset, target, file.readAhead());
+    }
+
+    @Override
+    public long contentsVersion(HandleId handle) {
+        return OpenSnapshotFiles.contains(handle) ? files.get(handle).version() : super.contentsVersion(handle);
+    }
+
+    @Override
+    public long seek(InodeId inode, HandleId handle, long offset, boolean data) {
+        return OpenSnapshotFiles.contains(handle)
+                ? files.get(handle).reader().seek(offset, data)
+                : super.seek(inode, handle, offset, data);
+    }
+
+    @Override
+    public long copyRange(Caller caller, FileRange source, FileRange target, long lengthBytes) {
+        requireLive(target.inode());
+        return OpenSnapshotFiles.contains(source.handle())
+                ? services.files()
+                        .copyRange(caller, files.get(source.handle()).file(), source.offset(), target, lengthBytes)
+                : super.copyRange(caller, source, target, lengthBytes);
+    }
+
+    @Override
+    public void release(InodeId inode, HandleId handle) {
+        if (OpenSnapshotFiles.contains(handle)) {
+            files.release(handle);
+        } else {
+            super.release(inode, handle);
+        }
+    }
+
+    @Override
+    public HandleId openDirectory(Caller caller, InodeId directory) {
+        return SnapshotNodes.contains(directory) ? OpenSnapshotFiles.DIRECTORY : super.openDirectory(caller, directory);
+    }
+
+    @Override
+    public void readDirectory(Caller caller, InodeId directory, HandleId handle, long cookie, DirectorySink sink) {
+        if (SnapshotNodes.contains(directory)) {
+            tree.read(directory, cookie, sink);
+        } else {
+            super.readDirectory(caller, directory, handle, cookie, sink);
+        }
+    }
+
+    @Override
+    public void releaseDirectory(InodeId directory, HandleId handle) {
+        if (!SnapshotNodes.contains(directory)) {
+            super.releaseDirectory(directory, handle);
+        }
+    }
+
+    @Override
+    public byte[] getXattr(Caller caller, InodeId inode, byte[] name) {
+        return SnapshotNodes.contains(inode)
+                ? tree.getXattr(nodes.node(inode), name)
+                : super.getXattr(caller, inode, name);
+    }
+
+    @Override
+    public List<byte[]> listXattrs(Caller caller, InodeId inode) {
+        return SnapshotNodes.contains(inode) ? tree.listXattrs(nodes.node(inode)) : super.listXattrs(caller, inode);
+    }
+
+    @Override
+    public InodeFlags getFlags(InodeId inode) {
+        return SnapshotNodes.contains(inode) ? tree.flags(nodes.node(inode)) : super.getFlags(inode);
+    }
+
+    @Override
+    public SnapshotAccess snapshots() {
+        return new Access();
+    }
+
+    private final class Access implements SnapshotAccess {
+        @Override
+        public List<Listed> list(InodeId directory) {
+            return tree.list(directory);
+        }
+
+        @Override
+        public InodeId original(InodeId inode) {
+            return SnapshotNodes.contains(inode) ? nodes.node(inode).inode() : inode;
+        }
+
+        @Override
+        public boolean isInSnapshot(InodeId inode) {
+            return SnapshotNodes.contains(inode);
+        }
+
+        @Override
+        public Created createBeside(Caller caller, InodeId parent, Name name, int mode, InodeId source) {
+            requireLive(parent);
+            if (!SnapshotNodes.contains(source) || !identity(nodes.node(source)).isRegular()) {
+                throw new FsException(Errno.EINVAL, source + " is not a regular file in a snapshot");
+            }
+            return services.files()
+                    .createIn(
+                            caller,
+                            new EntryName(parent, name),
+                            mode,
+                            identity(nodes.node(source)).home());
+        }
+
+        @Override
+        public Temporary takeTemporary() {
+            return new TemporarySnapshot(services, tree);
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.dbfs.client.snapshot;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Gives the inodes in snapshots numbers of their own. With the live numbers, {@code cp} would take a file and its earlier version for
+ * the same file. The numbers also depend on the directory through which the snapshot was entered, because the kernel allows only one
+ * parent for a directory.
+ *
+ * <p>A number consists of a marker, the number of a {@link View}, and the low bits of the live number. Memory therefore does not grow
+ * with the number of files, and hard links keep one number however long a copy takes. The least recently used views are forgotten,
+ * after which their numbers fail with ESTALE and the kernel looks their paths up again. Thread-safe.
+ */
+final class SnapshotNodes {
+    static final int VIEWS_MAX = 32_768;
+
+    private static final int INODE_BITS = 36;
+    private static final int VIEW_BITS = 26;
+    private static final long MARKER = 1L << (INODE_BITS + VIEW_BITS);
+
+    /**
+     * A way into a snapshot.
+     *
+     * @param epoch 0 for the directory that lists the snapshots
+     * @param entered the live directory whose snapshots these are
+     * @param name the name that was looked up, which may be a time
+     */
+    record View(long epoch, InodeId entered, String name) {
+        static View listing(InodeId directory) {
+            return new View(0, directory, "");
+        }
+    }
+
+    /** An inode in a snapshot, or the list of a directory's snapshots. */
+    record Node(View view, InodeId inode) {
+        long epoch() {
+            return view.epoch();
+        }
+
+        boolean isListing() {
+            return view.epoch() == 0;
+        }
+
+        Node sibling(InodeId other) {
+            return new Node(view, other);
+        }
+    }
+
+    /** The inodes of a view whose live numbers have the same high bits. */
+    private record Range(View view, long highBits) {}
+
+    @GuardedBy("this")
+    private final Map<Range, Long> numbers = new HashMap<>();
+
+    @GuardedBy("this")
+    private final LinkedHashMap<Long, Range> ranges = new LinkedHashMap<>(16, 0.75f, true);
+
+    @GuardedBy("this")
+    private long last;
+
+    /** @param first differs between processes, so that an NFS client's handle from an earlier one is unlikely to be valid */
+    SnapshotNodes(long first) {
+        last = first;
+    }
+
+    static boolean contains(InodeId id) {
+        return id.value() >>> (INODE_BITS + VIEW_BITS) == 1;
+    }
+
+    synchronized InodeId id(Node node) {
+        Range range = new Range(node.view(), node.inode().value() >>> INODE_BITS);
+        Long number = numbers.get(range);
+        if (number == null) {
+            do {
+                number = low(++last, VIEW_BITS);
+            } while (ranges.containsKey(number));
+            numbers.put(range, number);
+        }
+        ranges.put(number, range);
+        if (ranges.size() > VIEWS_MAX) {
+            Iterator<Range> oldest = ranges.values().iterator();
+            numbers.remove(oldest.next());
+            oldest.remove();
+        }
+        return new InodeId(MARKER | (number << INODE_BITS) | low(node.inode().value(), INODE_BITS));
+    }
+
+    /** Returns what a number stands for; ESTALE if that was forgotten. */
+    synchronized Node node(InodeId id) {
+        Range range = ranges.get(low(id.value() >>> INODE_BITS, VIEW_BITS));
+        if (range == null) {
+            throw new FsException(Errno.ESTALE, "the path into the snapshot has not been used for too long");
+        }
+        return new Node(range.view(), InodeId.of((range.highBits() << INODE_BITS) | low(id.value(), INODE_BITS)));
+    }
+
+    private static long low(long value, int bits) {
+        return value & ((1L << bits) - 1);
+    }
+}

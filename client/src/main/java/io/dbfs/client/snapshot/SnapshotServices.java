@@ -1,0 +1,23 @@
+package io.dbfs.client.snapshot;
+
+import io.dbfs.client.connection.SnapshotClient;
+import io.dbfs.client.handle.FileFactory;
+import io.dbfs.client.operations.FileOperations;
+import io.dbfs.common.buffer.HeapBudget;
+import java.time.InstantSource;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+
+/**
+ * The parts of a mount that the access to snapshots uses.
+ *
+ * @param files the live files, which clones are written to
+ */
+public record SnapshotServices(
+        SnapshotClient client,
+        FileFactory factory,
+        FileOperations files,
+        HeapBudget budget,
+        ScheduledExecutorService timer,
+        Executor workers,
+        InstantSource clock) {}
