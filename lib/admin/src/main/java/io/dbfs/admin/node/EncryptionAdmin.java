@@ -112,18 +112,16 @@ public record EncryptionAdmin(SystemAccess access) {
                     EncryptionGrpc.getConvertDirectoryMethod(),
                     ConvertDirectoryRequest.newBuilder().setMember(name).build());
         }
-        while (!Polling.await(
-                () -> current(access::statusFromLeader)
-                        .filter(status ->
-                                !status.getEncryption().getConverting().equals(name))
-                        .isPresent(),
-                RECOVERY)) {
-            if (Thread.currentThread().isInterrupted()) {
-                throw CommandFailure.failed("interrupted; run this command again to continue");
-            }
-            node.ifPresent(one -> nodes.maintain(one, MAINTENANCE));
-        }
+        boolean ended = ConversionWait.await(
+                node.map(one -> one.listed().getChunkBytes()).orElse(0L),
+                round -> awaitEndOfTurn(name, round),
+                () -> node.ifPresent(one -> nodes.maintain(one, MAINTENANCE)));
         node.ifPresent(one -> nodes.maintain(one, Duration.ZERO));
+        if (!ended) {
+            throw CommandFailure.failed(
+                    name
+                            + " has not finished encrypting its data directory in time; check that it is running, then run this command again");
+        }
         Predicate<EncryptionView> isDone =
                 view -> view.members().stream().anyMatch(other -> other.name().equals(name) && other.isEncrypted());
         if (!isDone.test(await(isDone, REPORTS))) {
@@ -131,6 +129,19 @@ public record EncryptionAdmin(SystemAccess access) {
                     name + " could not encrypt its data directory; see its log and: dbfs encryption status");
         }
         steps.accept("done", name);
+    }
+
+    private boolean awaitEndOfTurn(String name, Duration timeout) {
+        boolean ended = Polling.await(
+                () -> current(access::statusFromLeader)
+                        .filter(status ->
+                                !status.getEncryption().getConverting().equals(name))
+                        .isPresent(),
+                timeout);
+        if (!ended && Thread.currentThread().isInterrupted()) {
+            throw CommandFailure.failed("interrupted; run this command again to continue");
+        }
+        return ended;
     }
 
     private static boolean isComplete(GetStatusReply status) {
@@ -161,7 +172,7 @@ public record EncryptionAdmin(SystemAccess access) {
         return await(view -> view.members().stream().allMatch(Member::rotated), REPORTS);
     }
 
-    /** Has the keys of a node destroyed once it has left its cluster, or cancels that. It does nothing if the system is not encrypted. */
+    /** Marks the keys of a node for destruction after it has left its cluster, or removes the mark. Does nothing if the system is not encrypted. */
     public void retire(ClusterNode node, boolean undo) {
         if (!access.statusFromLeader().getEncryption().getRecoveryKey().isEmpty()) {
             call(
