@@ -197,6 +197,29 @@ final class BackupCommandTest {
     }
 
     @Test
+    void replacedMetadataIsNamedAndCanBeDeleted() throws Exception {
+        Path backup = backUpAndGoOn();
+        String out = run(
+                "backup",
+                "restore",
+                backup.toString(),
+                directory.resolve("supernode.yaml").toString(),
+                "--replace");
+        List<Path> replaced = Pattern.compile("/\\S+\\.replaced-\\d+")
+                .matcher(out)
+                .results()
+                .map(found -> Path.of(found.group()))
+                .toList();
+        assertEquals(2, replaced.size(), out);
+        for (Path path : replaced) {
+            assertTrue(Files.isDirectory(path), out);
+            FileTrees.delete(path);
+        }
+        startServers();
+        assertEquals(Set.of("/d/changed", "/d/removed"), names());
+    }
+
+    @Test
     void aClusterAloneIsRestoredAndFilesHaveWhatWasInTheBackup() throws Exception {
         Path backup = backUpAndGoOn();
         loseAllButChunks();

@@ -118,8 +118,13 @@ public final class BackupCommand extends BaseCommand {
                     String name)
             throws IOException {
         List<ServerFile> servers = files.stream().map(ServerFile::of).toList();
-        ServerRestore restore =
-                new ServerRestore(backup, key.read(), name == null ? HostName.current() : name, replaces, progress());
+        ServerRestore restore = new ServerRestore(
+                backup,
+                key.read(),
+                name == null ? HostName.current() : name,
+                replaces,
+                path -> out().println("set aside " + path + "; delete it when the restored system works"),
+                progress());
         for (ServerFile server : servers) {
             restore.check(server);
         }

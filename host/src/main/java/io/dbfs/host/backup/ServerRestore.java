@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Restores the metadata of stopped servers on this host.
@@ -32,9 +33,15 @@ import java.util.Optional;
  * @param recovery the key of an encrypted backup
  * @param hostName the name in the certificates that are issued if this host has none
  * @param replaces whether metadata that a server still has is set aside; otherwise that server is refused
+ * @param onSetAside receives the new path of each directory that is set aside
  */
 public record ServerRestore(
-        Path backup, Optional<RecoveryKey> recovery, String hostName, boolean replaces, Progress progress) {
+        Path backup,
+        Optional<RecoveryKey> recovery,
+        String hostName,
+        boolean replaces,
+        Consumer<Path> onSetAside,
+        Progress progress) {
     private static final List<String> METADATA = List.of("raft", "state");
 
     /** Refuses a wrong or missing key, and a restore that would discard all keys, without changing anything. */
@@ -127,10 +134,10 @@ public record ServerRestore(
         try (lock) {
             for (String name : METADATA) {
                 if (Files.exists(directory.resolve(name))) {
-                    Files.move(
+                    onSetAside.accept(Files.move(
                             directory.resolve(name),
                             directory.resolve(
-                                    name + ".replaced-" + InstantSource.system().millis()));
+                                    name + ".replaced-" + InstantSource.system().millis())));
                 }
             }
         }
