@@ -6,7 +6,9 @@ import io.dbfs.proto.EncryptionGrpc;
 import io.dbfs.proto.ReportDirectoryReply;
 import io.dbfs.proto.ReportDirectoryRequest;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -22,12 +24,23 @@ public final class DirectoryReporter implements AutoCloseable {
     /** A rotation takes three reports, which are sent without a pause. */
     private static final int ROUNDS_MAX = 4;
 
+    /** An unchanged directory of an unencrypted system skips this many periods. Commands wait 30 s for a report. */
+    private static final int IDLE_PERIODS = 3;
+    /** Fewer consecutive failures are normal during an election or a restart. */
+    private static final int FAILURES_TOLERATED = 4;
+
     private final List<String> members;
     private final ServerStorage storage;
     private final SupernodeLink supernode;
     private final Restart restart;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("encryption"));
+
+    /** The last report of each member, while the system is unencrypted. Only the timer uses this and the counters. */
+    private final Map<String, ReportDirectoryRequest> idleReports = new HashMap<>();
+
+    private long periods;
+    private int failures;
 
     /** Stops the server, encrypts its directory and starts it again. */
     @FunctionalInterface
@@ -49,27 +62,37 @@ public final class DirectoryReporter implements AutoCloseable {
     }
 
     private void reportQuietly() {
+        if (periods++ % (IDLE_PERIODS + 1) == 0) {
+            idleReports.clear();
+        }
         try {
             for (String member : members) {
                 report(member);
             }
+            failures = 0;
         } catch (IOException | RuntimeException e) {
-            // The supernode is down, or runs an earlier release. Other checks report both.
+            if (++failures == FAILURES_TOLERATED + 1 && !timer.isShutdown()) {
+                LOG.warn("cannot report the state of encryption to the supernode, still trying: {}", e.toString());
+            }
             LOG.debug("the data directory will be reported again", e);
         }
     }
 
     private void report(String member) throws IOException {
-        ReportDirectoryRequest sent = null;
+        ReportDirectoryRequest sent = idleReports.get(member);
         for (int round = 0; round < ROUNDS_MAX; round++) {
             ReportDirectoryRequest report = storage.report(member);
             if (report.equals(sent)) {
                 return;
             }
             sent = report;
-            apply(
-                    supernode.call(EncryptionGrpc.getReportDirectoryMethod(), report),
-                    report.getDirectory().getProblem());
+            ReportDirectoryReply reply = supernode.call(EncryptionGrpc.getReportDirectoryMethod(), report);
+            if (reply.getRecoveryKey().isEmpty() && !report.hasRecovery()) {
+                idleReports.put(member, report);
+            } else {
+                idleReports.remove(member);
+            }
+            apply(reply, report.getDirectory().getProblem());
         }
     }
 

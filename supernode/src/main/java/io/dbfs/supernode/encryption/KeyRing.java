@@ -19,6 +19,7 @@ import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.replica.Namespace;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,10 @@ public final class KeyRing {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRing.class);
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
+    /** Ticks between scans of the keys while no node is retiring. */
+    private static final int IDLE_TICKS = 60;
+
+    private final AtomicInteger ticksUntilScan = new AtomicInteger();
     private final Namespace namespace;
     private final ClusterRegistry registry;
     private final NodeKeys keys;
@@ -149,7 +154,8 @@ public final class KeyRing {
                         .map(record -> replace(
                                 stored.node(),
                                 record.toBuilder().setRetiring(!undo).build()))
-                        .orElse(DONE));
+                        .orElse(DONE))
+                .whenComplete((done, failure) -> ticksUntilScan.set(0));
     }
 
     private static NodeKeysRecord owned(NodeKeysRecord record, String caller) {
@@ -168,10 +174,15 @@ public final class KeyRing {
      */
     public void tick() {
         if (!namespace.leads()) {
+            ticksUntilScan.set(0);
+            return;
+        }
+        if (ticksUntilScan.getAndUpdate(ticks -> ticks == 0 ? IDLE_TICKS : ticks - 1) > 0) {
             return;
         }
         for (NodeKeysRecord record :
                 namespace.readHere(names -> names.security().retiringNodeKeys())) {
+            ticksUntilScan.set(0);
             if (!isListed(record.getMember()).orElse(true)) {
                 CompletableFuture<Void> unused = change(
                                 EncryptionChange.newBuilder().setDeleteNode(record))
