@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
         name = "console",
         description = {
             "Prints a login link for the web console.",
-            "The link works once, within an hour. Whoever opens it is an administrator, so keep it secret."
+            "The link works once, within an hour. It grants administrator access, so keep it secret."
         },
         footer = {"dbfs console", "dbfs console --read-only"})
 public final class ConsoleCommand extends BaseCommand {

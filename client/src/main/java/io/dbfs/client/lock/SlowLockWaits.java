@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** Describes the lock requests that have waited for long at one cluster, for the report of slow operations. */
 final class SlowLockWaits {
     private static final Logger LOG = LoggerFactory.getLogger(SlowLockWaits.class);
-    /** Of the requests that wait, at a time. */
+    /** The maximum number of waiting requests whose lock holder is looked up in one check. */
     private static final int HOLDERS_ASKED_MAX = 10;
 
     private final LockLedger ledger;

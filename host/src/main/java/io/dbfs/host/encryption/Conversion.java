@@ -33,7 +33,7 @@ public final class Conversion {
     private static final Set<String> STAY_OUTSIDE =
             Set.of(DataDirectory.LOCK_FILE, Vault.CONTENTS, UnitUser.DISK_FOLDER, "log");
 
-    /** Later backups are encrypted by themselves and stay outside, so that they are readable while the server is stopped. */
+    /** Later backups have their own encryption and stay outside, so that they are readable while the server is stopped. */
     private static final String OLD_BACKUPS = "backups-before-encryption";
 
     private static final int BATCH_FILES = 256;

@@ -101,7 +101,7 @@ public record Disks(Path blocks) {
         }
     }
 
-    /** Returns whether whoever takes the disks of the data also has the key file. */
+    /** Returns whether the key file is stored on the same disks as the data. */
     boolean exposes(Path keyFile, Path data) throws IOException {
         return !isEncrypted(keyFile)
                 && !Collections.disjoint(disks(blocks.resolve(number(keyFile))), disks(blocks.resolve(number(data))));
