@@ -64,6 +64,7 @@ import io.dbfs.cli.storage.FsckCommand;
 import io.dbfs.cli.storage.GcCommand;
 import io.dbfs.cli.storage.PolicyCommand;
 import io.dbfs.cli.storage.ScrubCommand;
+import io.dbfs.cli.storage.SnapshotCommand;
 import io.dbfs.cli.storage.WhatIfCommand;
 import io.dbfs.cli.storage.WhyCommand;
 import java.util.List;
@@ -121,6 +122,7 @@ final class Commands {
             new Entry("scrub", ScrubCommand.class, STORAGE),
             new Entry("fsck", FsckCommand.class, STORAGE),
             new Entry("gc", GcCommand.class, STORAGE),
+            new Entry("snapshot", SnapshotCommand.class, STORAGE),
             new Entry("backup", BackupCommand.class, STORAGE),
             new Entry("token", TokenCommand.class, SECURITY),
             new Entry("cert", CertCommand.class, SECURITY),

@@ -17,6 +17,15 @@ public final class LostText {
         }
         AlignedTable table = new AlignedTable("CLUSTER", "CHUNK", "BYTES", "COPIES", "INODE", "PATH");
         for (LostReport.Chunk chunk : lost.chunks()) {
+            if (chunk.files().isEmpty()) {
+                table.row(
+                        chunk.cluster(),
+                        chunk.id(),
+                        chunk.length(),
+                        copies(chunk),
+                        "-",
+                        "(only in snapshots; see: dbfs fsck)");
+            }
             for (long inode : chunk.files()) {
                 table.row(
                         chunk.cluster(),

@@ -3,6 +3,7 @@ package io.dbfs.cli.monitor;
 import io.dbfs.admin.connection.Replicas;
 import io.dbfs.admin.connection.StatusMerge;
 import io.dbfs.admin.node.EncryptionView;
+import io.dbfs.admin.snapshot.SnapshotViews;
 import io.dbfs.admin.status.ChangePins;
 import io.dbfs.admin.status.FindingView;
 import io.dbfs.admin.status.Verdict;
@@ -75,6 +76,7 @@ public record StatusText(Ansi colours) {
                 .append(" unlinked but open, ")
                 .append(status.getReleasesPending())
                 .append(" deleted files to release\n")
+                .append(snapshots(SnapshotViews.Summary.of(status)))
                 .append(status.getSystemId().isEmpty() ? "" : "System ID: " + status.getSystemId() + "\n")
                 .append(
                         status.getEncryption().getRecoveryKey().isEmpty()
@@ -86,6 +88,14 @@ public record StatusText(Ansi colours) {
     }
 
     /** Returns a line with the figures of {@code df}. An earlier release does not report them. */
+    private static String snapshots(SnapshotViews.Summary summary) {
+        if (summary.count() == 0 && summary.schedule().isEmpty()) {
+            return "";
+        }
+        return "Snapshots: " + summary.count() + ", holding " + summary.held().describe() + "; schedule: "
+                + SnapshotViews.Rule.describe(summary.schedule()) + "\n";
+    }
+
     private static String space(GetStatusReply status) {
         return status.hasFreeBytes()
                 ? "\nSpace for files: " + Quantities.describeBytes(status.getFreeBytes()) + " free of "
@@ -148,6 +158,9 @@ public record StatusText(Ansi colours) {
                         : ", " + lost + " " + Colours.paint(Verdict.PROBLEM, "LOST", colours)
                                 + " (see: dbfs status --lost)")
                 + (misplaced == 0 ? "" : ", " + misplaced + " on too few hosts") + "\nAll replicas: " + usage(cluster)
+                + (figures.getSnapshotBytes() == 0
+                        ? ""
+                        : ", " + Quantities.describeBytes(figures.getSnapshotBytes()) + " held only by snapshots")
                 + (figures.getReclaimableBytes() == 0
                         ? ""
                         : ", " + Quantities.describeBytes(figures.getReclaimableBytes())

@@ -1,17 +1,22 @@
 package io.dbfs.cli.storage;
 
+import io.dbfs.admin.AdminClient;
+import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.host.backup.BackupSummary;
 import io.dbfs.host.backup.HostBackups;
 import io.dbfs.host.backup.ServerRestore;
 import io.dbfs.host.local.ServerFile;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.raft.backup.BackupKey;
 import io.dbfs.rpc.host.HostName;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -40,10 +45,32 @@ public final class BackupCommand extends BaseCommand {
             footer = "dbfs backup create /backup/monday")
     void create(
             @Mixin SystemOptions system,
-            @Parameters(index = "0", paramLabel = "BACKUP", description = "The directory to create.") Path backup)
+            @Parameters(index = "0", paramLabel = "BACKUP", description = "The directory to create.") Path backup,
+            @Option(
+                            names = "--keep-snapshot",
+                            paramLabel = "TIME",
+                            defaultValue = "1d",
+                            description =
+                                    "Take a snapshot first and keep it for this long, so that a restore finds the data of all its files. 0 takes none (default: ${DEFAULT-VALUE}).")
+                    String keepSnapshot)
             throws IOException {
+        Duration keep = ArgumentChecks.duration(
+                "--keep-snapshot", keepSnapshot, Duration.ZERO, Duration.ofDays(3660), "0 to 3660d");
         out().println(backup + ": "
-                + HostBackups.create(backup, system::admin, progress()).text());
+                + HostBackups.create(backup, system::admin, () -> takeSnapshot(system.admin(), keep), progress())
+                        .text());
+    }
+
+    /** A backup without a snapshot is better than none, so a failure is only a warning. */
+    private void takeSnapshot(AdminClient admin, Duration keep) {
+        if (keep.isZero() || admin.statusFromLeader().getFeatureLevel() < FeatureLevel.RELEASE_0_3) {
+            return;
+        }
+        try {
+            SnapshotCommand.warnOfUnflushed(admin.snapshots().createForBackup(keep), err());
+        } catch (CommandFailure failure) {
+            err().println("warning: the backup has no snapshot of its own: " + failure.getMessage());
+        }
     }
 
     @Command(

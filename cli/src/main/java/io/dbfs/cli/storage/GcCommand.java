@@ -44,6 +44,9 @@ public final class GcCommand extends BaseCommand {
             out.println("cluster " + cluster.name() + ": " + cluster.files() + " files being released, "
                     + cluster.copies() + " chunk replicas to be deleted, "
                     + Quantities.describeBytes(cluster.unreferencedBytes()) + " of unreferenced data on disk"
+                    + (cluster.snapshotBytes() == 0
+                            ? ""
+                            : ", " + Quantities.describeBytes(cluster.snapshotBytes()) + " held by snapshots")
                     + (cluster.searching() ? "; garbage collection started" : ""));
         }
     }

@@ -24,13 +24,15 @@ public final class HostBackups {
     private HostBackups() {}
 
     /** Writes a backup to a new directory, which appears only when the backup is complete and verified. */
-    public static BackupSummary create(Path backup, Supplier<AdminClient> admin, Progress progress) throws IOException {
+    public static BackupSummary create(Path backup, Supplier<AdminClient> admin, Runnable prepare, Progress progress)
+            throws IOException {
         Path target = backup.toAbsolutePath().normalize();
         if (Files.exists(target)) {
             throw CommandFailure.usage(backup + ": already exists (expected: the name of a new directory)");
         }
         Path unfinished = createUnfinished(target);
         try {
+            prepare.run();
             BackupKey key;
             try (Progress.Step step = progress.start("records", 0)) {
                 key = BackupDownload.to(

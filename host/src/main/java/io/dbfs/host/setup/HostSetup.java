@@ -119,6 +119,8 @@ public final class HostSetup {
                         supernodes, true, Objects.requireNonNullElse(replicas, LeaderSettings.DEFAULTS.replicas())));
         files.write(plan.clientFile(), plan.clientText(supernodes));
         if (!starts) {
+            out.println("No snapshots are scheduled. When the servers run, see: " + Launcher.command()
+                    + " snapshot schedule --help");
             return;
         }
         services.start(supernode);
@@ -128,6 +130,7 @@ public final class HostSetup {
             mount();
             SetupSummary summary = new SetupSummary(admin, out);
             summary.printResilience(Optional.of(nodeAddress()));
+            summary.scheduleSnapshots();
             summary.printConsole();
             summary.printJoinCommands(Objects.toString(mountPoint, ""));
         }

@@ -2,6 +2,8 @@ package io.dbfs.host.setup;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
+import io.dbfs.admin.snapshot.SnapshotAdmin;
+import io.dbfs.admin.snapshot.SnapshotViews;
 import io.dbfs.admin.status.Resilience;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.text.Quoting;
@@ -101,5 +103,17 @@ record SetupSummary(AdminClient admin, PrintWriter out) {
         return "  " + Launcher.command() + " join "
                 + Quoting.name(String.valueOf(admin.tokens().create(request).token()))
                 + (mountPoint.isEmpty() ? "" : " --mount " + Quoting.name(mountPoint));
+    }
+
+    /** Turns on the default schedule of snapshots, unless the system has files or its schedule was ever set. */
+    void scheduleSnapshots() {
+        GetStatusReply status = admin.statusFromLeader();
+        boolean isNew = status.getInodes() <= 1 && status.getSnapshots().getScheduledNanos() == 0;
+        if (isNew && status.getFeatureLevel() >= FeatureLevel.RELEASE_0_3) {
+            List<SnapshotViews.Rule> rules = admin.snapshots().setSchedule(SnapshotAdmin.DEFAULT_SCHEDULE);
+            out.println("Snapshots are scheduled (" + SnapshotViews.Rule.describe(rules)
+                    + "), so deleted data keeps its space for up to a week.");
+            out.println("To change this, see: " + Launcher.command() + " snapshot schedule --help");
+        }
     }
 }

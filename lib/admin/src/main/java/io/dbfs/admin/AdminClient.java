@@ -16,6 +16,7 @@ import io.dbfs.admin.security.ExportAdmin;
 import io.dbfs.admin.security.ServerProtection;
 import io.dbfs.admin.security.TokenAdmin;
 import io.dbfs.admin.security.UserAdmin;
+import io.dbfs.admin.snapshot.SnapshotAdmin;
 import io.dbfs.admin.tree.PathFinder;
 import io.dbfs.admin.tree.SystemTree;
 import io.dbfs.admin.tree.UsageRow;
@@ -132,5 +133,10 @@ public record AdminClient(SystemAccess access) implements AutoCloseable {
     @Override
     public void close() {
         access.close();
+    }
+
+    /** Returns the administration of snapshots. */
+    public SnapshotAdmin snapshots() {
+        return new SnapshotAdmin(access);
     }
 }

@@ -13,6 +13,7 @@ final class HealthRules {
             MountRules::check,
             SupernodeRules::check,
             EncryptionRules::check,
+            SnapshotRules::check,
             ReleaseRules::check);
 
     private HealthRules() {}

@@ -49,6 +49,15 @@ final class ClusterHistories {
         });
     }
 
+    /** Returns the IDs of the home clusters whose files these clusters serve. */
+    List<Integer> homes(List<RegisteredCluster> serving) {
+        ServedHomes homes = namespace.readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs()));
+        return serving.stream()
+                .flatMap(cluster -> homes.servedBy(new ClusterId(cluster.getId())).stream())
+                .map(ClusterId::value)
+                .toList();
+    }
+
     /** Completes with the highest epoch that the cluster has had, if it is available. */
     CompletableFuture<Long> check(RegisteredCluster cluster) {
         return this.<CheckHistoryReply>call(

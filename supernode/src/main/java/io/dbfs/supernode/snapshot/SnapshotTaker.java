@@ -87,7 +87,8 @@ final class SnapshotTaker {
                 long above = all(serving, clusters::check).stream().reduce(0L, Math::max);
                 Snapshot pending = await(namespace.changeSnapshots(SnapshotCommand.newBuilder()
                         .setBegin(SnapshotCommand.Begin.newBuilder()
-                                .setSnapshot(named(wanted, existing))
+                                .setSnapshot(
+                                        named(wanted, existing).toBuilder().addAllClusters(clusters.homes(serving)))
                                 .setAboveEpoch(above))));
                 int hold = holdMillis;
                 holdMillis = Math.min(2 * holdMillis, HOLD_MILLIS_MAX);

@@ -35,6 +35,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -266,6 +267,18 @@ class HealthRulesTest {
                 HealthCode.NOT_ENCRYPTED,
                 system -> system.directory().setProtection(DirectoryProtection.DIRECTORY_PLAIN));
         faults.put(HealthCode.KEY_ON_DATA_DISK, system -> system.directory().setExposedKeyFile("/etc/dbfs/key"));
+        faults.put(
+                HealthCode.SNAPSHOT_OVERDUE,
+                system -> system.status
+                        .getSnapshotsBuilder()
+                        .setScheduledNanos(TimeUnit.SECONDS.toNanos(NOW.getEpochSecond() - 7200))
+                        .addScheduleBuilder()
+                        .setIntervalSeconds(3600));
+        faults.put(
+                HealthCode.SNAPSHOTS_EXPIRED_EARLY,
+                system -> system.status
+                        .getSnapshotsBuilder()
+                        .setExpiredEarlyNanos(TimeUnit.SECONDS.toNanos(NOW.getEpochSecond() - 60)));
         faults.put(HealthCode.SECURITY_OFF, system -> system.status.setProtection(Protection.PROTECTION_OFF));
         faults.put(HealthCode.SECURITY_OPTIONAL, system -> system.status.setProtection(Protection.PROTECTION_OPTIONAL));
     }

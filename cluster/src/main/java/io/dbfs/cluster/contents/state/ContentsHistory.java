@@ -8,7 +8,10 @@ import io.dbfs.machine.StateReader;
 import io.dbfs.machine.history.Epochs;
 import io.dbfs.machine.history.History;
 import io.dbfs.machine.history.HistoryQueries;
+import io.dbfs.proto.CheckSavedExtentsReply;
+import io.dbfs.proto.CheckSavedExtentsRequest;
 import io.dbfs.proto.ChunkRecord;
+import io.dbfs.proto.ContentsFaultKind;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.ExtentRecord;
 import io.dbfs.proto.HistoryRecord;
@@ -19,7 +22,9 @@ import io.dbfs.proto.ListWrittenFilesRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Reads what a cluster keeps for snapshots. Valid as long as the {@link ContentsView} that it came from. */
 public final class ContentsHistory {
@@ -90,6 +95,31 @@ public final class ContentsHistory {
                     .setPastBytes(record.getPastBytes())
                     .setSnapshotBytes(record.getSnapshotBytes());
         });
+        return reply.build();
+    }
+
+    /** Returns a page of the saved extents for which a check finds a fault. */
+    public CheckSavedExtentsReply check(
+            CheckSavedExtentsRequest request, Function<Extent, Optional<ContentsFaultKind>> check) {
+        CheckSavedExtentsReply.Builder reply =
+                CheckSavedExtentsReply.newBuilder().addAllEpochs(epochs());
+        reply.setNext(HistoryQueries.saved(
+                state, ContentsTables.EXTENTS.prefix(), request.getAfter(), (key, epoch, value) -> {
+                    Extent extent = ContentsTables.EXTENTS
+                            .valueOf(key, value)
+                            .orElseThrow()
+                            .getExtent();
+                    Optional<ContentsFaultKind> fault = extent.hasChunk() ? check.apply(extent) : Optional.empty();
+                    fault.ifPresent(kind -> reply.addFaultsBuilder()
+                            .setEpoch(epoch)
+                            .getFaultBuilder()
+                            .setInode(ContentsTables.EXTENTS.keyOf(key).inode())
+                            .setKind(kind)
+                            .setOffset(extent.getOffset())
+                            .setLength(extent.getLength())
+                            .setChunk(extent.getChunk().getChunkId()));
+                    return fault.isEmpty();
+                }));
         return reply.build();
     }
 }

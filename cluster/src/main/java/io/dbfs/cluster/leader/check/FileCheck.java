@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Compares a bounded number of extents with the records of their chunks. Not thread-safe. */
-final class FileCheck {
+public final class FileCheck {
     /** A cluster has records of millions of extents: one request must not keep the leader busy for long. */
     private static final int EXTENTS_MAX = 10_000;
 
@@ -29,7 +29,7 @@ final class FileCheck {
     private final Set<Integer> living;
     private int extents;
 
-    FileCheck(ContentsView view) {
+    public FileCheck(ContentsView view) {
         this.view = view;
         living = view.nodes().stream()
                 .filter(node -> node.getState() != NodeState.GONE)
@@ -95,7 +95,7 @@ final class FileCheck {
         return done[0];
     }
 
-    private Optional<ContentsFaultKind> fault(Extent extent) {
+    public Optional<ContentsFaultKind> fault(Extent extent) {
         Optional<ChunkRecord> chunk = view.chunk(new ChunkId(extent.getChunk().getChunkId()));
         if (chunk.isEmpty()) {
             return Optional.of(ContentsFaultKind.CHUNK_UNKNOWN);

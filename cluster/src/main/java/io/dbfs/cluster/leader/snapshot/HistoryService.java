@@ -1,5 +1,6 @@
 package io.dbfs.cluster.leader.snapshot;
 
+import io.dbfs.cluster.leader.check.FileCheck;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -7,6 +8,8 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.proto.CheckHistoryReply;
 import io.dbfs.proto.CheckHistoryRequest;
+import io.dbfs.proto.CheckSavedExtentsReply;
+import io.dbfs.proto.CheckSavedExtentsRequest;
 import io.dbfs.proto.ClusterHistoryGrpc;
 import io.dbfs.proto.HistoryCommand;
 import io.dbfs.proto.HistoryOutcome;
@@ -73,6 +76,15 @@ public final class HistoryService extends ClusterHistoryGrpc.ClusterHistoryImplB
                 "list released data",
                 group.read(view -> view.history().released(request)),
                 ListReleasedDataReply.getDefaultInstance(),
+                client);
+    }
+
+    @Override
+    public void checkSavedExtents(CheckSavedExtentsRequest request, StreamObserver<CheckSavedExtentsReply> client) {
+        replies.send(
+                "check saved extents",
+                group.read(view -> view.history().check(request, new FileCheck(view)::fault)),
+                CheckSavedExtentsReply.getDefaultInstance(),
                 client);
     }
 }

@@ -57,8 +57,7 @@ public final class LostChunks {
                         .setId(chunk.value())
                         .setLength(record.getLength())
                         .addAllReplicas(record.getReplicasList()))
-                .addAllDamaged(record.getDamagedList())
-                .setInSnapshots(record.getPastBytes() > 0);
+                .addAllDamaged(record.getDamagedList());
         if (record.getLiveBytes() > 0) {
             lost.addInodes(record.getInode());
         }

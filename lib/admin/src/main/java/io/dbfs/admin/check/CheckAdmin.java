@@ -37,6 +37,9 @@ public record CheckAdmin(SystemAccess access) {
         try (Progress.Step step = progress.start("files", stored)) {
             ContentsCheck contents = new ContentsCheck(access, found, step, repair);
             contents.run(homes, progress);
+            if (status.getSnapshots().getCount() > 0) {
+                new SnapshotCheck(access, found).run(homes);
+            }
             return new CheckResult(names.names(), contents.files(), found.count(), found.listed());
         }
     }
@@ -70,7 +73,12 @@ public record CheckAdmin(SystemAccess access) {
                 cluster.getName(),
                 reply.getFiles(),
                 reply.getCopies(),
-                Math.max(0, stored - cluster.getFigures().getReferencedBytes()),
+                Math.max(
+                        0,
+                        stored
+                                - cluster.getFigures().getReferencedBytes()
+                                - cluster.getFigures().getSnapshotBytes()),
+                cluster.getFigures().getSnapshotBytes(),
                 !dryRun);
     }
 }

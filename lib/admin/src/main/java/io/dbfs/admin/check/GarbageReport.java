@@ -20,5 +20,6 @@ public record GarbageReport(long heldFiles, List<Holder> holders, long waitingFi
      * @param unreferencedBytes on the disks of all nodes, beside what files refer to
      * @param searching whether nodes now compare their chunks with the records
      */
-    public record Cluster(String name, int files, int copies, long unreferencedBytes, boolean searching) {}
+    public record Cluster(
+            String name, int files, int copies, long unreferencedBytes, long snapshotBytes, boolean searching) {}
 }

@@ -17,6 +17,7 @@ import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.leader.GroupCalls;
+import io.dbfs.rpc.leader.RemoteCall;
 import io.dbfs.rpc.leader.RetryPolicy;
 import io.dbfs.rpc.leader.SystemGroups;
 import io.grpc.CallOptions;
@@ -255,8 +256,7 @@ public final class SystemAccess implements AutoCloseable {
 
     /** The reply of the supernode's leader. */
     public <Q, A> A supernode(MethodDescriptor<Q, A> method, Q request) {
-        return timely(
-                "the supernode leader did not respond", () -> groups.supernode().call(method, request));
+        return supernode(RemoteCall.of(method, request));
     }
 
     private GetStatusReply selected(GetStatusReply status) {
@@ -300,5 +300,11 @@ public final class SystemAccess implements AutoCloseable {
             encrypted.close();
         }
         channels.close();
+    }
+
+    /** Sends a call to the supernode's leader. */
+    public <R> R supernode(RemoteCall<R> call) {
+        return timely(
+                "the supernode leader did not respond", () -> groups.supernode().call(call));
     }
 }

@@ -43,7 +43,8 @@ public record FileChunks(
      * @throws CommandFailure if there is no such file, or its cluster does not answer
      */
     public static FileChunks of(SystemAccess system, String path) {
-        Inode inode = SystemTree.find(system, path);
+        SystemTree.Found found = SystemTree.findAnywhere(system, path);
+        Inode inode = found.inode();
         if (inode.getType() != InodeType.REGULAR) {
             throw CommandFailure.failed(
                     Quoting.name(path) + ": not a regular file; it is stored entirely in the supernode");
@@ -60,13 +61,16 @@ public record FileChunks(
         boolean isReplaced = partner.isPresent() && !home.getPair().getServes();
         return read(
                 system,
-                inode,
+                found,
                 isReplaced ? partner.get() : home,
-                partner.filter(other -> !home.getPair().getDetached()).map(other -> isReplaced ? home : other));
+                // Mirrors do not copy snapshots.
+                partner.filter(other -> found.epoch() == 0 && !home.getPair().getDetached())
+                        .map(other -> isReplaced ? home : other));
     }
 
     private static FileChunks read(
-            SystemAccess system, Inode inode, ClusterStatus cluster, Optional<ClusterStatus> mirror) {
+            SystemAccess system, SystemTree.Found found, ClusterStatus cluster, Optional<ClusterStatus> mirror) {
+        Inode inode = found.inode();
         Map<Long, ChunkInfo> chunks = new LinkedHashMap<>();
         long inlineBytes = 0;
         long offset = 0;
@@ -77,6 +81,7 @@ public record FileChunks(
                     ContentsGrpc.getGetExtentsMethod(),
                     GetExtentsRequest.newBuilder()
                             .setInode(inode.getId())
+                            .setEpoch(found.epoch())
                             .setLocatePacks(true)
                             .setOffset(offset)
                             .setLength(Long.MAX_VALUE - offset)

@@ -6,6 +6,7 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import io.dbfs.admin.connection.Replicas;
 import io.dbfs.admin.connection.StatusMerge;
+import io.dbfs.admin.snapshot.SnapshotViews;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
@@ -80,6 +81,7 @@ public final class StatusJson {
                 known ? status.getReleasesPending() : null,
                 protection(status.getProtection()),
                 status.getSystemId().isEmpty() ? null : status.getSystemId(),
+                status.hasSnapshots() ? SnapshotViews.Summary.of(status) : null,
                 status.getFindingsList().stream().map(FindingView::of).toList());
     }
 
@@ -130,6 +132,7 @@ public final class StatusJson {
                         .sum(),
                 figures == null ? null : figures.getReferencedBytes(),
                 figures == null ? null : figures.getReclaimableBytes(),
+                figures == null ? null : figures.getSnapshotBytes(),
                 cluster.hasTotalBytes() ? cluster.getTotalBytes() : null,
                 cluster.getFreeBytes(),
                 mirror(cluster.getPair()),
@@ -213,6 +216,7 @@ public final class StatusJson {
             @Nullable Long releasesPending,
             @Nullable String security,
             @Nullable String systemId,
+            SnapshotViews.@Nullable Summary snapshots,
             List<FindingView> findings) {}
 
     private record SupernodeView(
@@ -234,6 +238,7 @@ public final class StatusJson {
             long storedBytes,
             @Nullable Long referencedBytes,
             @Nullable Long reclaimableBytes,
+            @Nullable Long snapshotBytes,
             @Nullable Long totalBytes,
             long freeBytes,
             @Nullable MirrorView mirror,

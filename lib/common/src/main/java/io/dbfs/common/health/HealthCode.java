@@ -248,7 +248,17 @@ public enum HealthCode {
             Severity.SEVERITY_WARNING,
             Duration.ZERO,
             "a supernode process keeps its key on the disk that the key protects",
-            "move the key to another device, and set `key_file` or `key_command`");
+            "move the key to another device, and set `key_file` or `key_command`"),
+    SNAPSHOT_OVERDUE(
+            Severity.SEVERITY_WARNING,
+            Duration.ofMinutes(5),
+            "a scheduled snapshot has not been taken",
+            "make all clusters available; to see the cause, run: dbfs snapshot create"),
+    SNAPSHOTS_EXPIRED_EARLY(
+            Severity.SEVERITY_WARNING,
+            Duration.ZERO,
+            "snapshots expired early within the last day because space was short",
+            "add disks, or keep fewer snapshots; see: dbfs snapshot schedule");
 
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\b(?:ROLE/NAME|HOST:PORT|NAME|CLUSTER|HOST|DIR|TIME)\\b");

@@ -65,6 +65,34 @@ public final class HistoryQueries {
         return page.next();
     }
 
+    /**
+     * Visits a page of the values that are saved for living snapshots in a table.
+     *
+     * @return the position of the following page; empty after the last one
+     */
+    public static ByteString saved(StateReader state, byte[] table, ByteString after, SavedValues visitor) {
+        NavigableSet<Long> living = new TreeSet<>(Epochs.living(state));
+        Page page = page(state, living, List.of(table), after);
+        for (byte[] key : page.keys()) {
+            PastRecords.ofKey(
+                    state,
+                    key,
+                    0,
+                    (epoch, saved) -> !living.contains(epoch)
+                            || PastRecords.decode(saved)
+                                    .map(value -> visitor.visit(key, epoch, value))
+                                    .orElse(true));
+        }
+        return page.next();
+    }
+
+    /** Receives saved values. */
+    @FunctionalInterface
+    public interface SavedValues {
+        /** Returns false to skip the later values of this key. */
+        boolean visit(byte[] key, long epoch, byte[] value);
+    }
+
     private static Page page(StateReader state, Set<Long> epochs, List<byte[]> tables, ByteString after) {
         NavigableSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
         for (byte[] table : tables) {
