@@ -10,5 +10,6 @@
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-client</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-fuse-mount</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -17,7 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,6 +35,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /** {@code deploy/kubernetes}: Kubernetes knows every field, and DBFS every command, key and port. */
 final class KubernetesManifestsTest {
     private static final Path MANIFESTS = Path.of("../deploy/kubernetes");
+    private static final Path SNAPSHOT_OVERLAY = Path.of("../deploy/kubernetes-snapshots");
     /** A command in a script, up to what the shell reads itself. */
     private static final Pattern COMMAND = Pattern.compile("\\bdbfs ([a-z][^<;&|]*)");
 
@@ -41,23 +45,34 @@ final class KubernetesManifestsTest {
     Path scratch;
 
     @BeforeAll
-    static void read() throws IOException {
+    static void readBase() throws IOException {
+        OBJECTS.addAll(read(MANIFESTS));
+    }
+
+    private static List<JsonObject> read(Path directory) throws IOException {
+        List<JsonObject> objects = new ArrayList<>();
         Load yaml = new Load(LoadSettings.builder().build());
-        try (Stream<Path> files = Files.list(MANIFESTS)) {
+        try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.filter(path -> !path.endsWith("kustomization.yaml"))
                     .sorted()
                     .toList()) {
                 for (Object document : yaml.loadAllFromString(Files.readString(file))) {
-                    OBJECTS.add(new Gson().toJsonTree(document).getAsJsonObject());
+                    objects.add(new Gson().toJsonTree(document).getAsJsonObject());
                 }
             }
         }
+        return objects;
     }
 
     @Test
-    void everyFieldIsOneOfKubernetes() throws ReflectiveOperationException {
+    void everyFieldIsOneOfKubernetes() throws ReflectiveOperationException, IOException {
         assertFalse(OBJECTS.isEmpty());
-        for (JsonObject object : OBJECTS) {
+        List<JsonObject> builtIn = new ArrayList<>(OBJECTS);
+        // Only the overlay may need a custom resource definition.
+        read(SNAPSHOT_OVERLAY).stream()
+                .filter(object -> !text(object, "kind").equals("VolumeSnapshotClass"))
+                .forEach(builtIn::add);
+        for (JsonObject object : builtIn) {
             String kind = text(object, "kind");
             assertTrue(text(object, "apiVersion").matches("([a-z0-9.]+/)?v1"), object::toString);
             try {
@@ -153,6 +168,31 @@ final class KubernetesManifestsTest {
         assertEquals(
                 CsiDriver.NAME,
                 text(ofKind("CSIDriver").findFirst().orElseThrow().getAsJsonObject("metadata"), "name"));
+    }
+
+    @Test
+    void theSnapshotOverlayFitsTheController() throws IOException {
+        Map<String, JsonObject> overlay = read(SNAPSHOT_OVERLAY).stream()
+                .collect(Collectors.toMap(object -> text(object, "kind"), object -> object));
+        Function<String, JsonObject> added = kind -> Objects.requireNonNull(overlay.get(kind), kind);
+        JsonObject controller = ofKind("Deployment").findFirst().orElseThrow();
+        assertEquals(CsiDriver.NAME, text(added.apply("VolumeSnapshotClass"), "driver"));
+        assertEquals(controller.get("metadata"), added.apply("Deployment").get("metadata"));
+
+        JsonObject sidecar =
+                containersOf(podOf(added.apply("Deployment"))).findFirst().orElseThrow();
+        JsonObject provisioner = containersOf(podOf(controller))
+                .filter(container -> text(container, "name").equals("provisioner"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(provisioner.get("volumeMounts"), sidecar.get("volumeMounts"));
+        assertEquals(texts(provisioner, "args").get(0), texts(sidecar, "args").get(0));
+
+        JsonObject binding = added.apply("ClusterRoleBinding");
+        assertEquals(ofKind("ClusterRoleBinding").findFirst().orElseThrow().get("subjects"), binding.get("subjects"));
+        assertEquals(
+                text(added.apply("ClusterRole").getAsJsonObject("metadata"), "name"),
+                text(binding.getAsJsonObject("roleRef"), "name"));
     }
 
     private static Stream<JsonObject> ofKind(String kind) {

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 final class CsiCalls {
     private static final Logger LOG = LoggerFactory.getLogger(CsiCalls.class);
 
-    /** Volumes that a call works on. */
+    /** The subjects of the calls in progress. */
     private final ConcurrentHashMap.KeySetView<String, Boolean> busy = ConcurrentHashMap.newKeySet();
 
     /** Answers with what the work returns. */
@@ -31,16 +31,16 @@ final class CsiCalls {
         caller.onCompleted();
     }
 
-    /** The same for work on a volume: a second call for it is refused with ABORTED, and comes again later. */
-    <A> void answer(StreamObserver<A> caller, String volume, Supplier<A> work) {
+    /** As above, but refuses a concurrent call for the same volume, snapshot or path with ABORTED, which the caller retries. */
+    <A> void answer(StreamObserver<A> caller, String subject, Supplier<A> work) {
         answer(caller, () -> {
-            if (!busy.add(volume)) {
-                throw refusal(Status.ABORTED, "an earlier call for volume " + volume + " is still in progress");
+            if (!busy.add(subject)) {
+                throw refusal(Status.ABORTED, "an earlier call for " + subject + " is still in progress");
             }
             try {
                 return work.get();
             } finally {
-                busy.remove(volume);
+                busy.remove(subject);
             }
         });
     }
@@ -81,10 +81,10 @@ final class CsiCalls {
         return switch (errno) {
             case ENOENT -> Status.NOT_FOUND;
             case EEXIST -> Status.ALREADY_EXISTS;
-            case ENOTEMPTY -> Status.FAILED_PRECONDITION;
+            case ENOTEMPTY, EOPNOTSUPP -> Status.FAILED_PRECONDITION;
             case ENOSPC, EDQUOT -> Status.RESOURCE_EXHAUSTED;
             case EACCES, EPERM, EROFS -> Status.PERMISSION_DENIED;
-            case ETIMEDOUT -> Status.UNAVAILABLE;
+            case ETIMEDOUT, ENOTCONN, EAGAIN -> Status.UNAVAILABLE;
             default -> Status.INTERNAL;
         };
     }

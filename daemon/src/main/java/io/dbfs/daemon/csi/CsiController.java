@@ -1,75 +1,73 @@
 package io.dbfs.daemon.csi;
 
-import io.dbfs.daemon.csi.VolumeDirectory.StoredVolume;
 import io.dbfs.proto.csi.ControllerCapabilities;
 import io.dbfs.proto.csi.ControllerCapability;
 import io.dbfs.proto.csi.ControllerCapability.Rpc;
 import io.dbfs.proto.csi.ControllerGrpc;
 import io.dbfs.proto.csi.CreateVolumeReply;
 import io.dbfs.proto.csi.CreateVolumeRequest;
+import io.dbfs.proto.csi.CreateVolumeSnapshotReply;
+import io.dbfs.proto.csi.CreateVolumeSnapshotRequest;
 import io.dbfs.proto.csi.DeleteVolumeRequest;
+import io.dbfs.proto.csi.DeleteVolumeSnapshotRequest;
 import io.dbfs.proto.csi.GetCapacityReply;
 import io.dbfs.proto.csi.GetCapacityRequest;
+import io.dbfs.proto.csi.ListVolumeSnapshotsReply;
+import io.dbfs.proto.csi.ListVolumeSnapshotsRequest;
 import io.dbfs.proto.csi.ListVolumesReply;
 import io.dbfs.proto.csi.ListVolumesRequest;
 import io.dbfs.proto.csi.NoFields;
 import io.dbfs.proto.csi.ValidateVolumeReply;
 import io.dbfs.proto.csi.ValidateVolumeRequest;
 import io.dbfs.proto.csi.Volume;
+import io.dbfs.proto.csi.VolumeSnapshot;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Creates, lists and deletes volumes, for the whole system. Thread-safe. */
+/** Creates, lists and deletes volumes and their snapshots, for the whole system. Thread-safe. */
 final class CsiController extends ControllerGrpc.ControllerImplBase {
     /** A reply with more would be too long for some callers. */
     private static final int LISTED_MAX = 5000;
 
-    private static final String NO_SNAPSHOTS = "DBFS has no snapshots";
-
     private final CsiCalls calls;
-    private final Supplier<VolumeDirectory> volumes;
+    private final Supplier<Provisioner> provisioner;
 
-    /** @param volumes may fail while the system cannot be reached */
-    CsiController(CsiCalls calls, Supplier<VolumeDirectory> volumes) {
+    /** @param provisioner may fail while the system cannot be reached */
+    CsiController(CsiCalls calls, Supplier<Provisioner> provisioner) {
         this.calls = calls;
-        this.volumes = volumes;
+        this.provisioner = provisioner;
     }
 
     @Override
     public void createVolume(CreateVolumeRequest request, StreamObserver<CreateVolumeReply> caller) {
         String id = VolumeIds.of(request.getName());
-        calls.answer(caller, id, () -> {
+        calls.answer(caller, "volume " + id, () -> {
             String unused = CsiCalls.required("name", request.getName());
             VolumeWishes.requireSupported(request.getVolumeCapabilitiesList());
             VolumeWishes.requireSupported(request.getParametersMap());
             VolumeWishes.requirePossible(request.getCapacityRange());
             if (request.hasVolumeContentSource()) {
-                throw CsiCalls.refusal(
-                        Status.INVALID_ARGUMENT,
-                        "volume_content_source: " + NO_SNAPSHOTS + ", and volumes cannot be cloned");
+                VolumeWishes.requireComplete(request.getVolumeContentSource());
             }
-            StoredVolume volume =
-                    volumes.get().create(id, request.getCapacityRange().getRequiredBytes());
-            if (!VolumeWishes.fits(request.getCapacityRange(), volume.capacityBytes())) {
-                throw CsiCalls.refusal(
-                        Status.ALREADY_EXISTS,
-                        "volume " + id + " exists with another capacity: " + volume.capacityBytes() + " bytes");
-            }
-            return CreateVolumeReply.newBuilder().setVolume(message(volume)).build();
+            return CreateVolumeReply.newBuilder()
+                    .setVolume(
+                            provisioner.get().create(id, request.getCapacityRange(), request.getVolumeContentSource()))
+                    .build();
         });
     }
 
     @Override
     public void deleteVolume(DeleteVolumeRequest request, StreamObserver<NoFields> caller) {
-        calls.answer(caller, request.getVolumeId(), () -> {
+        calls.answer(caller, "volume " + request.getVolumeId(), () -> {
             String id = CsiCalls.required("volume_id", request.getVolumeId());
             // What is no id of ours cannot exist, and so is deleted.
             if (VolumeIds.isValid(id)) {
-                volumes.get().delete(id);
+                provisioner.get().delete(id);
             }
             return NoFields.getDefaultInstance();
         });
@@ -80,7 +78,7 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
         calls.answer(caller, () -> {
             String id = CsiCalls.required("volume_id", request.getVolumeId());
             VolumeWishes.requireComplete(request.getVolumeCapabilitiesList());
-            if (!VolumeIds.isValid(id) || volumes.get().find(id).isEmpty()) {
+            if (provisioner.get().volumes().find(id).isEmpty()) {
                 throw CsiCalls.refusal(Status.NOT_FOUND, "no volume " + id);
             }
             Optional<String> complaint = Stream.concat(
@@ -107,24 +105,77 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
     @Override
     public void listVolumes(ListVolumesRequest request, StreamObserver<ListVolumesReply> caller) {
         calls.answer(caller, () -> {
-            int wanted = request.getMaxEntries();
-            if (wanted < 0) {
-                throw CsiCalls.refusal(Status.INVALID_ARGUMENT, "max_entries: " + wanted + " (expected: 0 or more)");
-            }
-            VolumeDirectory.Page page = volumes.get()
-                    .list(
-                            position(request.getStartingToken()),
-                            wanted == 0 ? LISTED_MAX : Math.min(wanted, LISTED_MAX));
-            List<ListVolumesReply.Entry> entries = page.volumes().stream()
+            Directory.Page<Volume> page = provisioner
+                    .get()
+                    .volumes()
+                    .list(position(request.getStartingToken()), pageSize(request.getMaxEntries()));
+            List<ListVolumesReply.Entry> entries = page.items().stream()
                     .map(volume -> ListVolumesReply.Entry.newBuilder()
-                            .setVolume(message(volume))
+                            .setVolume(volume)
                             .build())
                     .toList();
             return ListVolumesReply.newBuilder()
                     .addAllEntries(entries)
-                    .setNextToken(page.next() == 0 ? "" : Long.toUnsignedString(page.next()))
+                    .setNextToken(token(page))
                     .build();
         });
+    }
+
+    @Override
+    public void createSnapshot(CreateVolumeSnapshotRequest request, StreamObserver<CreateVolumeSnapshotReply> caller) {
+        String id = VolumeIds.of(request.getName());
+        calls.answer(caller, "snapshot " + id, () -> {
+            String unused = CsiCalls.required("name", request.getName());
+            String volume = CsiCalls.required("source_volume_id", request.getSourceVolumeId());
+            VolumeWishes.requireSupported(request.getParametersMap());
+            return CreateVolumeSnapshotReply.newBuilder()
+                    .setSnapshot(provisioner.get().snapshots().create(id, volume))
+                    .build();
+        });
+    }
+
+    @Override
+    public void deleteSnapshot(DeleteVolumeSnapshotRequest request, StreamObserver<NoFields> caller) {
+        calls.answer(caller, "snapshot " + request.getSnapshotId(), () -> {
+            String id = CsiCalls.required("snapshot_id", request.getSnapshotId());
+            if (VolumeIds.isValid(id)) {
+                provisioner.get().snapshots().delete(id);
+            }
+            return NoFields.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void listSnapshots(ListVolumeSnapshotsRequest request, StreamObserver<ListVolumeSnapshotsReply> caller) {
+        calls.answer(caller, () -> {
+            long from = position(request.getStartingToken());
+            int max = pageSize(request.getMaxEntries());
+            String volume = request.getSourceVolumeId();
+            Predicate<VolumeSnapshot> filter =
+                    snapshot -> volume.isEmpty() || snapshot.getSourceVolumeId().equals(volume);
+            VolumeSnapshots snapshots = provisioner.get().snapshots();
+            Directory.Page<VolumeSnapshot> page = request.getSnapshotId().isEmpty()
+                    ? snapshots.list(from, max, filter)
+                    : new Directory.Page<>(
+                            snapshots.find(request.getSnapshotId()).filter(filter).stream()
+                                    .toList(),
+                            0);
+            ListVolumeSnapshotsReply.Builder reply =
+                    ListVolumeSnapshotsReply.newBuilder().setNextToken(token(page));
+            page.items().forEach(snapshot -> reply.addEntriesBuilder().setSnapshot(snapshot));
+            return reply.build();
+        });
+    }
+
+    private static int pageSize(int wanted) {
+        if (wanted < 0) {
+            throw CsiCalls.refusal(Status.INVALID_ARGUMENT, "max_entries: " + wanted + " (expected: 0 or more)");
+        }
+        return wanted == 0 ? LISTED_MAX : Math.min(wanted, LISTED_MAX);
+    }
+
+    private static String token(Directory.Page<?> page) {
+        return page.next() == 0 ? "" : Long.toUnsignedString(page.next());
     }
 
     private static long position(String token) {
@@ -144,7 +195,8 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
                                     VolumeWishes.complaint(capability).isPresent())
                     || VolumeWishes.complaint(request.getParametersMap()).isPresent();
             return GetCapacityReply.newBuilder()
-                    .setAvailableCapacity(impossible ? 0 : volumes.get().freeBytes())
+                    .setAvailableCapacity(
+                            impossible ? 0 : provisioner.get().volumes().freeBytes())
                     .build();
         });
     }
@@ -152,7 +204,13 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
     @Override
     public void controllerGetCapabilities(NoFields request, StreamObserver<ControllerCapabilities> caller) {
         ControllerCapabilities.Builder capabilities = ControllerCapabilities.newBuilder();
-        for (Rpc.Type type : List.of(Rpc.Type.CREATE_DELETE_VOLUME, Rpc.Type.LIST_VOLUMES, Rpc.Type.GET_CAPACITY)) {
+        for (Rpc.Type type : List.of(
+                Rpc.Type.CREATE_DELETE_VOLUME,
+                Rpc.Type.LIST_VOLUMES,
+                Rpc.Type.GET_CAPACITY,
+                Rpc.Type.CREATE_DELETE_SNAPSHOT,
+                Rpc.Type.LIST_SNAPSHOTS,
+                Rpc.Type.CLONE_VOLUME)) {
             capabilities.addCapabilities(
                     ControllerCapability.newBuilder().setRpc(Rpc.newBuilder().setType(type)));
         }
@@ -177,27 +235,5 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
     public void controllerExpandVolume(NoFields request, StreamObserver<NoFields> caller) {
         CsiCalls.refuse(
                 caller, "volumes cannot be expanded: DBFS has no quotas, so each volume can use all free space");
-    }
-
-    @Override
-    public void createSnapshot(NoFields request, StreamObserver<NoFields> caller) {
-        CsiCalls.refuse(caller, NO_SNAPSHOTS);
-    }
-
-    @Override
-    public void deleteSnapshot(NoFields request, StreamObserver<NoFields> caller) {
-        CsiCalls.refuse(caller, NO_SNAPSHOTS);
-    }
-
-    @Override
-    public void listSnapshots(NoFields request, StreamObserver<NoFields> caller) {
-        CsiCalls.refuse(caller, NO_SNAPSHOTS);
-    }
-
-    private static Volume message(StoredVolume volume) {
-        return Volume.newBuilder()
-                .setVolumeId(volume.id())
-                .setCapacityBytes(volume.capacityBytes())
-                .build();
     }
 }

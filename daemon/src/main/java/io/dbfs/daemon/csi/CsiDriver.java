@@ -87,7 +87,7 @@ public final class CsiDriver implements AutoCloseable {
     private static List<ServerServiceDefinition> services(
             CsiCalls calls, Config config, Optional<VolumeSystem> volumes) {
         List<ServerServiceDefinition> services = new ArrayList<>();
-        volumes.ifPresent(system -> services.add(new CsiController(calls, system::volumes).bindService()));
+        volumes.ifPresent(system -> services.add(new CsiController(calls, system::provisioner).bindService()));
         BooleanSupplier ready = () -> true;
         if (config.host().isPresent()) {
             MountedHost host = config.host().get();

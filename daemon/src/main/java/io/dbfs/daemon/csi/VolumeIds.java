@@ -4,7 +4,7 @@ import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** Ids of volumes, which are the names of their directories. */
+/** Ids of volumes and of their snapshots, which are the names of their directories. */
 final class VolumeIds {
     private static final Pattern VALID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 

@@ -27,7 +27,7 @@ final class VolumeSystem implements AutoCloseable {
     private final String directory;
     private @Nullable DbfsFileSystem fileSystem;
     private @Nullable CertificateKeeper certificate;
-    private @Nullable VolumeDirectory volumes;
+    private @Nullable Provisioner provisioner;
     private Optional<VolumeExports> exports = Optional.empty();
 
     /** @param directory path of the directory of volumes */
@@ -37,12 +37,12 @@ final class VolumeSystem implements AutoCloseable {
     }
 
     /** @throws io.dbfs.common.FsException ETIMEDOUT if the system cannot be reached; the next call tries again */
-    synchronized VolumeDirectory volumes() {
-        VolumeDirectory opened = volumes;
+    synchronized Provisioner provisioner() {
+        Provisioner opened = provisioner;
         if (opened == null) {
             DbfsFileSystem connected = connected();
-            opened = VolumeDirectory.open(connected, directory, exports);
-            volumes = opened;
+            opened = Provisioner.open(connected, directory, exports);
+            provisioner = opened;
         }
         return opened;
     }
@@ -80,6 +80,9 @@ final class VolumeSystem implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        if (provisioner != null) {
+            provisioner.close();
+        }
         exports.ifPresent(VolumeExports::close);
         if (certificate != null) {
             certificate.close();

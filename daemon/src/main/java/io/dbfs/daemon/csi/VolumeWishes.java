@@ -4,6 +4,7 @@ import io.dbfs.fuse.mount.BindMount;
 import io.dbfs.proto.csi.CapacityRange;
 import io.dbfs.proto.csi.VolumeCapability;
 import io.dbfs.proto.csi.VolumeCapability.AccessMode.Mode;
+import io.dbfs.proto.csi.VolumeSource;
 import io.grpc.Status;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,14 @@ final class VolumeWishes {
             if (!capability.hasBlock() && !capability.hasMount()) {
                 throw CsiCalls.refusal(Status.INVALID_ARGUMENT, "access_type: missing");
             }
+        }
+    }
+
+    /** @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the source names neither a snapshot nor a volume */
+    static void requireComplete(VolumeSource source) {
+        if (source.getSnapshot().getSnapshotId().isEmpty()
+                && source.getVolume().getVolumeId().isEmpty()) {
+            refuse("volume_content_source: empty (expected: a snapshot_id or a volume_id)");
         }
     }
 

@@ -12,9 +12,17 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URISyntaxException;
 import java.util.Locale;
+import java.util.Set;
 
 /** Describes all messages, enums and services of the proto files, including those that are only stored on disk. */
 final class ProtoFacts {
+    /**
+     * Calls that earlier releases declared with an empty request and reply, and refused. Type names are not transmitted, and an empty
+     * message can be exchanged with any other, so a caller with the earlier declaration is still understood.
+     */
+    private static final Set<String> FORMER_PLACEHOLDERS = Set.of(
+            "csi.v1.Controller.CreateSnapshot", "csi.v1.Controller.DeleteSnapshot", "csi.v1.Controller.ListSnapshots");
+
     private final Facts facts = new Facts();
 
     private ProtoFacts() {}
@@ -77,6 +85,9 @@ final class ProtoFacts {
     private void addService(ServiceDescriptor service) {
         facts.add(service.getFullName(), "service");
         for (MethodDescriptor method : service.getMethods()) {
+            if (FORMER_PLACEHOLDERS.contains(method.getFullName())) {
+                facts.add(method.getFullName(), "rpc (csi.v1.NoFields) returns (csi.v1.NoFields)");
+            }
             facts.add(
                     method.getFullName(),
                     "rpc (%s%s) returns (%s%s)"

@@ -142,6 +142,14 @@ final class SecuredSystemIT {
                         new SecurityDirectory(security).open(Role.ADMIN))) {
             assertEquals(caller.create("pvc-1", 0), caller.create("pvc-1", 0));
             assertEquals(List.of("/volumes/pvc-1"), exportedPaths(admin));
+            Await.until(
+                    "the clone exists",
+                    Duration.ofSeconds(20),
+                    () -> caller.cloneOf("pvc-1", "pvc-2").hasContentSource());
+            assertEquals(
+                    List.of("/volumes/pvc-1", "/volumes/pvc-2"),
+                    exportedPaths(admin).stream().sorted().toList());
+            caller.delete("pvc-2");
             caller.delete("pvc-1");
             caller.delete("pvc-1");
             assertEquals(List.of(), exportedPaths(admin));

@@ -90,7 +90,7 @@ final class StorageDriverIT {
         assertFalse(caller.identity().getPluginInfo(NOTHING).getVendorVersion().isEmpty());
         assertEquals(1, caller.identity().getPluginCapabilities(NOTHING).getCapabilitiesCount());
         assertTrue(caller.identity().probe(NOTHING).getReady().getValue());
-        assertEquals(3, caller.controller().controllerGetCapabilities(NOTHING).getCapabilitiesCount());
+        assertEquals(6, caller.controller().controllerGetCapabilities(NOTHING).getCapabilitiesCount());
         assertEquals(2, caller.node().nodeGetCapabilities(NOTHING).getCapabilitiesCount());
         assertEquals("host-1", caller.node().nodeGetInfo(NOTHING).getNodeId());
     }
@@ -116,9 +116,6 @@ final class StorageDriverIT {
         refused(UNIMPLEMENTED, () -> caller.controller().controllerPublishVolume(NOTHING));
         refused(UNIMPLEMENTED, () -> caller.controller().controllerUnpublishVolume(NOTHING));
         refused(UNIMPLEMENTED, () -> caller.controller().controllerExpandVolume(NOTHING));
-        refused(UNIMPLEMENTED, () -> caller.controller().createSnapshot(NOTHING));
-        refused(UNIMPLEMENTED, () -> caller.controller().deleteSnapshot(NOTHING));
-        refused(UNIMPLEMENTED, () -> caller.controller().listSnapshots(NOTHING));
         refused(UNIMPLEMENTED, () -> caller.node().nodeStageVolume(NOTHING));
         refused(UNIMPLEMENTED, () -> caller.node().nodeUnstageVolume(NOTHING));
         refused(UNIMPLEMENTED, () -> caller.node().nodeExpandVolume(NOTHING));

@@ -72,6 +72,12 @@ public final class VolumeCaller implements AutoCloseable {
         return controller().createVolume(request(name, bytes).build()).getVolume();
     }
 
+    public Volume cloneOf(String volume, String name) {
+        CreateVolumeRequest.Builder request = request(name, 0);
+        request.getVolumeContentSourceBuilder().getVolumeBuilder().setVolumeId(volume);
+        return controller().createVolume(request.build()).getVolume();
+    }
+
     public void delete(String volume) {
         var unused = controller()
                 .deleteVolume(
