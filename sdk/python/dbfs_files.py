@@ -349,6 +349,19 @@ class Client:
             file = self.stat(path)
         return dict(file.tags)
 
+    def restore(self, snapshot: str, path: str | bytes, target: str | bytes, existing: str) -> object:
+        """Clones a file or tree out of a snapshot, and returns the last RestoreProgress. The parameters are those of RestoreRequest;
+        `existing` is "REFUSE", "REPLACE" or "COMPLETE". The request is sent once: if its reply is lost, it may have been done."""
+        request = _pb.RestoreRequest(snapshot=snapshot, path=_bytes(path), target=_bytes(target), existing="EXISTING_TARGET_" + existing)
+        # Finds a gateway that answers.
+        self.stat("/")
+        return self._attempt(lambda stub: collections.deque(stub.Restore(request, metadata=self._metadata), maxlen=1).pop(), repeat=False)
+
+    def versions(self, path: str | bytes) -> tuple[object, ...]:
+        """Returns the distinct versions of a file as FileVersion messages, oldest first."""
+        request = _pb.ListVersionsRequest(path=_bytes(path))
+        return self._attempt(lambda stub: tuple(stub.ListVersions(request, metadata=self._metadata)))
+
     def transfers(self):
         """The user's uploads that are running or were interrupted."""
         found = []

@@ -13,6 +13,7 @@ protocol dbfs:// for fsspec.
 """
 
 from dbfs._client import Client
+from dbfs._snapshots import Restored, Version
 from dbfs._values import Change, FileInfo, Transfer
 
-__all__ = ["Change", "Client", "FileInfo", "Transfer"]
+__all__ = ["Change", "Client", "FileInfo", "Restored", "Transfer", "Version"]

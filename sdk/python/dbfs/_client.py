@@ -11,6 +11,7 @@ from typing import IO, Any, Literal, TypeVar, overload
 from dbfs._connection import connect
 from dbfs._errors import os_errors
 from dbfs._streams import open_file
+from dbfs._snapshots import Restored, Version, to_restored, to_version
 from dbfs._values import AnyPath, Change, FileInfo, FileType, Transfer, to_change, to_file_info, to_transfer
 
 _T = TypeVar("_T")
@@ -208,6 +209,28 @@ class Client:
         """Returns the tags of a file, after applying the changes. A value of None deletes a tag."""
         with os_errors(path):
             return dict(self._files.tags(path, changes))
+
+    def restore(
+        self, snapshot: str, path: AnyPath, *, to: AnyPath | None = None, overwrite: bool = False
+    ) -> Restored:
+        """Clones a file or tree out of a snapshot, which is a name or a time such as "@2026-12-25T14:02Z".
+
+        `to` is the full path of the result. After a ConnectionError, the restore may have been completed.
+        """
+        if not snapshot:
+            raise ValueError("snapshot: empty (expected: a name or a time)")
+        with os_errors(path):
+            return to_restored(self._files.restore(snapshot, path, to or "", "REPLACE" if overwrite else "REFUSE"))
+
+    def undelete(self, path: AnyPath, *, to: AnyPath | None = None, snapshot: str | None = None) -> Restored:
+        """Brings back a deleted file or tree, or the deleted entries of a directory. Nothing is overwritten."""
+        with os_errors(path):
+            return to_restored(self._files.restore(snapshot or "", path, to or "", "REFUSE" if to else "COMPLETE"))
+
+    def versions(self, path: AnyPath) -> builtins.list[Version]:
+        """Returns the distinct versions of a file in all snapshots and in the live filesystem, oldest first."""
+        with os_errors(path):
+            return [to_version(version) for version in self._files.versions(path)]
 
     def transfers(self) -> builtins.list[Transfer]:
         """Returns the user's uploads that are running or were interrupted."""

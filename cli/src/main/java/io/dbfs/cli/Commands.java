@@ -21,7 +21,9 @@ import io.dbfs.cli.files.RemoveCommand;
 import io.dbfs.cli.files.StatCommand;
 import io.dbfs.cli.files.TagCommand;
 import io.dbfs.cli.files.TransfersCommand;
+import io.dbfs.cli.files.UndeleteCommand;
 import io.dbfs.cli.files.UpdateCommand;
+import io.dbfs.cli.files.VersionsCommand;
 import io.dbfs.cli.files.WarmupCommand;
 import io.dbfs.cli.files.WatchCommand;
 import io.dbfs.cli.manual.CommandGroup;
@@ -101,6 +103,8 @@ final class Commands {
             new Entry("mv", MoveCommand.class, FILES),
             new Entry("update", UpdateCommand.class, FILES),
             new Entry("rm", RemoveCommand.class, FILES),
+            new Entry("undelete", UndeleteCommand.class, FILES),
+            new Entry("versions", VersionsCommand.class, FILES),
             new Entry("tag", TagCommand.class, FILES),
             new Entry("watch", WatchCommand.class, FILES),
             new Entry("transfers", TransfersCommand.class, FILES),

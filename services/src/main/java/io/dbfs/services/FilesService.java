@@ -12,14 +12,18 @@ import io.dbfs.files.DeleteRequest;
 import io.dbfs.files.DownloadMessage;
 import io.dbfs.files.DownloadRequest;
 import io.dbfs.files.FileInfo;
+import io.dbfs.files.FileVersion;
 import io.dbfs.files.FilesGrpc;
 import io.dbfs.files.ListPart;
 import io.dbfs.files.ListRequest;
 import io.dbfs.files.ListTransfersReply;
 import io.dbfs.files.ListTransfersRequest;
+import io.dbfs.files.ListVersionsRequest;
 import io.dbfs.files.MakeDirectoryRequest;
 import io.dbfs.files.MakeLinkRequest;
 import io.dbfs.files.QueuePlace;
+import io.dbfs.files.RestoreProgress;
+import io.dbfs.files.RestoreRequest;
 import io.dbfs.files.ResumeTransferRequest;
 import io.dbfs.files.SearchReply;
 import io.dbfs.files.SearchRequest;
@@ -45,6 +49,7 @@ import io.dbfs.services.file.StreamAccess;
 import io.dbfs.services.file.TransferState;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
+import io.dbfs.services.restore.FileVersions;
 import io.dbfs.services.watch.WatchCall;
 import io.dbfs.services.watch.WatchTarget;
 import io.grpc.Context;
@@ -70,10 +75,14 @@ final class FilesService extends FilesGrpc.FilesImplBase {
     /** As a recursive listing. */
     private static final HeapBudget.Use TREE_DELETION = new HeapBudget.Use("recursive deletion", 4 << 20, Errno.EAGAIN);
 
+    /** Two traversals, and a buffer for each thread that copies. */
+    private static final HeapBudget.Use RESTORE = new HeapBudget.Use("restore", 8 << 20, Errno.EAGAIN);
+
     /** The reply, and the directories above its files. */
     private static final HeapBudget.Use SEARCH = new HeapBudget.Use("search", 3 << 20, Errno.EAGAIN);
 
-    private final FairShares<Integer> longCalls = new FairShares<>("recursive deletions and digests", LONG_CALLS_MAX);
+    private final FairShares<Integer> longCalls =
+            new FairShares<>("recursive deletions, restores and digests", LONG_CALLS_MAX);
     private final Supplier<Backend> backend;
     private final int messageBytes;
     private final Executor threads;
@@ -296,6 +305,28 @@ final class FilesService extends FilesGrpc.FilesImplBase {
             case TAGS -> files().setTags(user, path, request.getTags().getTagsMap());
             case CHANGE_NOT_SET -> throw new FsException(Errno.EINVAL, "an update without a change");
         };
+    }
+
+    @Override
+    public void restore(RestoreRequest request, StreamObserver<RestoreProgress> client) {
+        reply(
+                client,
+                () -> longCall(() -> reserving(
+                        RESTORE,
+                        () -> new RestoreCall(backend.get(), (ServerCallStreamObserver<RestoreProgress>) client)
+                                .run(user(), request))));
+    }
+
+    @Override
+    public void listVersions(ListVersionsRequest request, StreamObserver<FileVersion> client) {
+        try {
+            FileVersions versions = new FileVersions(backend.get().fileSystem(), files().paths());
+            longCall(() -> reserving(LISTING, () -> versions.list(user(), FilePath.parse(request.getPath()))))
+                    .forEach(client::onNext);
+            client.onCompleted();
+        } catch (RuntimeException e) {
+            client.onError(Failures.of(e));
+        }
     }
 
     @Override

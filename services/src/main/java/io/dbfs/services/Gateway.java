@@ -56,6 +56,10 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** The queue of uploads and downloads. */
+    GatewayServices services() {
+        return services;
+    }
+
     Admission admission() {
         return services.admission();
     }

@@ -51,6 +51,10 @@ public final class GatewayServices implements AutoCloseable {
     private final ThreadPoolExecutor threads;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("gateway-timer"));
+    /** Deleting an abandoned restore can take long, and must not delay the timer. */
+    private final ScheduledExecutorService expiry =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("gateway-expiry"));
+
     private @Nullable Backend backend;
     /** Where the connected client registers its metrics. */
     private @Nullable Metrics metrics;
@@ -73,7 +77,7 @@ public final class GatewayServices implements AutoCloseable {
                 THREADS, THREADS, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), DaemonThreads.factory("gateway"));
         threads.allowCoreThreadTimeOut(true);
         Future<?> unused =
-                timer.scheduleWithFixedDelay(this::deleteExpired, EXPIRY_MINUTES, EXPIRY_MINUTES, TimeUnit.MINUTES);
+                expiry.scheduleWithFixedDelay(this::deleteExpired, EXPIRY_MINUTES, EXPIRY_MINUTES, TimeUnit.MINUTES);
     }
 
     /** For the process's gRPC server. Their methods do not block its threads. */
@@ -214,6 +218,7 @@ public final class GatewayServices implements AutoCloseable {
             connected = backend;
         }
         timer.shutdownNow();
+        expiry.shutdownNow();
         if (!DaemonThreads.finish(threads)) {
             LOG.warn("requests were still running when the gateway stopped");
         }

@@ -10,6 +10,7 @@ import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemFlags;
 import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.cli.files.SnapshotRestoreCommand;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.text.Quoting;
 import java.io.PrintWriter;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "Wherever a snapshot is read, a time such as @14:02 or @2026-12-25T14:02 selects the last one that was taken up to then."
         },
         footer = {"dbfs snapshot create before-upgrade", "dbfs snapshot list"},
-        subcommands = {SnapshotDiffCommand.class, SnapshotScheduleCommand.class})
+        subcommands = {SnapshotDiffCommand.class, SnapshotRestoreCommand.class, SnapshotScheduleCommand.class})
 public final class SnapshotCommand extends BaseCommand {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());

@@ -35,7 +35,7 @@ public final class Download implements AutoCloseable {
 
     /** The file as it is now. */
     public FileEntry entry() {
-        Attributes now = file.attributes();
+        Attributes now = file.attributesForClient();
         return new FileEntry(path, now, ByteString.EMPTY, Map.of());
     }
 

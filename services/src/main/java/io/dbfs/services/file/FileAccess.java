@@ -11,6 +11,7 @@ import io.dbfs.common.fs.FileSystem.FileRange;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.services.path.SnapshotInodeNumbers;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -79,6 +80,10 @@ class FileAccess implements AutoCloseable {
 
     Attributes attributes() {
         return fileSystem.getAttributes(Caller.ROOT, inode, Optional.of(handle));
+    }
+
+    Attributes attributesForClient() {
+        return SnapshotInodeNumbers.forClient(fileSystem, attributes());
     }
 
     /** The version of the contents, see {@link FileSystem#contentsVersion}. */

@@ -20,6 +20,7 @@ import io.dbfs.services.path.PathWalker.Place;
 import io.dbfs.services.path.Permissions;
 import io.dbfs.services.path.References;
 import io.dbfs.services.path.ServiceUser;
+import io.dbfs.services.path.SnapshotInodeNumbers;
 import io.dbfs.services.path.VisiblePaths;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -49,7 +50,14 @@ public final class FileStore {
 
     /** The paths that changes below a directory have, as a user sees them; fails as opendir(3). */
     public VisiblePaths visiblePaths(ServiceUser user, FilePath path) {
-        return new VisiblePaths(fileSystem.owners(), permissions, user, Listing.directory(this, user, path), path);
+        InodeId top = Listing.directory(this, user, path);
+        if (SnapshotInodeNumbers.isInSnapshot(top)) {
+            throw new FsException(
+                    Errno.EINVAL,
+                    path
+                            + " is in a snapshot, and only live files can be watched or searched; list it recursively instead");
+        }
+        return new VisiblePaths(fileSystem.owners(), permissions, user, top, path);
     }
 
     FileSystem fileSystem() {
@@ -65,7 +73,8 @@ public final class FileStore {
         return permissions;
     }
 
-    PathWalker paths() {
+    /** Resolves paths as the operations of this store do. */
+    public PathWalker paths() {
         return paths;
     }
 
@@ -79,7 +88,11 @@ public final class FileStore {
     /** Reading extended attributes needs read permission for the file: xattr(7). */
     private FileEntry describe(ServiceUser user, FilePath path, Attributes found) {
         boolean readable = permissions.allows(user, found, Permissions.READ);
-        return new FileEntry(path, found, target(found), readable ? Tags.of(fileSystem, found.inode()) : Map.of());
+        return new FileEntry(
+                path,
+                SnapshotInodeNumbers.forClient(fileSystem, found),
+                target(found),
+                readable ? Tags.of(fileSystem, found.inode()) : Map.of());
     }
 
     ByteString target(Attributes found) {
@@ -177,6 +190,7 @@ public final class FileStore {
 
     /** Checks and applies a change of attributes, with its effect on the set-id bits. */
     Attributes setAttributes(ServiceUser user, Attributes inode, AttributeChange change) {
+        permissions.requireLive(inode);
         InodeAccess before = permissions.of(inode);
         AccessRules.requireChange(user.fileUser(), before, change);
         Attributes after = fileSystem.setAttributes(
@@ -225,6 +239,7 @@ public final class FileStore {
             if (found.type() == InodeType.SYMLINK) {
                 throw new FsException(Errno.ELOOP, path + " is a symbolic link");
             }
+            permissions.requireLive(found);
             Tags.requireWrite(user.fileUser(), permissions.of(found));
             Tags.change(fileSystem, found.inode(), tags);
             return describe(user, path, found);
@@ -238,6 +253,8 @@ public final class FileStore {
             Place target = paths.place(user, to, false, references);
             Attributes moved = source.entry()
                     .orElseThrow(() -> new FsException(Errno.ENOENT, from + ": no such file or directory"));
+            permissions.requireLive(moved);
+            permissions.requireLive(target.entry().orElse(target.directory()));
             boolean staysInDirectory =
                     source.directory().inode().equals(target.directory().inode());
             // As in Linux, a rename onto the same inode does nothing and needs no permission.

@@ -1,5 +1,6 @@
 package io.dbfs.services.file;
 
+import io.dbfs.client.restore.TreeWalk.Child;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
@@ -13,6 +14,7 @@ import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.Permissions;
 import io.dbfs.services.path.References;
 import io.dbfs.services.path.ServiceUser;
+import io.dbfs.services.path.SnapshotInodeNumbers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +46,7 @@ public final class Listing implements FilePages {
         this.recursive = recursive;
         Attributes directory = open(files, user, path);
         this.top = directory.inode();
-        this.tree = new TreeCursor(files, path, directory, after);
+        this.tree = new TreeCursor(files.fileSystem(), path, directory, after);
     }
 
     /** A directory that the user may list; fails as opendir(3). */
@@ -92,7 +94,7 @@ public final class Listing implements FilePages {
         List<FileEntry> page = new ArrayList<>();
         for (long bytes = 0; !complete && page.size() < PAGE_ENTRIES && bytes < PAGE_BYTES; ) {
             Cancellation.check();
-            Optional<TreeCursor.Child> child = tree.next();
+            Optional<Child> child = tree.next();
             if (child.isPresent()) {
                 FileEntry entry = visit(child.get());
                 page.add(entry);
@@ -106,10 +108,14 @@ public final class Listing implements FilePages {
         return page;
     }
 
-    private FileEntry visit(TreeCursor.Child child) {
+    private FileEntry visit(Child child) {
         Attributes found = child.attributes();
-        FileEntry entry =
-                new FileEntry(tree.path(child), found, files.target(found), Map.of(), recursive ? 0 : child.cookie());
+        FileEntry entry = new FileEntry(
+                tree.path(child),
+                SnapshotInodeNumbers.forClient(files.fileSystem(), found),
+                files.target(found),
+                Map.of(),
+                recursive ? 0 : child.cookie());
         if (recursive
                 && found.type() == InodeType.DIRECTORY
                 && files.permissions().allows(user, found, Permissions.READ | Permissions.EXECUTE)) {

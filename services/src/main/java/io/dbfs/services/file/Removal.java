@@ -1,5 +1,6 @@
 package io.dbfs.services.file;
 
+import io.dbfs.client.restore.TreeWalk.Child;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -74,13 +75,11 @@ public final class Removal {
 
         Contents(ServiceUser user, FilePath path, Attributes top) {
             this.user = user;
-            this.tree = new TreeCursor(files, path, top, 0);
+            this.tree = new TreeCursor(files.fileSystem(), path, top, 0);
         }
 
         long delete(BooleanSupplier cancelled) {
-            for (Optional<TreeCursor.Child> child = tree.next();
-                    child.isPresent() || !tree.isAtTop();
-                    child = tree.next()) {
+            for (Optional<Child> child = tree.next(); child.isPresent() || !tree.isAtTop(); child = tree.next()) {
                 if (cancelled.getAsBoolean()) {
                     throw new FsException(Errno.ECANCELED, "the client has cancelled the deletion");
                 }
@@ -98,7 +97,7 @@ public final class Removal {
             return deleted;
         }
 
-        private void delete(TreeCursor.Child child) {
+        private void delete(Child child) {
             try {
                 remove(user, tree.directory(), child.name(), child.attributes());
                 deleted++;

@@ -1,5 +1,6 @@
 package io.dbfs.services.file;
 
+import io.dbfs.client.restore.TreeWalk.Child;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
@@ -48,9 +49,9 @@ final class TransferNames {
     /** Returns the number of transfers whose files belong to a user. */
     int countOf(int uid) {
         Attributes directory = files.fileSystem().getAttributes(Caller.ROOT, InodeId.TRANSFERS, Optional.empty());
-        TreeCursor entries = new TreeCursor(files, new FilePath(List.of()), directory, 0);
+        TreeCursor entries = new TreeCursor(files.fileSystem(), new FilePath(List.of()), directory, 0);
         Set<String> ids = new HashSet<>();
-        for (Optional<TreeCursor.Child> next = entries.next(); next.isPresent(); next = entries.next()) {
+        for (Optional<Child> next = entries.next(); next.isPresent(); next = entries.next()) {
             if (next.get().attributes().uid() == uid) {
                 ids.add(id(next.get().name()));
             }

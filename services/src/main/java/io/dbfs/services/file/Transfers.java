@@ -5,6 +5,7 @@ import io.dbfs.common.Attributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.files.Transfer;
@@ -263,8 +264,12 @@ public final class Transfers {
             try (References references = new References(fileSystem)) {
                 Optional<Attributes> file = names.lookup(name, references);
                 if (file.isPresent() && expiry.hasExpired(file.get(), wallNanos.getAsLong(), sinceLastCall)) {
-                    LOG.info("deleting transfer {}: no part for {}", name, lifetime);
-                    files.delete(name);
+                    LOG.info("deleting transfer {}: no progress for {}", name, lifetime);
+                    if (file.get().type() == InodeType.DIRECTORY) {
+                        StagingDirectory.deleteExpired(fileSystem, name, file.get());
+                    } else {
+                        files.delete(name);
+                    }
                 }
             } catch (FsException e) {
                 LOG.debug("delete transfer {}: {}", name, e.getMessage());

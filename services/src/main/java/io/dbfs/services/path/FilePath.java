@@ -41,6 +41,14 @@ public record FilePath(List<Name> names, Optional<Anchor> anchor) {
             return parse(path);
         }
         ByteString slash = ByteString.copyFromUtf8("/");
+        if (SnapshotInodeNumbers.contains(parent)) {
+            if (!path.startsWith(slash)) {
+                throw new FsException(
+                        Errno.ENAMETOOLONG,
+                        "a file in a snapshot must be addressed by its full path, of at most " + BYTES_MAX + " bytes");
+            }
+            return parse(path);
+        }
         FilePath parsed = parse(path.startsWith(slash) ? path : slash.concat(path));
         if (parsed.isRoot() || parent < 0) {
             throw new FsException(
@@ -79,6 +87,13 @@ public record FilePath(List<Name> names, Optional<Anchor> anchor) {
     public FilePath resolve(Name name) {
         List<Name> longer = new ArrayList<>(names);
         longer.add(name);
+        return new FilePath(longer);
+    }
+
+    /** The path of something below this directory. */
+    public FilePath resolve(List<Name> below) {
+        List<Name> longer = new ArrayList<>(names);
+        longer.addAll(below);
         return new FilePath(longer);
     }
 

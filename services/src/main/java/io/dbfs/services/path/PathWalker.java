@@ -71,15 +71,45 @@ public final class PathWalker {
             Attributes directory = reach(user, path.anchor().get().directory(), path, references);
             return new Place(directory, Optional.of(path.last()), lookup(directory.inode(), path.last(), references));
         }
+        return walk(user, root(), path, follows, new ArrayDeque<>(), references);
+    }
+
+    /**
+     * Resolves a path as if a directory were the root, which symbolic links cannot leave. Fails as {@link #find}.
+     *
+     * @param follows whether a symbolic link at the end is followed
+     */
+    public Resolved resolveIn(ServiceUser user, Attributes root, FilePath path, boolean follows) {
+        try (References references = new References(fileSystem)) {
+            Deque<Name> trail = new ArrayDeque<>();
+            Attributes found =
+                    walk(user, root, path, follows, trail, references).entry().orElseThrow(() -> missing(path));
+            return new Resolved(new FilePath(List.copyOf(trail)), found);
+        }
+    }
+
+    /** An inode, and a path to it that passes through no symbolic links. */
+    public record Resolved(FilePath path, Attributes attributes) {}
+
+    /** @param trail receives the names that lead to the result without symbolic links */
+    private Place walk(
+            ServiceUser user,
+            Attributes root,
+            FilePath path,
+            boolean follows,
+            Deque<Name> trail,
+            References references) {
         Deque<ByteString> left = new ArrayDeque<>();
         path.names().forEach(name -> left.add(ByteString.copyFrom(name.toBytes())));
-        Attributes current = root();
+        Attributes current = root;
         Place place = new Place(current, Optional.empty(), Optional.of(current));
         for (int links = 0; !left.isEmpty(); ) {
             ByteString part = left.remove();
             requireDirectory(user, current, path);
             if (part.equals(UP)) {
-                current = references.add(fileSystem.lookupParent(Caller.ROOT, current.inode()));
+                if (trail.pollLast() != null) {
+                    current = references.add(fileSystem.lookupParent(Caller.ROOT, current.inode()));
+                }
                 place = new Place(current, Optional.empty(), Optional.of(current));
                 continue;
             }
@@ -96,12 +126,16 @@ public final class PathWalker {
                 if (left.isEmpty()) {
                     AccessRules.requireFollow(user.fileUser(), permissions.of(current), permissions.of(entry.get()));
                 }
-                current = follow(entry.get(), current, left);
+                if (follow(entry.get(), left)) {
+                    current = root;
+                    trail.clear();
+                }
                 place = new Place(current, Optional.empty(), Optional.of(current));
                 continue;
             }
             place = new Place(current, Optional.of(name), entry);
             current = entry.orElse(current);
+            trail.add(name);
         }
         return place;
     }
@@ -109,7 +143,7 @@ public final class PathWalker {
     /** Returns a directory by its inode. Inodes can be guessed, so the user must be able to reach it from the root. */
     @CanIgnoreReturnValue
     public Attributes reach(ServiceUser user, InodeId inode, FilePath path, References references) {
-        if (inode.equals(InodeId.TRANSFERS)) {
+        if (inode.equals(InodeId.TRANSFERS) || SnapshotInodeNumbers.isInSnapshot(inode)) {
             throw missing(path);
         }
         Attributes directory = fileSystem.getAttributes(Caller.ROOT, inode, Optional.empty());
@@ -193,8 +227,8 @@ public final class PathWalker {
         }
     }
 
-    /** Puts the parts of a link's target before those that are left, and returns the directory to go on from. */
-    private Attributes follow(Attributes link, Attributes directory, Deque<ByteString> left) {
+    /** Puts the parts of a link's target before those that are left, and returns whether the target is absolute. */
+    private boolean follow(Attributes link, Deque<ByteString> left) {
         ByteString target = ByteString.copyFrom(fileSystem.readLink(Caller.ROOT, link.inode()));
         List<ByteString> parts = new ArrayList<>();
         int start = 0;
@@ -210,7 +244,7 @@ public final class PathWalker {
         for (int at = parts.size() - 1; at >= 0; at--) {
             left.addFirst(parts.get(at));
         }
-        return target.byteAt(0) == SLASH ? root() : directory;
+        return target.byteAt(0) == SLASH;
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.dbfs.services.path;
 
 import io.dbfs.common.Attributes;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.access.AccessRules;
 import io.dbfs.common.access.InodeAccess;
 import io.dbfs.common.fs.FileSystem;
@@ -22,8 +24,18 @@ public final class Permissions {
         return InodeAccess.of(fileSystem, inode);
     }
 
+    /** Fails with EROFS for an inode in a snapshot. As in Linux, this comes before the permissions to change it. */
+    public void requireLive(Attributes inode) {
+        if (SnapshotInodeNumbers.isInSnapshot(inode.inode())) {
+            throw new FsException(Errno.EROFS, "snapshots are read-only; restore the file, or copy it, to change it");
+        }
+    }
+
     /** See {@link AccessRules#require}. */
     public void require(ServiceUser user, Attributes inode, int wanted) {
+        if ((wanted & WRITE) != 0) {
+            requireLive(inode);
+        }
         AccessRules.require(user.fileUser(), of(inode), wanted);
     }
 
@@ -34,11 +46,13 @@ public final class Permissions {
 
     /** See {@link AccessRules#requireCreate}. */
     public void requireCreate(ServiceUser user, Attributes directory) {
+        requireLive(directory);
         AccessRules.requireCreate(user.fileUser(), of(directory));
     }
 
     /** See {@link AccessRules#requireRemove}. */
     public void requireRemovable(ServiceUser user, Attributes directory, Attributes entry) {
+        requireLive(entry);
         AccessRules.requireRemove(user.fileUser(), of(directory), of(entry));
     }
 }

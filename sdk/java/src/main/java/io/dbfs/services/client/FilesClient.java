@@ -6,12 +6,16 @@ import io.dbfs.files.BeginTransferRequest;
 import io.dbfs.files.DeleteRequest;
 import io.dbfs.files.Destination;
 import io.dbfs.files.FileInfo;
+import io.dbfs.files.FileVersion;
 import io.dbfs.files.ListPart;
 import io.dbfs.files.ListRequest;
 import io.dbfs.files.ListTransfersReply;
 import io.dbfs.files.ListTransfersRequest;
+import io.dbfs.files.ListVersionsRequest;
 import io.dbfs.files.MakeDirectoryRequest;
 import io.dbfs.files.MakeLinkRequest;
+import io.dbfs.files.RestoreProgress;
+import io.dbfs.files.RestoreRequest;
 import io.dbfs.files.SearchRequest;
 import io.dbfs.files.StatRequest;
 import io.dbfs.files.Transfer;
@@ -19,6 +23,7 @@ import io.dbfs.files.TransferRequest;
 import io.dbfs.files.UpdateRequest;
 import io.dbfs.files.WatchReply;
 import io.dbfs.files.WatchRequest;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.ByteArrayInputStream;
@@ -337,6 +342,43 @@ public final class FilesClient implements AutoCloseable {
         return new Downloader(
                         gateways, new FileLocation(path, 0), new Downloader.Range(offset, length), target, copied -> {})
                 .run();
+    }
+
+    /**
+     * Clones a file or tree out of a snapshot, as files.proto describes it. The request is not repeated if its gateway is lost, in which
+     * case it may have been completed.
+     *
+     * @param progress is called several times per second; if it throws, the restore is cancelled
+     * @return the totals
+     */
+    public RestoreProgress restore(RestoreRequest request, Consumer<RestoreProgress> progress) {
+        gateways.findAnswering();
+        Context.CancellableContext call = Context.current().withCancellation();
+        Context previous = call.attach();
+        try {
+            return gateways.attemptOnce(stub -> {
+                Iterator<RestoreProgress> messages = stub.restore(request);
+                RestoreProgress last = RestoreProgress.getDefaultInstance();
+                while (messages.hasNext()) {
+                    last = messages.next();
+                    progress.accept(last);
+                }
+                return last;
+            });
+        } finally {
+            call.detachAndCancel(previous, null);
+        }
+    }
+
+    /** Returns the distinct versions of a file in all snapshots and in the live filesystem, oldest first. */
+    public List<FileVersion> versions(ByteString path) {
+        ListVersionsRequest request =
+                ListVersionsRequest.newBuilder().setPath(path).build();
+        return gateways.attempt(stub -> {
+            List<FileVersion> versions = new ArrayList<>();
+            stub.listVersions(request).forEachRemaining(versions::add);
+            return List.copyOf(versions);
+        });
     }
 
     @Override

@@ -61,9 +61,12 @@ final class Gateways implements AutoCloseable {
 
     /** Makes a call that must not be executed twice. It is repeated only if an overloaded gateway has refused it. */
     <R> R callOnce(Function<FilesGrpc.FilesBlockingStub, R> call) {
-        return attempt(
-                stub -> call.apply(withDeadline(stub)),
-                failure -> Overload.retryMillis(failure).isPresent());
+        return attemptOnce(stub -> call.apply(withDeadline(stub)));
+    }
+
+    /** As {@link #callOnce}, without a deadline for the call. */
+    <R> R attemptOnce(Function<FilesGrpc.FilesBlockingStub, R> call) {
+        return attempt(call, failure -> Overload.retryMillis(failure).isPresent());
     }
 
     /** Calls this gateway. */

@@ -1,0 +1,95 @@
+package io.dbfs.services.file;
+
+import io.dbfs.client.restore.TreeWalk;
+import io.dbfs.client.restore.TreeWalk.Child;
+import io.dbfs.common.AttributeChange;
+import io.dbfs.common.AttributeChange.TimeChange;
+import io.dbfs.common.Attributes;
+import io.dbfs.common.Caller;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.InodeType;
+import io.dbfs.common.Name;
+import io.dbfs.common.fs.FileSystem;
+import io.dbfs.common.fs.FileSystem.RenameMode;
+import io.dbfs.services.path.References;
+import java.util.Optional;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A directory among the transfers, in which a restore builds a tree that no user can reach. If its gateway is killed, it expires like a
+ * transfer. Not thread-safe.
+ */
+public final class StagingDirectory implements AutoCloseable {
+    /** The name of the tree in the directory. */
+    public static final Name TREE = Name.of("tree");
+
+    private static final Logger LOG = LoggerFactory.getLogger(StagingDirectory.class);
+    private static final int MODE = 0700;
+
+    private final FileSystem fileSystem;
+    private final Name name = Name.of("restore-" + UUID.randomUUID());
+    private final Attributes directory;
+
+    /** Creates the directory. It starts in the destination, because that is the only way to inherit the destination's policy. */
+    public StagingDirectory(FileSystem fileSystem, InodeId destination) {
+        this.fileSystem = fileSystem;
+        Name first = Name.of(".dbfs-" + name);
+        try (References references = new References(fileSystem)) {
+            directory = references.add(fileSystem.makeDirectory(Caller.ROOT, destination, first, MODE));
+        }
+        fileSystem.rename(Caller.ROOT, destination, first, InodeId.TRANSFERS, name, RenameMode.NO_REPLACE);
+    }
+
+    public InodeId inode() {
+        return directory.inode();
+    }
+
+    /** Postpones the expiry. */
+    public void renew() {
+        fileSystem.setAttributes(
+                Caller.ROOT, inode(), Optional.empty(), AttributeChange.NONE.withMtime(TimeChange.NOW));
+    }
+
+    /** Deletes the directory with what is left in it. A failure does not concern the restore, because the directory expires. */
+    @Override
+    public void close() {
+        try {
+            delete(fileSystem, name, directory);
+        } catch (FsException e) {
+            LOG.warn("the staging directory {} will be deleted when it expires: {}", name, e.explanation());
+        }
+    }
+
+    /** Deletes an expired directory. Its tree is renamed first, so that a restore that wakes up cannot publish what is left of it. */
+    static void deleteExpired(FileSystem fileSystem, Name name, Attributes directory) {
+        if (TreeWalk.lookup(fileSystem, directory.inode(), TREE).isPresent()) {
+            fileSystem.rename(
+                    Caller.ROOT,
+                    directory.inode(),
+                    TREE,
+                    directory.inode(),
+                    Name.of("expired-" + UUID.randomUUID()),
+                    RenameMode.NO_REPLACE);
+        }
+        delete(fileSystem, name, directory);
+    }
+
+    private static void delete(FileSystem fileSystem, Name name, Attributes directory) {
+        TreeWalk walk = new TreeWalk(fileSystem, directory, 0);
+        for (Optional<Child> next = walk.next(); next.isPresent() || !walk.isAtTop(); next = walk.next()) {
+            if (next.isEmpty()) {
+                Name left = walk.leave().name();
+                fileSystem.removeDirectory(Caller.ROOT, walk.directory().inode(), left);
+            } else if (next.get().attributes().type() == InodeType.DIRECTORY) {
+                walk.enter(next.get());
+            } else {
+                fileSystem.unlink(
+                        Caller.ROOT, walk.directory().inode(), next.get().name());
+            }
+        }
+        fileSystem.removeDirectory(Caller.ROOT, InodeId.TRANSFERS, name);
+    }
+}
