@@ -1,5 +1,6 @@
 package io.dbfs.client;
 
+import io.dbfs.common.Errno;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import io.dbfs.cluster.node.MemoryCluster;
@@ -35,10 +36,16 @@ final class SecuredMirrorTest {
                     "both are copied",
                     SOON,
                     () -> system.isCopied(mount.inode("large")) && system.isCopied(mount.inode("small")));
-            system.awaitChangeOfMirror(MirrorChange.FAIL);
+            TestSnapshots snapshots = new TestSnapshots(system);
+snapshots.take("before");
+system.awaitChangeOfMirror(MirrorChange.FAIL);
+TestMount.assertErrno(Errno.EIO, () -> TestSnapshots.read(mount.fileSystem.tracked(), ".snapshots/before/large"));
             assertArrayEquals(bytes, mount.get("large"));
             mount.put("new", bytes);
             assertArrayEquals(bytes, system.patientMount().get("new"));
+snapshots.take("after");
+mount.unlink("new");
+assertArrayEquals(bytes, TestSnapshots.read(mount.fileSystem.tracked(), ".snapshots/after/new"));
         }
     }
 }

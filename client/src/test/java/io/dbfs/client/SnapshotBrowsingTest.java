@@ -1,5 +1,8 @@
 package io.dbfs.client;
 
+import io.dbfs.proto.NamesGrpc;
+import io.dbfs.proto.LookupRequest;
+import com.google.protobuf.ByteString;
 import static io.dbfs.client.TestMount.assertErrno;
 import static io.dbfs.client.TestSnapshots.names;
 import static io.dbfs.client.TestSnapshots.read;
@@ -255,5 +258,22 @@ final class SnapshotBrowsingTest {
                 snapshots.call(SnapshotsGrpc.getCreateSnapshotMethod(), request).getSnapshot());
         assertErrno(Errno.EEXIST, () -> snapshots.take("once"));
         assertEquals(List.of(first), snapshots.list());
+    }
+
+    @Test
+    void aSnapshotTakesFourCommitsOfTheSupernode() {
+        long fewest = Long.MAX_VALUE;
+        // Background work may commit in between.
+        for (int round = 0; round < 5; round++) {
+            long before = logIndex();
+            snapshots.take("round" + round);
+            fewest = Math.min(fewest, logIndex() - before);
+        }
+        assertEquals(4, fewest);
+    }
+
+    private long logIndex() {
+        LookupRequest root = LookupRequest.newBuilder().setParent(1).setName(ByteString.copyFromUtf8(".")).setWithLogPosition(true).build();
+        return snapshots.call(NamesGrpc.getLookupMethod(), root).getLogPosition().getIndex();
     }
 }

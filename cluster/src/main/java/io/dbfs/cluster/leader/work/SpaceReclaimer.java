@@ -52,7 +52,7 @@ public final class SpaceReclaimer {
     }
 
     private boolean isDeletionPending(ContentsView view) {
-        boolean[] found = new boolean[1];
+        boolean[] found = {view.history().summary().getDeletedEpochs() > 0};
         view.releasing(inode -> {
             found[0] = true;
             return false;

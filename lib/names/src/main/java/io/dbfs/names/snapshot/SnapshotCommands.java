@@ -88,4 +88,13 @@ public final class SnapshotCommands {
             settings.setExpiredEarlyNanos(state.at().timeNanos());
         }
     }
+
+    /** Keeps the snapshots of backups in a restored state, because they may have the only complete copy of some files. */
+    public static void restored(Transaction state) {
+        for (Snapshot snapshot : new SnapshotCatalog(state).all()) {
+            if (snapshot.getKind() == SnapshotKind.SNAPSHOT_BACKUP) {
+                NamesTables.SNAPSHOTS.put(state, snapshot.getEpoch(), snapshot.toBuilder().clearExpiresNanos().build());
+            }
+        }
+    }
 }
