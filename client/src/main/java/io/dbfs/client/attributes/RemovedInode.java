@@ -41,7 +41,7 @@ final class RemovedInode {
                 last.homeCluster(),
                 last.hasXattrs(),
                 last.hasCapability(),
-                last.flags());
+                last.flags(), last.parent());
     }
 
     private static long nanos(TimeChange change, long lastNanos, long nowNanos) {

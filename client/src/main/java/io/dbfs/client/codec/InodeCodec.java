@@ -33,7 +33,8 @@ public final class InodeCodec {
                 home == 0 ? null : new ClusterId(home),
                 inode.getHasXattrs(),
                 inode.getHasCapability(),
-                InodeFlags.knownOf(inode.getFlags()));
+                InodeFlags.knownOf(inode.getFlags()),
+inode.getParent() == 0 ? null : new InodeId(inode.getParent()));
     }
 
     /** Converts a file's attributes from its cluster. */

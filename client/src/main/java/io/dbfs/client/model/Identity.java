@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param homeCluster of a regular file, the cluster that owns its contents, otherwise null; see {@link #home}
  * @param hasCapability it has the xattr security.capability, which writes, truncation and changes of owner remove
  * @param flags changes that they forbid fail with EPERM
+ * @param parent the directory that has one of its names; null if it has none, or if that is not recorded
  */
 // Not grouped: the supernode sends them together, and each changes alone.
 public record Identity(
@@ -43,7 +44,8 @@ public record Identity(
         @Nullable ClusterId homeCluster,
         boolean hasXattrs,
         boolean hasCapability,
-        InodeFlags flags) {
+        InodeFlags flags,
+@Nullable InodeId parent) {
     private static final int PERMISSIONS = 07777;
 
     public Identity {
@@ -113,6 +115,6 @@ public record Identity(
                 homeCluster,
                 hasXattrs,
                 hasCapability,
-                flags);
+ flags, parent);
     }
 }

@@ -68,7 +68,7 @@ final class NameCachesTest {
 
     private static Identity inode(long id, InodeType type) {
         return new Identity(
-                new InodeId(id), type, 0644, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, null, false, false, InodeFlags.NONE);
+                new InodeId(id), type, 0644, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, null, false, false, InodeFlags.NONE, null);
     }
 
     @BeforeEach
