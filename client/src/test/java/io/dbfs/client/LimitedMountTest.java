@@ -1,16 +1,5 @@
 package io.dbfs.client;
 
-import io.dbfs.proto.CloneOperation;
-import io.dbfs.proto.GetInodesRequest;
-import io.dbfs.proto.ListSnapshotsRequest;
-import io.dbfs.proto.GetCapabilitiesRequest;
-import io.dbfs.proto.CapabilitiesGrpc;
-import io.dbfs.proto.OpenRequest;
-import io.dbfs.proto.SnapshotsGrpc;
-import io.dbfs.proto.ContentsOperation;
-import io.dbfs.proto.ContentsGrpc;
-import io.dbfs.proto.NamesGrpc;
-import io.grpc.Channel;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,12 +20,23 @@ import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.common.security.Role;
+import io.dbfs.proto.CapabilitiesGrpc;
+import io.dbfs.proto.CloneOperation;
+import io.dbfs.proto.ContentsGrpc;
+import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.CreateExportRequest;
 import io.dbfs.proto.ExportsGrpc;
+import io.dbfs.proto.GetCapabilitiesRequest;
+import io.dbfs.proto.GetInodesRequest;
+import io.dbfs.proto.ListSnapshotsRequest;
+import io.dbfs.proto.NamesGrpc;
+import io.dbfs.proto.OpenRequest;
 import io.dbfs.proto.RotateAuthorityRequest;
 import io.dbfs.proto.SecurityGrpc;
+import io.dbfs.proto.SnapshotsGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.leader.RetryPolicy;
+import io.grpc.Channel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -293,20 +293,33 @@ final class LimitedMountTest {
         InodeId secret = moved.inode("secret");
         TestSnapshots snapshots = new TestSnapshots(system);
         long epoch = snapshots.take("before").getSnapshot().getEpoch();
-        try (DbfsFileSystem guest = DbfsFileSystem.connect(MountConfig.of(List.of(system.supernodeAddress()), "/mnt", "localhost", "test"), system.channels(TestCertificates.limited("guest2", "tenant")))) {
-tenant.unlink("own");
+        try (DbfsFileSystem guest = DbfsFileSystem.connect(
+                MountConfig.of(List.of(system.supernodeAddress()), "/mnt", "localhost", "test"),
+                system.channels(TestCertificates.limited("guest2", "tenant")))) {
+            tenant.unlink("own");
             moved.put("secret", random(3));
             Name name = Name.of("elsewhere");
-            unlimited.fileSystem.rename(Caller.ROOT, InodeId.ROOT, name, unlimited.inode("tenant"), name, FileSystem.RenameMode.REPLACE);
+            unlimited.fileSystem.rename(
+                    Caller.ROOT, InodeId.ROOT, name, unlimited.inode("tenant"), name, FileSystem.RenameMode.REPLACE);
 
             FileSystem files = guest.tracked();
             assertArrayEquals(random(LARGE_BYTES), TestSnapshots.read(files, ".snapshots/before/own"));
             TestMount.assertErrno(Errno.ENOENT, () -> TestSnapshots.stat(files, "elsewhere/.snapshots/before"));
             InodeId own = TestSnapshots.stat(files, ".snapshots/before/own").inode();
-            FileSystem.Created copy = files.snapshots().createBeside(Caller.ROOT, files.root(), Name.of("own"), 0644, own);
-            FileSystem.FileRange source = new FileSystem.FileRange(own, files.open(Caller.ROOT, own, 0).handle(), 0);
-            assertEquals(LARGE_BYTES, files.copyRange(Caller.ROOT, source,
-                    new FileSystem.FileRange(copy.entry().attributes().inode(), copy.opened().handle(), 0), LARGE_BYTES));
+            FileSystem.Created copy =
+                    files.snapshots().createBeside(Caller.ROOT, files.root(), Name.of("own"), 0644, own);
+            FileSystem.FileRange source = new FileSystem.FileRange(
+                    own, files.open(Caller.ROOT, own, 0).handle(), 0);
+            assertEquals(
+                    LARGE_BYTES,
+                    files.copyRange(
+                            Caller.ROOT,
+                            source,
+                            new FileSystem.FileRange(
+                                    copy.entry().attributes().inode(),
+                                    copy.opened().handle(),
+                                    0),
+                            LARGE_BYTES));
             assertPastIsRefused(secret, epoch);
         } finally {
             snapshots.deleteAll();
@@ -317,24 +330,50 @@ tenant.unlink("own");
     private static void assertPastIsRefused(InodeId file, long epoch) {
         try (Channels channels = system.channels(TestCertificates.limited("guest2", "tenant"))) {
             Channel supernode = channels.control(system.supernodeAddress());
-            GetCapabilitiesRequest.Builder rights = GetCapabilitiesRequest.newBuilder().addInodes(file.value());
-            ByteString live = CapabilitiesGrpc.newBlockingStub(supernode).getCapabilities(rights.build()).getCapabilities(0);
-            assertEquals(ByteString.EMPTY, CapabilitiesGrpc.newBlockingStub(supernode).getCapabilities(rights.setEpoch(epoch).build()).getCapabilities(0));
-            assertEquals(0, NamesGrpc.newBlockingStub(supernode)
-                    .getInodes(GetInodesRequest.newBuilder().setEpoch(epoch).addIds(file.value()).build()).getInodesCount());
-            assertEquals(Errno.EACCES.code(), SnapshotsGrpc.newBlockingStub(supernode)
-                    .listSnapshots(ListSnapshotsRequest.getDefaultInstance()).getRefusal().getErrno());
+            GetCapabilitiesRequest.Builder rights =
+                    GetCapabilitiesRequest.newBuilder().addInodes(file.value());
+            ByteString live = CapabilitiesGrpc.newBlockingStub(supernode)
+                    .getCapabilities(rights.build())
+                    .getCapabilities(0);
+            assertEquals(
+                    ByteString.EMPTY,
+                    CapabilitiesGrpc.newBlockingStub(supernode)
+                            .getCapabilities(rights.setEpoch(epoch).build())
+                            .getCapabilities(0));
+            assertEquals(
+                    0,
+                    NamesGrpc.newBlockingStub(supernode)
+                            .getInodes(GetInodesRequest.newBuilder()
+                                    .setEpoch(epoch)
+                                    .addIds(file.value())
+                                    .build())
+                            .getInodesCount());
+            assertEquals(
+                    Errno.EACCES.code(),
+                    SnapshotsGrpc.newBlockingStub(supernode)
+                            .listSnapshots(ListSnapshotsRequest.getDefaultInstance())
+                            .getRefusal()
+                            .getErrno());
 
-            ContentsGrpc.ContentsBlockingStub cluster = ContentsGrpc.newBlockingStub(channels.control(system.cluster().leaderAddress()));
-            OpenRequest.Builder open = OpenRequest.newBuilder().setInode(file.value()).setCapability(live);
+            ContentsGrpc.ContentsBlockingStub cluster = ContentsGrpc.newBlockingStub(
+                    channels.control(system.cluster().leaderAddress()));
+            OpenRequest.Builder open =
+                    OpenRequest.newBuilder().setInode(file.value()).setCapability(live);
             assertEquals(0, cluster.open(open.build()).getRefusal().getErrno());
-            assertEquals(Errno.EACCES.code(), cluster.open(open.setEpoch(epoch).build()).getRefusal().getErrno());
+            assertEquals(
+                    Errno.EACCES.code(),
+                    cluster.open(open.setEpoch(epoch).build()).getRefusal().getErrno());
             ContentsOperation clone = ContentsOperation.newBuilder()
-                    .setClone(CloneOperation.newBuilder().setSource(file.value()).setSourceEpoch(epoch).setTarget(file.value()).setLength(LARGE_BYTES))
+                    .setClone(CloneOperation.newBuilder()
+                            .setSource(file.value())
+                            .setSourceEpoch(epoch)
+                            .setTarget(file.value())
+                            .setLength(LARGE_BYTES))
                     .addCapabilities(live)
                     .addCapabilities(live)
                     .build();
-            assertEquals(Errno.EACCES.code(), cluster.execute(clone).getRefusal().getErrno());
+            assertEquals(
+                    Errno.EACCES.code(), cluster.execute(clone).getRefusal().getErrno());
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.dbfs.client;
 
-import io.dbfs.common.Errno;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import io.dbfs.cluster.node.MemoryCluster;
+import io.dbfs.common.Errno;
 import io.dbfs.proto.MirrorChange;
 import io.dbfs.testing.Await;
 import java.io.IOException;
@@ -37,15 +37,16 @@ final class SecuredMirrorTest {
                     SOON,
                     () -> system.isCopied(mount.inode("large")) && system.isCopied(mount.inode("small")));
             TestSnapshots snapshots = new TestSnapshots(system);
-snapshots.take("before");
-system.awaitChangeOfMirror(MirrorChange.FAIL);
-TestMount.assertErrno(Errno.EIO, () -> TestSnapshots.read(mount.fileSystem.tracked(), ".snapshots/before/large"));
+            snapshots.take("before");
+            system.awaitChangeOfMirror(MirrorChange.FAIL);
+            TestMount.assertErrno(
+                    Errno.EIO, () -> TestSnapshots.read(mount.fileSystem.tracked(), ".snapshots/before/large"));
             assertArrayEquals(bytes, mount.get("large"));
             mount.put("new", bytes);
             assertArrayEquals(bytes, system.patientMount().get("new"));
-snapshots.take("after");
-mount.unlink("new");
-assertArrayEquals(bytes, TestSnapshots.read(mount.fileSystem.tracked(), ".snapshots/after/new"));
+            snapshots.take("after");
+            mount.unlink("new");
+            assertArrayEquals(bytes, TestSnapshots.read(mount.fileSystem.tracked(), ".snapshots/after/new"));
         }
     }
 }

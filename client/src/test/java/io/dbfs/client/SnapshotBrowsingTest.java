@@ -1,8 +1,5 @@
 package io.dbfs.client;
 
-import io.dbfs.proto.NamesGrpc;
-import io.dbfs.proto.LookupRequest;
-import com.google.protobuf.ByteString;
 import static io.dbfs.client.TestMount.assertErrno;
 import static io.dbfs.client.TestSnapshots.names;
 import static io.dbfs.client.TestSnapshots.read;
@@ -12,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
@@ -23,6 +21,8 @@ import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.SnapshotAccess;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.CreateSnapshotRequest;
+import io.dbfs.proto.LookupRequest;
+import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotsGrpc;
 import io.dbfs.testing.Await;
@@ -273,7 +273,14 @@ final class SnapshotBrowsingTest {
     }
 
     private long logIndex() {
-        LookupRequest root = LookupRequest.newBuilder().setParent(1).setName(ByteString.copyFromUtf8(".")).setWithLogPosition(true).build();
-        return snapshots.call(NamesGrpc.getLookupMethod(), root).getLogPosition().getIndex();
+        LookupRequest root = LookupRequest.newBuilder()
+                .setParent(1)
+                .setName(ByteString.copyFromUtf8("."))
+                .setWithLogPosition(true)
+                .build();
+        return snapshots
+                .call(NamesGrpc.getLookupMethod(), root)
+                .getLogPosition()
+                .getIndex();
     }
 }

@@ -41,7 +41,8 @@ final class RemovedInode {
                 last.homeCluster(),
                 last.hasXattrs(),
                 last.hasCapability(),
-                last.flags(), last.parent());
+                last.flags(),
+                last.parent());
     }
 
     private static long nanos(TimeChange change, long lastNanos, long nowNanos) {

@@ -45,7 +45,7 @@ public record Identity(
         boolean hasXattrs,
         boolean hasCapability,
         InodeFlags flags,
-@Nullable InodeId parent) {
+        @Nullable InodeId parent) {
     private static final int PERMISSIONS = 07777;
 
     public Identity {
@@ -115,6 +115,7 @@ public record Identity(
                 homeCluster,
                 hasXattrs,
                 hasCapability,
- flags, parent);
+                flags,
+                parent);
     }
 }

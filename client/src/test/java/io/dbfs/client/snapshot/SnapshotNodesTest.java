@@ -1,14 +1,15 @@
 package io.dbfs.client.snapshot;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import io.dbfs.common.InodeId;
-import io.dbfs.common.FsException;
-import io.dbfs.common.Errno;
 
 final class SnapshotNodesTest {
     private final SnapshotNodes nodes = new SnapshotNodes(-2);
@@ -36,6 +37,8 @@ final class SnapshotNodesTest {
             nodes.id(node(epoch, 5));
             assertEquals(node(1, 5), nodes.node(used));
         }
-        assertEquals(Errno.ESTALE, assertThrows(FsException.class, () -> nodes.node(unused)).errno());
+        assertEquals(
+                Errno.ESTALE,
+                assertThrows(FsException.class, () -> nodes.node(unused)).errno());
     }
 }

@@ -129,7 +129,7 @@ public final class NamesMachine implements StateMachine {
     @Override
     public void restored(Transaction state) {
         skipInodes(state, 0);
-SnapshotCommands.restored(state);
+        SnapshotCommands.restored(state);
     }
 
     /** Ends all journals, which hold reserved ids, and continues far beyond the ids that are known to be reserved. */

@@ -1,17 +1,18 @@
 package io.dbfs.supernode.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import io.dbfs.proto.NodeStatus;
-import io.dbfs.proto.ClusterStatus;
-import java.util.List;
-import java.util.ArrayList;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.dbfs.proto.ClusterFigures;
-import org.junit.jupiter.api.Test;
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.Health;
+import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotKind;
-import io.dbfs.proto.Health;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 final class EarlyExpiryTest {
     private static final long SECOND = 1_000_000_000;
@@ -36,7 +37,10 @@ final class EarlyExpiryTest {
     void aDeadNodeDoesNotExpireTheSnapshotsOfAClusterWithEmptyDisks() {
         ClusterStatus.Builder cluster = cluster(0, 400)
                 .addNodes(NodeStatus.newBuilder().setHealth(Health.DEAD))
-                .addNodes(NodeStatus.newBuilder().setHealth(Health.HEALTHY).setChunkBytes(500).setUsableFreeBytes(500));
+                .addNodes(NodeStatus.newBuilder()
+                        .setHealth(Health.HEALTHY)
+                        .setChunkBytes(500)
+                        .setUsableFreeBytes(500));
         assertFalse(EarlyExpiry.isShort(cluster.build()));
         cluster.getNodesBuilder(1).setUsableFreeBytes(10);
         assertTrue(EarlyExpiry.isShort(cluster.build()));
@@ -46,7 +50,10 @@ final class EarlyExpiryTest {
     void theOldestAutomaticSnapshotsGoInGrowingBatchesAndManualOnesStay() {
         List<Snapshot> snapshots = new ArrayList<>();
         for (int epoch = 1; epoch <= 10; epoch++) {
-            snapshots.add(Snapshot.newBuilder().setEpoch(epoch).setKind(epoch == 1 ? SnapshotKind.SNAPSHOT_MANUAL : SnapshotKind.SNAPSHOT_SCHEDULED).build());
+            snapshots.add(Snapshot.newBuilder()
+                    .setEpoch(epoch)
+                    .setKind(epoch == 1 ? SnapshotKind.SNAPSHOT_MANUAL : SnapshotKind.SNAPSHOT_SCHEDULED)
+                    .build());
         }
         EarlyExpiry expiry = new EarlyExpiry(0);
         List<List<Long>> batches = new ArrayList<>();
@@ -55,6 +62,8 @@ final class EarlyExpiryTest {
             snapshots.removeAll(chosen);
             batches.add(chosen.stream().map(Snapshot::getEpoch).toList());
         }
-        assertEquals(List.of(List.of(2L), List.of(), List.of(3L, 4L), List.of(5L, 6L, 7L, 8L), List.of(), List.of(9L)), batches);
+        assertEquals(
+                List.of(List.of(2L), List.of(), List.of(3L, 4L), List.of(5L, 6L, 7L, 8L), List.of(), List.of(9L)),
+                batches);
     }
 }

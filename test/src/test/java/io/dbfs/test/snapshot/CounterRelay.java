@@ -1,27 +1,29 @@
 package io.dbfs.test.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.concurrent.Future;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import java.nio.file.StandardOpenOption;
-import java.net.InetAddress;
-import java.util.concurrent.ExecutionException;
-import java.util.ArrayList;
-import java.nio.channels.FileChannel;
-import java.util.List;
-import java.util.stream.Stream;
+
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.test.harness.Await;
-import java.nio.file.Files;
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Two programs that pass a counter over a socket. The first syncs each number to its file and sends it. The second syncs it to its own
@@ -32,7 +34,7 @@ final class CounterRelay implements AutoCloseable {
 
     private final ExecutorService threads = Executors.newFixedThreadPool(2);
     private final List<Future<?>> programs = new ArrayList<>();
-    private volatile long completed;
+    private final AtomicLong completed = new AtomicLong();
     private volatile boolean stopping;
 
     CounterRelay(Path first, Path second) throws IOException {
@@ -46,26 +48,28 @@ final class CounterRelay implements AutoCloseable {
     }
 
     private long lead(Path path, Socket socket) throws IOException {
-        try (socket; FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
+        try (socket;
+                FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
             while (!stopping) {
-                sync(file, completed + 1);
+                sync(file, completed.get() + 1);
                 socket.getOutputStream().write(1);
                 if (socket.getInputStream().read() < 0) {
                     throw new EOFException("the second program has failed");
                 }
-                completed = completed + 1;
+                completed.incrementAndGet();
             }
         }
-        return completed;
+        return completed.get();
     }
 
     private static long follow(Path path, Socket socket) throws IOException {
         long number = 0;
-        try (socket; FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
+        try (socket;
+                FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
             while (socket.getInputStream().read() >= 0) {
                 sync(file, ++number);
                 Files.move(path.resolveSibling(MARKER + (number - 1)), path.resolveSibling(MARKER + number));
-                DurableFiles.sync(path.getParent());
+                DurableFiles.sync(path.resolveSibling("."));
                 socket.getOutputStream().write(1);
             }
         }
@@ -79,16 +83,16 @@ final class CounterRelay implements AutoCloseable {
 
     /** Waits until another number has been synced everywhere, and returns it. */
     long awaitStep() {
-        long before = completed;
+        long before = completed.get();
         Await.until("the counter advances", Duration.ofSeconds(90), () -> {
             for (Future<?> program : programs) {
                 if (program.isDone()) {
                     program.get();
                 }
             }
-            return completed > before;
+            return completed.get() > before;
         });
-        return completed;
+        return completed.get();
     }
 
     static long read(Path file) throws IOException {
@@ -98,7 +102,9 @@ final class CounterRelay implements AutoCloseable {
 
     static long marker(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
-            List<String> markers = entries.map(entry -> entry.getFileName().toString()).filter(name -> name.startsWith(MARKER)).toList();
+            List<String> markers = entries.map(entry -> entry.getFileName().toString())
+                    .filter(name -> name.startsWith(MARKER))
+                    .toList();
             assertEquals(1, markers.size(), markers::toString);
             return Long.parseLong(markers.get(0).substring(MARKER.length()));
         }

@@ -1,42 +1,42 @@
 package io.dbfs.test.snapshot;
 
-import io.dbfs.test.harness.DbfsLauncher;
-import io.dbfs.common.security.Role;
-import java.util.Arrays;
-import java.io.IOException;
-import io.dbfs.common.security.TransportSecurity;
-import java.nio.file.Path;
-import io.dbfs.admin.connection.Polling;
-import java.util.concurrent.TimeUnit;
-import java.util.SplittableRandom;
-import io.dbfs.test.harness.TestSecurity;
-import io.dbfs.test.harness.Shell;
-import io.dbfs.test.harness.ServerProcess;
-import java.net.URI;
-import io.dbfs.test.harness.LoopbackSystem;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.Locale;
+import com.google.errorprone.annotations.FormatMethod;
 import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.connection.Polling;
 import io.dbfs.common.Progress;
-import java.util.Optional;
+import io.dbfs.common.security.Role;
+import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.proto.Health;
+import io.dbfs.proto.Snapshot;
+import io.dbfs.test.bench.Fill;
+import io.dbfs.test.harness.DbfsLauncher;
+import io.dbfs.test.harness.LoopbackSystem;
+import io.dbfs.test.harness.MountProcess;
+import io.dbfs.test.harness.ServerProcess;
+import io.dbfs.test.harness.Shell;
+import io.dbfs.test.harness.TestSecurity;
+import io.dbfs.testing.Await;
+import io.dbfs.testing.TestPorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.nio.charset.StandardCharsets;
-import io.dbfs.testing.TestPorts;
-import java.nio.channels.FileChannel;
-import io.dbfs.test.harness.MountProcess;
-import java.util.List;
-import java.io.InputStream;
-import java.util.concurrent.atomic.AtomicLong;
 import java.time.Instant;
-import java.nio.ByteBuffer;
-import io.dbfs.testing.Await;
-import java.nio.file.Files;
-import io.dbfs.proto.Snapshot;
-import io.dbfs.proto.Health;
-import com.google.errorprone.annotations.FormatMethod;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
-import io.dbfs.test.bench.Fill;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Measures what snapshots cost. It is run by scripts/benchmarks/snapshots. */
 final class SnapshotBenchmark implements AutoCloseable {
@@ -58,8 +58,10 @@ final class SnapshotBenchmark implements AutoCloseable {
 
     private SnapshotBenchmark(Path launcher, Path home, int clusters, int nodes) throws IOException {
         security = home.resolve("security");
-        TransportSecurity certificate = TestSecurity.create(security, Instant.now()).open(Role.ADMIN);
-        system = new LoopbackSystem(home, DbfsLauncher.of(launcher), TestPorts::nextLoopback, Optional.of(security), true);
+        TransportSecurity certificate =
+                TestSecurity.create(security, Instant.now()).open(Role.ADMIN);
+        system = new LoopbackSystem(
+                home, DbfsLauncher.of(launcher), TestPorts::nextLoopback, Optional.of(security), true);
         system.addSupernodes(1, "console: off");
         for (int cluster = 1; cluster <= clusters; cluster++) {
             system.addCluster("c" + cluster + "-", nodes, nodes == 1 ? "replicas: 1\nmin_replicas: 1" : "");
@@ -72,7 +74,8 @@ final class SnapshotBenchmark implements AutoCloseable {
         Path launcher = Path.of(arguments[0]);
         Path data = Path.of(arguments[1]);
         List<String> experiments = List.of(arguments).subList(2, arguments.length);
-        try (SnapshotBenchmark one = new SnapshotBenchmark(launcher, Files.createDirectory(data.resolve("one")), 1, 3)) {
+        try (SnapshotBenchmark one =
+                new SnapshotBenchmark(launcher, Files.createDirectory(data.resolve("one")), 1, 3)) {
             one.start();
             for (String experiment : experiments) {
                 switch (experiment) {
@@ -85,7 +88,8 @@ final class SnapshotBenchmark implements AutoCloseable {
             }
         }
         if (experiments.contains("pause")) {
-            try (SnapshotBenchmark eight = new SnapshotBenchmark(launcher, Files.createDirectory(data.resolve("eight")), 8, 1)) {
+            try (SnapshotBenchmark eight =
+                    new SnapshotBenchmark(launcher, Files.createDirectory(data.resolve("eight")), 8, 1)) {
                 eight.start();
                 eight.pause("8 clusters of one node");
             }
@@ -94,11 +98,15 @@ final class SnapshotBenchmark implements AutoCloseable {
 
     private void start() {
         system.servers().forEach(ServerProcess::start);
-        Await.until("all nodes are healthy", Duration.ofMinutes(5), () -> admin.statusFromLeader().getClustersList().stream()
-                .filter(cluster -> !cluster.getLeader().isEmpty())
-                .flatMap(cluster -> cluster.getNodesList().stream())
-                .filter(node -> node.getHealth() == Health.HEALTHY)
-                .count() == system.nodes().size());
+        Await.until(
+                "all nodes are healthy",
+                Duration.ofMinutes(5),
+                () -> admin.statusFromLeader().getClustersList().stream()
+                                .filter(cluster -> !cluster.getLeader().isEmpty())
+                                .flatMap(cluster -> cluster.getNodesList().stream())
+                                .filter(node -> node.getHealth() == Health.HEALTHY)
+                                .count()
+                        == system.nodes().size());
         mount.start();
     }
 
@@ -131,8 +139,13 @@ final class SnapshotBenchmark implements AutoCloseable {
         }
         Arrays.sort(during);
         Arrays.sort(between);
-        print("pause, %s: median %.1f ms, 99th percentile %.1f ms; without a snapshot %.1f ms and %.1f ms", label,
-                during[49] / NANOS_PER_MILLI, during[98] / NANOS_PER_MILLI, between[49] / NANOS_PER_MILLI, between[98] / NANOS_PER_MILLI);
+        print(
+                "pause, %s: median %.1f ms, 99th percentile %.1f ms; without a snapshot %.1f ms and %.1f ms",
+                label,
+                during[49] / NANOS_PER_MILLI,
+                during[98] / NANOS_PER_MILLI,
+                between[49] / NANOS_PER_MILLI,
+                between[98] / NANOS_PER_MILLI);
     }
 
     private void rates() throws IOException {
@@ -185,14 +198,21 @@ final class SnapshotBenchmark implements AutoCloseable {
             admin.snapshots().create(Optional.of("s" + number));
         }
         for (String path : List.of(".snapshots", ".snapshots/s0", ".snapshots/s999", ".")) {
-            print("ls -l %s with 1,000 snapshots: %.0f ms", path, nanos(() -> Shell.run(directory, "ls -l " + path + " > /dev/null")) / NANOS_PER_MILLI);
+            print(
+                    "ls -l %s with 1,000 snapshots: %.0f ms",
+                    path, nanos(() -> Shell.run(directory, "ls -l " + path + " > /dev/null")) / NANOS_PER_MILLI);
         }
     }
 
     private void commits() throws IOException {
         for (int files : List.of(1000, 1_000_000)) {
             long missing = files - admin.statusFromLeader().getInodes();
-            Fill.main(new String[] {String.join(",", system.supernodeAddresses()), security.toString(), "fill" + files, Long.toString(Math.max(1, missing))});
+            Fill.main(new String[] {
+                String.join(",", system.supernodeAddresses()),
+                security.toString(),
+                "fill" + files,
+                Long.toString(Math.max(1, missing))
+            });
             long[] commits = new long[9];
             long[] times = new long[commits.length];
             for (int round = 0; round < commits.length; round++) {
@@ -202,15 +222,19 @@ final class SnapshotBenchmark implements AutoCloseable {
             }
             Arrays.sort(commits);
             Arrays.sort(times);
-            print("a snapshot of %,d inodes: %d commits in all groups, %.0f ms (medians)", admin.statusFromLeader().getInodes(), commits[4], times[4] / NANOS_PER_MILLI);
+            print(
+                    "a snapshot of %,d inodes: %d commits in all groups, %.0f ms (medians)",
+                    admin.statusFromLeader().getInodes(), commits[4], times[4] / NANOS_PER_MILLI);
         }
     }
 
     private long proposals() throws IOException {
         long sum = 0;
         for (String address : system.metrics()) {
-            try (InputStream page = URI.create("http://" + address + "/metrics").toURL().openStream()) {
-                sum += new String(page.readAllBytes(), StandardCharsets.UTF_8).lines()
+            try (InputStream page =
+                    URI.create("http://" + address + "/metrics").toURL().openStream()) {
+                sum += new String(page.readAllBytes(), StandardCharsets.UTF_8)
+                        .lines()
                         .filter(line -> line.startsWith("dbfs_raft_commit_seconds_count"))
                         .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                         .sum();
@@ -236,8 +260,17 @@ final class SnapshotBenchmark implements AutoCloseable {
     }
 
     private void deleteSnapshots() {
-        admin.snapshots().delete(admin.snapshots().snapshots().stream().map(Snapshot::getName).toList(), false, Progress.SILENT);
-        Await.until("the history is gone", Duration.ofMinutes(5), () -> admin.snapshots().list().held().metadataBytes() == 0);
+        admin.snapshots()
+                .delete(
+                        admin.snapshots().snapshots().stream()
+                                .map(Snapshot::getName)
+                                .toList(),
+                        false,
+                        Progress.SILENT);
+        Await.until(
+                "the history is gone",
+                Duration.ofMinutes(5),
+                () -> admin.snapshots().list().held().metadataBytes() == 0);
     }
 
     private static long nanos(Step step) throws IOException {

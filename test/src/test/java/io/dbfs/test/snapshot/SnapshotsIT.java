@@ -1,40 +1,41 @@
 package io.dbfs.test.snapshot;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import java.time.Duration;
-import java.io.IOException;
-import org.junit.jupiter.api.AfterAll;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.concurrent.CompletableFuture;
-import java.util.Map;
-import java.util.HashMap;
-import io.dbfs.test.harness.ServerProcess;
-import java.util.HashSet;
-import java.nio.file.Path;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.api.io.TempDir;
-import com.google.gson.JsonObject;
-import org.junit.jupiter.api.TestInstance;
-import io.dbfs.test.harness.Shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.dbfs.proto.ClusterStatus;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.AfterEach;
-import java.util.List;
-import io.dbfs.test.harness.DbfsCommand;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.stream.Stream;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.dbfs.proto.GetStatusReply;
 import io.dbfs.common.ExitCode;
-import io.dbfs.test.harness.MountProcess;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.GetStatusReply;
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
+import io.dbfs.test.harness.MountProcess;
+import io.dbfs.test.harness.ServerProcess;
+import io.dbfs.test.harness.Shell;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots of a system of processes with two clusters, TLS and directory leases. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
@@ -64,15 +65,21 @@ final class SnapshotsIT {
         Await.until("no snapshot is left", PATIENCE, () -> {
             List<String> names = names();
             if (!names.isEmpty()) {
-                dbfs(Stream.concat(Stream.of("snapshot", "delete"), names.stream()).toArray(String[]::new));
+                dbfs(Stream.concat(Stream.of("snapshot", "delete"), names.stream())
+                        .toArray(String[]::new));
             }
             return names.isEmpty();
         });
         Await.until("the history and all chunks are gone", PATIENCE, () -> {
             GetStatusReply status = deployment.status();
             return status.getSnapshots().getMetadataBytes() == 0
-                    && status.getClustersList().stream().map(ClusterStatus::getFigures).allMatch(figures ->
-                            figures.getEpochsCount() + figures.getSnapshotMetadataBytes() + figures.getSnapshotBytes() + figures.getChunks() == 0);
+                    && status.getClustersList().stream()
+                            .map(ClusterStatus::getFigures)
+                            .allMatch(figures -> figures.getEpochsCount()
+                                            + figures.getSnapshotMetadataBytes()
+                                            + figures.getSnapshotBytes()
+                                            + figures.getChunks()
+                                    == 0);
         });
     }
 
@@ -83,8 +90,11 @@ final class SnapshotsIT {
         List<String> clusters = List.of(files.get("east"), files.get("west"));
         Map<String, Long> syncedBefore = new LinkedHashMap<>();
         try (MountProcess other = deployment.anotherMount("other");
-                CounterRelay relay = new CounterRelay(directory.resolve(clusters.get(0)), other.path().resolve("counter").resolve(clusters.get(1)))) {
-            List<Supplier<ServerProcess>> victims = List.of(() -> leader("east"), deployment::leadingSupernode, () -> leader("west"));
+                CounterRelay relay = new CounterRelay(
+                        directory.resolve(clusters.get(0)),
+                        other.path().resolve("counter").resolve(clusters.get(1)))) {
+            List<Supplier<ServerProcess>> victims =
+                    List.of(() -> leader("east"), deployment::leadingSupernode, () -> leader("west"));
             for (Supplier<ServerProcess> victim : victims) {
                 ServerProcess leader = victim.get();
                 // The kill overlaps with the first snapshots, which may therefore fail.
@@ -122,7 +132,9 @@ final class SnapshotsIT {
         Await.until("both clusters have a file", PATIENCE, () -> {
             Path file = Files.createTempFile(directory, "file", "");
             Shell.run(directory, "sync " + file.getFileName());
-            files.put(json("why", "/" + mount.relativize(file)).get("cluster").getAsString(), file.getFileName().toString());
+            files.put(
+                    json("why", "/" + mount.relativize(file)).get("cluster").getAsString(),
+                    file.getFileName().toString());
             return files.size() == 2;
         });
         return files;
@@ -131,7 +143,8 @@ final class SnapshotsIT {
     private ServerProcess leader(String cluster) {
         return deployment.node(deployment.status().getClustersList().stream()
                 .filter(candidate -> candidate.getName().equals(cluster))
-                .flatMap(candidate -> candidate.getNodesList().stream().filter(node -> node.getAddress().equals(candidate.getLeader())))
+                .flatMap(candidate -> candidate.getNodesList().stream()
+                        .filter(node -> node.getAddress().equals(candidate.getLeader())))
                 .findFirst()
                 .orElseThrow()
                 .getName());
@@ -146,7 +159,8 @@ final class SnapshotsIT {
                 git init -q repo && cd repo && git config user.name Test && git config user.email test@example.com
                 git commit -q --allow-empty -m first
                 """);
-        CompletableFuture<Shell.Result> writers = CompletableFuture.supplyAsync(() -> Shell.tryRun(work, Duration.ofMinutes(8), """
+        CompletableFuture<Shell.Result> writers =
+                CompletableFuture.supplyAsync(() -> Shell.tryRun(work, Duration.ofMinutes(8), """
                 fill() {
                   until [ -e stop ]; do
                     for i in $(seq 10); do echo 'begin; insert into t values (randomblob(30000)); insert into t values (randomblob(900)); commit;'; done | sqlite3 -bail "$1" || exit 1
@@ -165,9 +179,19 @@ final class SnapshotsIT {
         try {
             for (int round = 1; round <= 8; round++) {
                 int commits = 3 * round;
-                Await.until("more commits", PATIENCE, () -> writers.isDone()
-                        || (Files.exists(work.resolve("commits")) && Integer.parseInt(Files.readString(work.resolve("commits")).strip()) >= commits));
-                assertEquals(0, json("snapshot", "create", "round" + round).getAsJsonArray("unflushed_mounts").size());
+                Await.until(
+                        "more commits",
+                        PATIENCE,
+                        () -> writers.isDone()
+                                || (Files.exists(work.resolve("commits"))
+                                        && Integer.parseInt(Files.readString(work.resolve("commits"))
+                                                        .strip())
+                                                >= commits));
+                assertEquals(
+                        0,
+                        json("snapshot", "create", "round" + round)
+                                .getAsJsonArray("unflushed_mounts")
+                                .size());
             }
         } finally {
             Files.createFile(work.resolve("stop"));
@@ -176,17 +200,22 @@ final class SnapshotsIT {
         Shell.run(mount, "rm -rf work");
         for (int round = 1; round <= 8; round++) {
             dbfs("snapshot", "restore", "round" + round, "/work", "--to", "/copy" + round);
-            assertEquals("ok\n0\nok\n0\n1", Shell.run(mount.resolve("copy" + round), """
+            assertEquals(
+                    "ok\n0\nok\n0\n1",
+                    Shell.run(mount.resolve("copy" + round), """
                     for db in journal.db wal.db; do sqlite3 $db 'pragma integrity_check; select count(*) %% 2 from t' || exit 1; done
                     git -C repo fsck --full --strict --no-dangling --no-progress || exit 1
                     echo $(($(git -C repo rev-list --count HEAD) > %d))
-                    """.formatted(3 * round)).strip());
+                    """.formatted(3 * round))
+                            .strip());
         }
     }
 
     @Test
     void aClusterThatIsDownGetsAClearErrorAndLeavesNothing() {
-        List<ServerProcess> west = deployment.servers().stream().filter(server -> server.name().startsWith("west")).toList();
+        List<ServerProcess> west = deployment.servers().stream()
+                .filter(server -> server.name().startsWith("west"))
+                .toList();
         west.forEach(ServerProcess::kill);
         try {
             DbfsCommand.Result result = deployment.dbfs("snapshot", "create", "half");
@@ -203,25 +232,52 @@ final class SnapshotsIT {
 
     @Test
     void theCommandsShowWhatChangedAndWhatADeletionWouldFree() {
-        Shell.run(mount, "mkdir -p p/old && cd p && head -c 4M /dev/urandom > large && echo 1 > edited && touch old/inside mode ../outside");
+        Shell.run(
+                mount,
+                "mkdir -p p/old && cd p && head -c 4M /dev/urandom > large && echo 1 > edited && touch old/inside mode ../outside");
         dbfs("snapshot", "create", "one");
         dbfs("snapshot", "create", "two");
-        Shell.run(mount, "cd p && rm large ../outside && echo 2 >> edited && mv old new && chmod 600 mode && ln edited link");
+        Shell.run(
+                mount,
+                "cd p && rm large ../outside && echo 2 >> edited && mv old new && chmod 600 mode && ln edited link");
         String changes = "M /p/edited\n- /p/large\n+ /p/link\nA /p/mode\nR /p/old/ -> /p/new/\n";
         assertEquals(changes, dbfs("snapshot", "diff", "one", "/p"));
         dbfs("snapshot", "create", "three");
         assertEquals("- /outside\n" + changes, dbfs("snapshot", "diff", "one", "three"));
         assertEquals("", dbfs("snapshot", "diff", "one", "two"));
 
-        Await.until("only snapshots hold the large file", PATIENCE,
-                () -> json("snapshot", "list").getAsJsonObject("held").get("data_bytes").getAsLong() == 8 << 20);
-        assertEquals(0, json("snapshot", "delete", "--dry-run", "two").getAsJsonObject("freed").get("data_bytes").getAsLong());
-        assertEquals(8 << 20, json("snapshot", "delete", "--dry-run", "one", "two", "three").getAsJsonObject("freed").get("data_bytes").getAsLong());
+        Await.until(
+                "only snapshots hold the large file",
+                PATIENCE,
+                () -> json("snapshot", "list")
+                                .getAsJsonObject("held")
+                                .get("data_bytes")
+                                .getAsLong()
+                        == 8 << 20);
+        assertEquals(
+                0,
+                json("snapshot", "delete", "--dry-run", "two")
+                        .getAsJsonObject("freed")
+                        .get("data_bytes")
+                        .getAsLong());
+        assertEquals(
+                8 << 20,
+                json("snapshot", "delete", "--dry-run", "one", "two", "three")
+                        .getAsJsonObject("freed")
+                        .get("data_bytes")
+                        .getAsLong());
         assertTrue(dbfs("why", "/p/.snapshots/one/large").contains("4.0 MiB"));
 
-        for (List<String> bad : List.of(List.of("delete", "one", "unknown"), List.of("diff", "three", "one"), List.of("diff", "one", "/nowhere"),
-                List.of("diff", "@25:00"), List.of("create", "a/b"), List.of("create", "one"), List.of("schedule", "--every", "1s:5"))) {
-            DbfsCommand.Result result = deployment.dbfs(Stream.concat(Stream.of("snapshot"), bad.stream()).toArray(String[]::new));
+        for (List<String> bad : List.of(
+                List.of("delete", "one", "unknown"),
+                List.of("diff", "three", "one"),
+                List.of("diff", "one", "/nowhere"),
+                List.of("diff", "@25:00"),
+                List.of("create", "a/b"),
+                List.of("create", "one"),
+                List.of("schedule", "--every", "1s:5"))) {
+            DbfsCommand.Result result = deployment.dbfs(
+                    Stream.concat(Stream.of("snapshot"), bad.stream()).toArray(String[]::new));
             assertNotEquals(0, result.status(), bad.toString());
             assertEquals(1, result.err().lines().count(), result.err());
         }
@@ -245,19 +301,30 @@ final class SnapshotsIT {
         Shell.run(mount, "for i in $(seq 12); do head -c 1M /dev/urandom > f$i; done; sync f*; sha256sum f* > sums");
         dbfs("snapshot", "create", "kept");
         Shell.run(mount, "rm f*");
-        Await.until("only the snapshot holds the files", PATIENCE,
-                () -> json("snapshot", "list").getAsJsonObject("held").get("data_bytes").getAsLong() == 24 << 20);
-        List<String> drained = deployment.status().getClustersList().stream().map(cluster -> cluster.getNodes(0).getName()).toList();
+        Await.until(
+                "only the snapshot holds the files",
+                PATIENCE,
+                () -> json("snapshot", "list")
+                                .getAsJsonObject("held")
+                                .get("data_bytes")
+                                .getAsLong()
+                        == 24 << 20);
+        List<String> drained = deployment.status().getClustersList().stream()
+                .map(cluster -> cluster.getNodes(0).getName())
+                .toList();
         try {
             drained.forEach(node -> dbfs("node", "drain", node));
-            Await.until("the drained nodes are empty", PATIENCE, () -> deployment.status().getClustersList().stream()
-                    .flatMap(cluster -> cluster.getNodesList().stream())
-                    .allMatch(node -> !drained.contains(node.getName()) || node.getChunkBytes() == 0));
+            Await.until(
+                    "the drained nodes are empty",
+                    PATIENCE,
+                    () -> deployment.status().getClustersList().stream()
+                            .flatMap(cluster -> cluster.getNodesList().stream())
+                            .allMatch(node -> !drained.contains(node.getName()) || node.getChunkBytes() == 0));
             deployment.remount();
             Shell.run(mount.resolve(".snapshots/kept"), "sha256sum -c sums");
             dbfs("fsck");
         } finally {
-            drained.forEach(node -> dbfs("node", "drain", node, "--undo"));
+            drained.forEach(node -> dbfs("node", "undrain", node));
         }
     }
 
@@ -268,7 +335,9 @@ final class SnapshotsIT {
     }
 
     private JsonObject json(String... arguments) {
-        return JsonParser.parseString(dbfs(Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new))).getAsJsonObject();
+        return JsonParser.parseString(dbfs(
+                        Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new)))
+                .getAsJsonObject();
     }
 
     private String dbfs(String... arguments) {

@@ -2,22 +2,23 @@ package io.dbfs.test.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.dbfs.test.harness.ServerProcess;
-import java.io.IOException;
-import com.google.gson.JsonParser;
-import io.dbfs.test.harness.DbfsCommand;
-import org.junit.jupiter.api.io.TempDir;
-import java.time.Duration;
-import io.dbfs.proto.ClusterFigures;
-import com.google.gson.JsonObject;
-import org.junit.jupiter.api.Test;
-import io.dbfs.test.harness.Shell;
+
 import com.google.gson.JsonArray;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Timeout;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.dbfs.proto.ClusterFigures;
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.Digests;
+import io.dbfs.test.harness.ServerProcess;
+import io.dbfs.test.harness.Shell;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(600)
 final class SnapshotsInBackupsIT {
@@ -29,24 +30,44 @@ final class SnapshotsInBackupsIT {
     @Test
     void theSnapshotOfABackupKeepsFilesThatWereDeletedSinceAndLaterSnapshotsAreDiscarded() throws IOException {
         try (Deployment system = Deployment.start(scratch, 1, 3)) {
-            Shell.run(system.mount(), "mkdir d; echo small > d/small; head -c 3000000 /dev/urandom > d/large; sync d/* d .");
+            Shell.run(
+                    system.mount(),
+                    "mkdir d; echo small > d/small; head -c 3000000 /dev/urandom > d/large; sync d/* d .");
             String expected = Digests.ofTree(system.mount().resolve("d"));
             String backup = scratch.resolve("backup").toString();
             dbfs(system, "backup", "create", backup);
             Shell.run(system.mount(), "rm -r d; sync .");
-            Await.until("only the snapshot holds the data", PATIENCE, () -> figures(system).getSnapshotBytes() == 6_000_000);
+            Await.until(
+                    "only the snapshot holds the data",
+                    PATIENCE,
+                    () -> figures(system).getSnapshotBytes() == 6_000_000);
             dbfs(system, "snapshot", "create", "later");
 
             // The clusters keep their state, which has a snapshot that the restored supernode does not know.
             system.killEverything();
-            dbfs(system, "backup", "restore", "--replace", backup, scratch.resolve("supernode1.yaml").toString());
+            dbfs(
+                    system,
+                    "backup",
+                    "restore",
+                    "--replace",
+                    backup,
+                    scratch.resolve("supernode1.yaml").toString());
             system.startEverything();
-            Await.until("the cluster has discarded the later snapshot", PATIENCE, () -> figures(system).getEpochsCount() == 1);
+            Await.until(
+                    "the cluster has discarded the later snapshot",
+                    PATIENCE,
+                    () -> figures(system).getEpochsCount() == 1);
             assertRestorable(system, expected);
 
             system.killEverything();
             for (ServerProcess server : system.servers()) {
-                dbfs(system, "backup", "restore", "--replace", backup, scratch.resolve(server.name() + ".yaml").toString());
+                dbfs(
+                        system,
+                        "backup",
+                        "restore",
+                        "--replace",
+                        backup,
+                        scratch.resolve(server.name() + ".yaml").toString());
             }
             system.startEverything();
             assertRestorable(system, expected);
@@ -54,11 +75,17 @@ final class SnapshotsInBackupsIT {
     }
 
     private static void assertRestorable(Deployment system, String expected) throws IOException {
-        JsonArray snapshots = JsonParser.parseString(dbfs(system, "snapshot", "list", "--json")).getAsJsonObject().getAsJsonArray("snapshots");
+        JsonArray snapshots = JsonParser.parseString(dbfs(system, "snapshot", "list", "--json"))
+                .getAsJsonObject()
+                .getAsJsonArray("snapshots");
         assertEquals(1, snapshots.size());
         JsonObject snapshot = snapshots.get(0).getAsJsonObject();
         assertTrue(snapshot.get("expires").isJsonNull());
-        assertEquals(expected, Digests.ofTree(system.mount().resolve("d/.snapshots").resolve(snapshot.get("name").getAsString())));
+        assertEquals(
+                expected,
+                Digests.ofTree(system.mount()
+                        .resolve("d/.snapshots")
+                        .resolve(snapshot.get("name").getAsString())));
         dbfs(system, "snapshot", "create", "again");
     }
 

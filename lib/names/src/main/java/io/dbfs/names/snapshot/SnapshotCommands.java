@@ -93,7 +93,10 @@ public final class SnapshotCommands {
     public static void restored(Transaction state) {
         for (Snapshot snapshot : new SnapshotCatalog(state).all()) {
             if (snapshot.getKind() == SnapshotKind.SNAPSHOT_BACKUP) {
-                NamesTables.SNAPSHOTS.put(state, snapshot.getEpoch(), snapshot.toBuilder().clearExpiresNanos().build());
+                NamesTables.SNAPSHOTS.put(
+                        state,
+                        snapshot.getEpoch(),
+                        snapshot.toBuilder().clearExpiresNanos().build());
             }
         }
     }
