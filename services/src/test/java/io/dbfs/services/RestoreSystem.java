@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.client.restore.TreeWalk;
-import io.dbfs.client.restore.TreeWalk.Child;
+import io.dbfs.client.restore.DirectoryWalk;
+import io.dbfs.client.restore.DirectoryWalk.Child;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
@@ -93,7 +93,9 @@ abstract class RestoreSystem extends GatewaySystem {
     }
 
     boolean isStaging() {
-        return new TreeWalk(files(), attributes(InodeId.TRANSFERS), 0).next().isPresent();
+        return new DirectoryWalk(files(), attributes(InodeId.TRANSFERS), 0)
+                .next()
+                .isPresent();
     }
 
     void put(String user, String path, String text) {
@@ -119,7 +121,7 @@ abstract class RestoreSystem extends GatewaySystem {
     Attributes at(String path) {
         Attributes found = attributes(InodeId.ROOT);
         for (Name name : FilePath.parse(bytes(path)).names()) {
-            found = TreeWalk.lookup(files(), found.inode(), name).orElseThrow();
+            found = DirectoryWalk.lookup(files(), found.inode(), name).orElseThrow();
         }
         return found;
     }
@@ -153,7 +155,7 @@ abstract class RestoreSystem extends GatewaySystem {
         if (at(path).type() != InodeType.DIRECTORY) {
             return lines;
         }
-        TreeWalk walk = new TreeWalk(files(), at(path), 0);
+        DirectoryWalk walk = new DirectoryWalk(files(), at(path), 0);
         for (Optional<Child> next = walk.next(); next.isPresent() || !walk.isAtTop(); next = walk.next()) {
             if (next.isEmpty()) {
                 walk.leave();

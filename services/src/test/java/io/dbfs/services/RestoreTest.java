@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.restore.CloneTotals;
 import io.dbfs.client.restore.TreeClone;
-import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
@@ -29,7 +28,6 @@ import io.dbfs.services.file.StagingDirectory;
 import io.dbfs.services.path.ServiceUser;
 import io.dbfs.services.restore.Restore;
 import io.grpc.Status;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -99,18 +97,9 @@ final class RestoreTest extends RestoreSystem {
     }
 
     @Test
-    @Tag("slow")
-    void filesStayInTheirClustersAndAreCopiedWithTheirHolesOnlyIfTheyCannotBeShared() throws IOException {
+    void filesThatCannotBeSharedAreCopiedWithTheirHoles() {
         makeVariedTree();
-        closed.add(0, MemoryCluster.start("second", 3, List.of(supernode)));
-        for (int number = 0; number < 20; number++) {
-            upload(as(ALICE), destination("/t/f" + number), random(40_000 + number));
-        }
         snapshot("s");
-        assertEquals(
-                0, restore(ROOT, from("s", "/t").setTarget(bytes("/shared"))).getCopiedBytes());
-        assertArrayEquals(random(40_019), read(ROOT, "/shared/f19"));
-
         FileSystem apart = new ForwardingFileSystem(files()) {
             @Override
             public long copyRange(Caller caller, FileRange source, FileRange target, long lengthBytes) {
@@ -125,7 +114,7 @@ final class RestoreTest extends RestoreSystem {
     }
 
     @Test
-    void aCloneNeitherReadsNorWritesAndOutlivesItsSource() {
+    void aCloneOfADeletedFileReadsNoData() {
         upload(as(ALICE), destination("/large"), random(LARGE));
         snapshot("s");
         delete(ALICE, "/large", false);

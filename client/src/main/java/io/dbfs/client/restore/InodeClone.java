@@ -47,7 +47,7 @@ final class InodeClone {
         Ownership wanted = rules.ownership(source);
         Caller owner = top ? Caller.ROOT : new Caller(wanted.uid(), wanted.gid(), 0);
         int mode = top ? PRIVATE_FILE : wanted.mode();
-        Attributes created = TreeWalk.forget(
+        Attributes created = DirectoryWalk.forget(
                 fileSystem,
                 switch (source.type()) {
                     case DIRECTORY -> fileSystem.makeDirectory(owner, parent, name, PRIVATE_DIRECTORY);

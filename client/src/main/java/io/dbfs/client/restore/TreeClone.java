@@ -1,7 +1,7 @@
 package io.dbfs.client.restore;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.dbfs.client.restore.TreeWalk.Child;
+import io.dbfs.client.restore.DirectoryWalk.Child;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
@@ -104,7 +104,7 @@ public final class TreeClone implements AutoCloseable {
     private void addTree(Attributes source, InodeId parent, Name name) {
         Directory top = makeDirectory(source, parent, name, true);
         Deque<Directory> open = new ArrayDeque<>(List.of(top));
-        TreeWalk walk = new TreeWalk(fileSystem, source, 0);
+        DirectoryWalk walk = new DirectoryWalk(fileSystem, source, 0);
         for (Optional<Child> next = walk.next(); next.isPresent() || !walk.isAtTop(); next = walk.next()) {
             workers.requireRunning();
             rules.progress(totals());

@@ -1,7 +1,7 @@
 package io.dbfs.services.file;
 
-import io.dbfs.client.restore.TreeWalk;
-import io.dbfs.client.restore.TreeWalk.Child;
+import io.dbfs.client.restore.DirectoryWalk;
+import io.dbfs.client.restore.DirectoryWalk.Child;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.Attributes;
@@ -65,7 +65,7 @@ public final class StagingDirectory implements AutoCloseable {
 
     /** Deletes an expired directory. Its tree is renamed first, so that a restore that wakes up cannot publish what is left of it. */
     static void deleteExpired(FileSystem fileSystem, Name name, Attributes directory) {
-        if (TreeWalk.lookup(fileSystem, directory.inode(), TREE).isPresent()) {
+        if (DirectoryWalk.lookup(fileSystem, directory.inode(), TREE).isPresent()) {
             fileSystem.rename(
                     Caller.ROOT,
                     directory.inode(),
@@ -78,7 +78,7 @@ public final class StagingDirectory implements AutoCloseable {
     }
 
     private static void delete(FileSystem fileSystem, Name name, Attributes directory) {
-        TreeWalk walk = new TreeWalk(fileSystem, directory, 0);
+        DirectoryWalk walk = new DirectoryWalk(fileSystem, directory, 0);
         for (Optional<Child> next = walk.next(); next.isPresent() || !walk.isAtTop(); next = walk.next()) {
             if (next.isEmpty()) {
                 Name left = walk.leave().name();

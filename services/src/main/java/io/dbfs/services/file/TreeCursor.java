@@ -1,8 +1,8 @@
 package io.dbfs.services.file;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.dbfs.client.restore.TreeWalk;
-import io.dbfs.client.restore.TreeWalk.Child;
+import io.dbfs.client.restore.DirectoryWalk;
+import io.dbfs.client.restore.DirectoryWalk.Child;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -10,18 +10,18 @@ import io.dbfs.common.fs.FileSystem;
 import io.dbfs.services.path.FilePath;
 import java.util.Optional;
 
-/** A {@link TreeWalk} that knows its paths and has the depth limit of a gateway. Not thread-safe. */
+/** A {@link DirectoryWalk} that knows its paths and has the depth limit of a gateway. Not thread-safe. */
 public final class TreeCursor {
     /** The levels take about 2 MiB at this depth, and a path of the longest names still fits into a message. */
     private static final int DEPTH_MAX = 4096;
 
     private final FilePath top;
-    private final TreeWalk walk;
+    private final DirectoryWalk walk;
 
     /** Starts in the directory {@code top}, after the entry at {@code cookie}, or at the first one if that is 0. */
     public TreeCursor(FileSystem fileSystem, FilePath path, Attributes top, long cookie) {
         this.top = path;
-        this.walk = new TreeWalk(fileSystem, top, cookie);
+        this.walk = new DirectoryWalk(fileSystem, top, cookie);
     }
 
     /** Fails with ENAMETOOLONG if no subdirectory may be entered at this number of levels below the top. */

@@ -1,8 +1,8 @@
 package io.dbfs.services.restore;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.dbfs.client.restore.TreeWalk;
-import io.dbfs.client.restore.TreeWalk.Child;
+import io.dbfs.client.restore.DirectoryWalk;
+import io.dbfs.client.restore.DirectoryWalk.Child;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
@@ -105,7 +105,7 @@ final class LostEntries {
     /** The unlisted directory of snapshots is no entry of a live directory. */
     private Optional<Attributes> lookup(Attributes directory, Name name) {
         SnapshotAccess snapshots = fileSystem.snapshots();
-        return TreeWalk.lookup(fileSystem, directory.inode(), name)
+        return DirectoryWalk.lookup(fileSystem, directory.inode(), name)
                 .filter(found -> snapshots.isInSnapshot(found.inode()) == snapshots.isInSnapshot(directory.inode()));
     }
 

@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import io.dbfs.client.restore.CloneRules;
 import io.dbfs.client.restore.CloneRules.Ownership;
 import io.dbfs.client.restore.CloneTotals;
+import io.dbfs.client.restore.DirectoryWalk;
+import io.dbfs.client.restore.DirectoryWalk.Child;
 import io.dbfs.client.restore.TreeClone;
-import io.dbfs.client.restore.TreeWalk;
-import io.dbfs.client.restore.TreeWalk.Child;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
@@ -85,9 +85,9 @@ final class StagedClones implements AutoCloseable {
     void stageEntries(FilePath path, Attributes source, Selection selection, InodeId destination) {
         stage(path, source, selection, destination, staging -> {
             scaffolds++;
-            Attributes top = TreeWalk.lookup(fileSystem, staging, StagingDirectory.TREE)
+            Attributes top = DirectoryWalk.lookup(fileSystem, staging, StagingDirectory.TREE)
                     .orElseThrow(() -> new FsException(Errno.ESTALE, "the restore has expired; repeat it"));
-            TreeWalk entries = new TreeWalk(fileSystem, top, 0);
+            DirectoryWalk entries = new DirectoryWalk(fileSystem, top, 0);
             for (Optional<Child> next = entries.next(); next.isPresent(); next = entries.next()) {
                 Name name = next.get().name();
                 try {

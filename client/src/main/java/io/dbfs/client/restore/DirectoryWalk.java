@@ -22,7 +22,7 @@ import java.util.Optional;
  * A depth-first traversal by inode, which the caller steers. It needs a name and a position for each level, and keeps pages of entries only
  * for the deepest levels. Permissions are not checked. Not thread-safe.
  */
-public final class TreeWalk {
+public final class DirectoryWalk {
     private static final int PAGE_ENTRIES = 1000;
     private static final int BUFFERED_LEVELS = 8;
 
@@ -34,7 +34,7 @@ public final class TreeWalk {
     public record Child(Name name, Attributes attributes, long cookie) {}
 
     /** Starts in the directory {@code top}, after the entry at {@code cookie}, or at the first one if that is 0. */
-    public TreeWalk(FileSystem fileSystem, Attributes top, long cookie) {
+    public DirectoryWalk(FileSystem fileSystem, Attributes top, long cookie) {
         this.fileSystem = fileSystem;
         levels.add(new Level(top, cookie));
     }
