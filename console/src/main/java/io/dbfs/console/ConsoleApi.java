@@ -7,6 +7,7 @@ import io.dbfs.common.concurrent.FairShares;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 
 /** Answers {@code /api/...}, which docs/console-api.md describes. Thread-safe. */
@@ -31,8 +32,15 @@ final class ConsoleApi {
     /** About the JSON of the longest listing. */
     private static final int LISTING_BYTES = 8 << 20;
 
-    /** The usual limit of the JSON of search results, changes or transfers. */
+    /** The usual limit of the JSON of the {@link #RESULT_PAGES}. */
     private static final int RESULT_BYTES = 2 << 20;
+
+    private static final Set<ConsolePage> RESULT_PAGES = Set.of(
+            ConsolePage.SEARCH,
+            ConsolePage.CHANGES,
+            ConsolePage.TRANSFERS,
+            ConsolePage.FILE_SNAPSHOTS,
+            ConsolePage.VERSIONS);
 
     /** Concurrent requests of users who are not administrators. One user's share exceeds the six connections of a browser. */
     private static final int USER_REQUESTS_MAX = 16;
@@ -130,7 +138,7 @@ final class ConsoleApi {
             streams.send(request.exchange(), account, query);
         } else if (page == ConsolePage.FILES) {
             memory.serve(request.exchange(), account.name(), LISTING_BYTES, () -> WebReply.json(account.read(query)));
-        } else if (page == ConsolePage.SEARCH || page == ConsolePage.CHANGES || page == ConsolePage.TRANSFERS) {
+        } else if (RESULT_PAGES.contains(page)) {
             memory.serve(request.exchange(), account.name(), RESULT_BYTES, () -> WebReply.json(account.read(query)));
         } else {
             WebReply.json(pages.read(account, query)).send(request.exchange());

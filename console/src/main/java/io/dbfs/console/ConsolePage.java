@@ -22,11 +22,15 @@ public enum ConsolePage {
     AUDIT(5),
     AUDITS(5),
     EVENTS(5),
+    SNAPSHOTS(5),
     FILES(0),
     FILE(0),
     SEARCH(0),
     CHANGES(0),
     TRANSFERS(0),
+    FILE_SNAPSHOTS(0),
+    VERSIONS(0),
+    RESTORES(0),
     WHY(0);
 
     private final Duration interval;

@@ -29,11 +29,15 @@ final class WebFiles {
             "node",
             "nodes",
             "overview",
+            "restore",
+            "schedule",
             "security",
             "server",
             "slow",
+            "snapshots",
             "tasks",
             "transfers",
+            "versions",
             "why");
 
     private final Map<String, WebReply> files = new HashMap<>();

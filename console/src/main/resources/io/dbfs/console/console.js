@@ -11,13 +11,14 @@ import * as overview from "./overview.js";
 import * as security from "./security.js";
 import { follow, logIn, logOut, person } from "./server.js";
 import * as slow from "./slow.js";
+import * as snapshots from "./snapshots.js";
 import * as tasks from "./tasks.js";
 
 /**
  * Each module has a title, and open(page, tools, argument), which fills the page. The argument is what follows the page's name in the
  * address. Those for everybody show files.
  */
-const PAGES = { overview, nodes, node, mounts, files, events, tasks, slow, changes, security };
+const PAGES = { overview, nodes, node, mounts, files, snapshots, events, tasks, slow, changes, security };
 const FOR_EVERYBODY = ["files", "changes"];
 
 const LINK = "#login=";
@@ -103,6 +104,13 @@ const tools = {
       clearTimeout(timer);
     });
     next();
+  },
+  /** Shows a modal dialog until it is closed or the page is left. */
+  showDialog(dialog) {
+    dialog.addEventListener("close", () => dialog.remove());
+    endings.push(() => dialog.close());
+    document.body.append(dialog);
+    dialog.showModal();
   },
   atEnd: (ending) => endings.push(ending),
 };

@@ -1,8 +1,10 @@
 // One file: its attributes and tags, where its copies are, and what can be done with it.
 
 import { action, button, bytes, element, setText, time } from "./elements.js";
+import { restore } from "./restore.js";
 import { order, read } from "./server.js";
 import { download } from "./transfers.js";
+import { showVersions } from "./versions.js";
 import { showCopies } from "./why.js";
 
 /** Opens a dialog; changed() is called when the file is not as it was. */
@@ -42,6 +44,8 @@ export async function showDetails({ encoded_path: path }, tools, changed) {
       element("span", { className: "tag" }, `${key}: ${text}`, action("×", `Delete tag ${key}`, () => setTag(key, "")))), add);
   }
   showTags(file.tags);
+  const { snapshot } = file;
+  tags.classList.toggle("read-only", snapshot !== null);
 
   const leave = () => {
     dialog.close();
@@ -60,6 +64,16 @@ export async function showDetails({ encoded_path: path }, tools, changed) {
       leave();
     }
   });
+  const live = snapshot ? { path: snapshot.live_path, encoded_path: snapshot.encoded_live_path } : file;
+  const versions = button("Versions", "Versions", () => {
+    dialog.close();
+    showVersions(live, tools, changed);
+  });
+  const restoreThis = action("Restore", "Restore", () => {
+    dialog.close();
+    restore({ path, snapshot: snapshot.name, live }, tools);
+  });
+  const changes = !snapshot ? [rename, remove] : snapshot.name ? [restoreThis] : [];
   const facts = {
     Type: file.type,
     Size: file.type === "regular" ? `${bytes(file.size)} (${file.size.toLocaleString("en")} bytes)` : null,
@@ -78,11 +92,9 @@ export async function showDetails({ encoded_path: path }, tools, changed) {
     element("dl", {}, ...Object.entries(facts).filter(([, value]) => value !== null)
       .flatMap(([name, value]) => [element("dt", {}, name), element("dd", {}, value)])),
     element("h3", {}, "Tags"), tags,
-    element("div", { className: "toolbar" }, ...(file.type === "regular" ? [button("Download", "Download", () => download(file))] : []), rename, remove));
-  if (tools.administers() && file.type === "regular") {
+    element("div", { className: "toolbar" }, ...(file.type === "regular" ? [button("Download", "Download", () => download(file)), versions] : []), ...changes));
+  if (tools.administers() && file.type === "regular" && !snapshot) {
     dialog.append(showCopies(path));
   }
-  dialog.addEventListener("close", () => dialog.remove());
-  document.body.append(dialog);
-  dialog.showModal();
+  tools.showDialog(dialog);
 }

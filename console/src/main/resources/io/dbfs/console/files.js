@@ -2,8 +2,10 @@
 
 import { action, button, bytes, element, setText, table, time } from "./elements.js";
 import { showDetails } from "./details.js";
+import { restore } from "./restore.js";
 import { order, read } from "./server.js";
 import { download, showTransfers, upload } from "./transfers.js";
+import { chooseSnapshot, snapshotNotice } from "./versions.js";
 
 export const title = "Files";
 
@@ -28,6 +30,9 @@ export function open(page, tools, argument) {
   const rows = table("Files", ["Name", "#Size", "Modified", "Owner", "Access", ""], "No files.");
   const note = element("p", { className: "quiet" });
   const end = element("div");
+  const notice = element("div");
+  /** Null in a live directory. */
+  let snapshot = null;
   let files = [];
   let shown = ROWS;
   let sorting = "Name";
@@ -35,20 +40,35 @@ export function open(page, tools, argument) {
   const again = () => (search.value.trim() ? find() : load());
   const act = async (change) => (await tools.act(change)) && again();
 
-  page.append(
-    crumbs(path),
-    element("div", { className: "toolbar" }, search,
+  const toolbar = element("div", { className: "toolbar" }, search,
       action("New directory", "New directory", async () => {
         const name = await tools.ask("Name of the new directory", "Create", { text: "" });
         if (name) {
           act(order("files", "make_directory", { path: inside + encodeURIComponent(name) }));
         }
       }),
-      action("Upload", "Upload files", () => picker.click()), picker),
-    rows.box, end, note, showTransfers());
+      action("Upload", "Upload files", () => picker.click()), picker);
+  const liveOnly = [search, ...toolbar.querySelectorAll(".action")];
+  toolbar.append(button("Snapshots", "Choose a snapshot", () => chooseSnapshot(path, snapshot, tools)));
+  page.append(crumbs(path), notice, toolbar, rows.box, end, note, showTransfers());
+
+  function setReadOnly(readOnly) {
+    liveOnly.forEach((control) => {
+      control.hidden = readOnly;
+    });
+  }
+  // The listing tells whether this is a snapshot, or a real directory with that name.
+  setReadOnly(path.split("/").includes(".snapshots"));
+
+  function restoreEntry(file) {
+    const parent = (text) => text.replace(/\/$/, "");
+    const encodedName = file.encoded_path.slice(file.encoded_path.lastIndexOf("/"));
+    const live = { path: `${parent(snapshot.live_path)}/${file.name}`, encoded_path: parent(snapshot.encoded_live_path) + encodedName };
+    restore({ path: file.encoded_path, snapshot: snapshot.name, live }, tools);
+  }
 
   function show() {
-    const row = { open: (file) => showDetails(file, tools, again), download };
+    const row = { open: (file) => showDetails(file, tools, again), download, restore: snapshot?.name ? restoreEntry : null };
     rows.show(files.slice(0, shown), (file) => file.encoded_path, (file) => cells(file, search.value.trim() !== "", row));
   }
 
@@ -62,7 +82,10 @@ export function open(page, tools, argument) {
   async function load() {
     const data = await tools.act(read("files", { path }));
     if (data && !search.value.trim()) {
-      setFiles(data.entries, data.more, "Search to find the others.");
+      snapshot = data.snapshot;
+      setReadOnly(snapshot !== null);
+      notice.replaceChildren(...(snapshot ? [snapshotNotice(path, snapshot, tools)] : []));
+      setFiles(data.entries, data.more, snapshot ? "Use dbfs ls to see the others." : "Search to find the others.");
     }
   }
 
@@ -95,7 +118,7 @@ export function open(page, tools, argument) {
   page.ondragover = (event) => event.preventDefault();
   page.ondrop = (event) => {
     event.preventDefault();
-    send(event.dataTransfer.files);
+    send(snapshot ? [] : event.dataTransfer.files);
   };
   const seen = new IntersectionObserver(([entry]) => {
     if (entry.isIntersecting && shown < files.length) {
@@ -128,7 +151,7 @@ function readable(name) {
   }
 }
 
-function cells(file, found, { open, download: get }) {
+function cells(file, found, { open, download: get, restore: put }) {
   return [
     (cell) => {
       if (!cell.firstChild) {
@@ -145,6 +168,7 @@ function cells(file, found, { open, download: get }) {
     (cell) => {
       if (!cell.firstChild) {
         cell.append(...(file.type === "regular" ? [button("Download", `Download ${file.name}`, () => get(file))] : []),
+          ...(put ? [action("Restore", `Restore ${file.name}`, () => put(file))] : []),
           button("Details", `Details of ${file.name}`, () => open(file)));
       }
     },

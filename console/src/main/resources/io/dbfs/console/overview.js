@@ -3,6 +3,7 @@
 import { showActivity } from "./activity.js";
 import { action, bar, bytes, coloured, element, list, number, setText, table, time } from "./elements.js";
 import { order } from "./server.js";
+import { summary } from "./snapshots.js";
 
 export const title = "Overview";
 
@@ -12,9 +13,10 @@ export function open(page, tools) {
   const clusters = table("Clusters", ["Cluster", "Usage", "#Used", "#Free", "#Files", "#Under-replicated", "#Lost"], "No clusters yet.");
   const servers = table("Supernode processes", ["Supernode", "Role", "State", "Version"]);
   const space = element("p", { className: "space" });
+  const snapshots = element("a", { href: "#snapshots" });
   page.append(verdict, findings);
   showActivity(page, tools);
-  page.append(element("h2", {}, "Capacity"), space, clusters.box, element("h2", {}, "Supernode"), servers.box);
+  page.append(element("h2", {}, "Capacity"), space, element("p", {}, snapshots), clusters.box, element("h2", {}, "Supernode"), servers.box);
 
   const mute = async (finding) => {
     const question = `Mute ${finding.code} on ${finding.subject} for how long? This applies to all users.`;
@@ -33,6 +35,8 @@ export function open(page, tools) {
     verdict.className = `verdict ${worst}`;
     list(findings, wrong, (finding) => `${finding.code} ${finding.subject}`, (finding) => createFinding(finding, mute), showFinding);
     setText(space, `${bytes(status.free_bytes)} free of ${bytes(status.total_bytes)} for files, after replication.`);
+    snapshots.parentNode.hidden = !status.snapshots;
+    setText(snapshots, status.snapshots ? summary(status.snapshots.count, status.snapshots.held) : "");
     clusters.show(status.clusters, (cluster) => cluster.id, clusterCells);
     servers.show(status.supernodes, (server) => server.address, (server) => [
       server.address,

@@ -11,7 +11,7 @@ const RETRY_MILLIS = 1000;
 const AT_ONCE = 2;
 
 const transfers = [];
-const panel = element("section", { className: "transfers", ariaLabel: "Uploads and downloads" });
+const panel = element("section", { className: "transfers", ariaLabel: "Uploads, downloads and restores" });
 
 export function showTransfers() {
   render();
@@ -29,7 +29,8 @@ export function download(file) {
   add({ name, size: file.size, verb: "Download", run: (transfer) => fetchAll(transfer, file, name), done() {} });
 }
 
-function add(transfer) {
+/** Queues a transfer. One without a size has a summary, which describes its progress. */
+export function add(transfer) {
   transfers.push(Object.assign(transfer, { state: "waits", at: 0, key: `${Date.now()} ${transfers.length}`, partBytes: PART_BYTES_MIN }));
   startNext();
 }
@@ -55,7 +56,7 @@ async function startNext() {
 }
 
 /** Does one step again until it succeeds, is refused for a reason that stays, or the person has enough. */
-async function persist(transfer, step) {
+export async function persist(transfer, step) {
   for (;;) {
     if (transfer.cancelled) {
       throw new Error("cancelled");
@@ -152,7 +153,7 @@ async function fetchAll(transfer, file, name) {
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }
 
-function render() {
+export function render() {
   panel.hidden = transfers.length === 0;
   list(panel, transfers, (transfer) => transfer.key, create, show);
 }
@@ -174,13 +175,17 @@ function create(transfer) {
 
 function show(row, transfer) {
   const [, progress, text, stop] = row.children;
-  progress.value = transfer.state === "done" ? 1 : transfer.at / Math.max(1, transfer.size);
+  if (transfer.summary && transfer.state === "runs") {
+    progress.removeAttribute("value");
+  } else {
+    progress.value = transfer.state === "done" ? 1 : transfer.at / Math.max(1, transfer.size ?? 0);
+  }
   const seconds = (Date.now() - transfer.begun) / 1000;
   const left = transfer.at > 0 ? `, ${duration((transfer.size / transfer.at - 1) * seconds)} left` : "";
   const texts = {
     waits: "queued",
-    runs: transfer.problem || `${bytes(transfer.at)} of ${bytes(transfer.size)}${left}`,
-    done: `${bytes(transfer.size)}, done`,
+    runs: transfer.problem || transfer.summary || `${bytes(transfer.at)} of ${bytes(transfer.size)}${left}`,
+    done: `${transfer.summary ?? bytes(transfer.size)}, done`,
     failed: transfer.problem,
     cancelled: "cancelled",
   };

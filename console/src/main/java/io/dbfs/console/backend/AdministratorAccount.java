@@ -11,6 +11,7 @@ import io.dbfs.services.client.ClientAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,11 +20,14 @@ final class AdministratorAccount implements ConsoleAccount {
     private static final Logger LOG = LoggerFactory.getLogger(AdministratorAccount.class);
     /** Waiting twice as long is within the time that a reply may take. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    /** The supernode tries to take a snapshot for six seconds before it reports the reason for a failure. */
+    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(8);
     /** Gateways go by the certificate. */
     private static final String ROOT = "0:0";
 
     private final String name;
     private final AdminClient admin;
+    private final Supplier<AdminClient> snapshotClients;
     private final SystemPages pages;
     private final SystemOrders orders;
     private final FilesAccount files;
@@ -51,9 +55,11 @@ final class AdministratorAccount implements ConsoleAccount {
         this.kind = kind;
         this.isRevoked = isRevoked;
         admin = new AdminClient(supernodes, TIMEOUT, security);
+        snapshotClients = () -> new AdminClient(supernodes, SNAPSHOT_TIMEOUT, security);
         pages = new SystemPages(admin, shared);
         orders = new SystemOrders(admin);
-        files = new FilesAccount(name, ClientAccess.of(ROOT, security), admin::gateways, shared.owners());
+        files = new FilesAccount(
+                name, ClientAccess.of(ROOT, security), admin::gateways, shared.owners(), shared.snapshots());
     }
 
     @Override
@@ -95,7 +101,7 @@ final class AdministratorAccount implements ConsoleAccount {
     public String read(PageQuery query) {
         requireNotRevoked();
         return switch (query.page()) {
-            case FILES, FILE, SEARCH, CHANGES, TRANSFERS -> files.read(query);
+            case FILES, FILE, SEARCH, CHANGES, TRANSFERS, FILE_SNAPSHOTS, VERSIONS, RESTORES -> files.read(query);
             default -> Refused.from(() -> pages.read(query));
         };
     }
@@ -106,8 +112,15 @@ final class AdministratorAccount implements ConsoleAccount {
         requireNotRevoked();
         return switch (order.page()) {
             case FILES -> files.execute(order);
+            case SNAPSHOTS -> Refused.from(() -> executeOnSnapshots(order));
             default -> Refused.from(() -> orders.execute(order));
         };
+    }
+
+    private String executeOnSnapshots(PageOrder order) {
+        try (AdminClient client = snapshotClients.get()) {
+            return new SnapshotActions(client.snapshots(), System::nanoTime).execute(order);
+        }
     }
 
     @Override

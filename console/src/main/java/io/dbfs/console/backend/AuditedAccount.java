@@ -13,8 +13,21 @@ import java.util.stream.Collectors;
 record AuditedAccount(ConsoleAccount account, PeerIdentity identity, AuditLog log) implements ConsoleAccount {
 
     /** The arguments that identify what an action applies to. */
-    private static final List<String> SUBJECTS =
-            List.of("path", "to", "transfer", "cluster", "node", "role", "roles", "name", "id", "code", "subject");
+    private static final List<String> SUBJECTS = List.of(
+            "path",
+            "to",
+            "transfer",
+            "cluster",
+            "node",
+            "role",
+            "roles",
+            "name",
+            "id",
+            "code",
+            "subject",
+            "names",
+            "rules",
+            "existing");
 
     @Override
     public String execute(PageOrder order) {

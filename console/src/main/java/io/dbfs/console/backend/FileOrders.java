@@ -53,7 +53,7 @@ final class FileOrders {
                 throw new ConsoleRefusal(
                         Refused.BAD_REQUEST,
                         "action: " + order.action()
-                                + " (expected: make_directory, delete, rename, tag, upload or cancel)");
+                                + " (expected: make_directory, delete, rename, tag, upload, cancel, restore or cancel_restore)");
         }
         return done.toString();
     }

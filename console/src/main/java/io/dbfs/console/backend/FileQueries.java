@@ -34,9 +34,11 @@ final class FileQueries {
 
     private final InstantSource clock;
     private final Supplier<OwnerNames> owners;
+    private final SnapshotQueries snapshots;
 
     /** @param clock of the servers, roughly */
-    FileQueries(InstantSource clock, Supplier<OwnerNames> owners) {
+    FileQueries(InstantSource clock, Supplier<OwnerNames> owners, SnapshotQueries snapshots) {
+        this.snapshots = snapshots;
         this.owners = owners;
         this.clock = clock;
     }
@@ -45,8 +47,9 @@ final class FileQueries {
         PageArguments arguments = query.arguments();
         return switch (query.page()) {
             case FILES -> list(client, path(arguments));
-            case FILE ->
-                describe(client.stat(path(arguments), false), owners.get()).toString();
+            case FILE -> file(client, path(arguments));
+            case FILE_SNAPSHOTS -> snapshots.containing(client, path(arguments));
+            case VERSIONS -> SnapshotQueries.versions(client, path(arguments), owners.get());
             case SEARCH -> search(client, arguments);
             case CHANGES -> changes(client, arguments);
             case TRANSFERS -> transfers(client);
@@ -61,7 +64,13 @@ final class FileQueries {
         return EncodedPath.decode(arguments.text("path"));
     }
 
-    private static JsonObject describe(FileInfo file, OwnerNames names) {
+    private String file(FilesClient client, ByteString path) {
+        JsonObject file = describe(client.stat(path, false), owners.get());
+        file.add("snapshot", SnapshotPath.describe(client, path));
+        return file.toString();
+    }
+
+    static JsonObject describe(FileInfo file, OwnerNames names) {
         JsonObject described = JsonText.tree(ListedFile.of(file)).getAsJsonObject();
         described.addProperty("encoded_path", EncodedPath.encode(file.getPath()));
         described.addProperty("owner", names.users().get(Integer.toUnsignedLong(file.getUid())));
@@ -90,7 +99,10 @@ final class FileQueries {
             isCut = call.isCancelled();
             call.cancel(null);
         }
-        return page("entries", entries, isCut);
+        JsonObject others = new JsonObject();
+        others.addProperty("more", isCut);
+        others.add("snapshot", SnapshotPath.describe(client, path));
+        return entries.toJson("entries", others);
     }
 
     private static String page(String name, JsonRows rows, boolean isCut) {

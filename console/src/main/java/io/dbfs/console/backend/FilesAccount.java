@@ -5,9 +5,12 @@ import io.dbfs.console.ConsoleAccount;
 import io.dbfs.console.ConsolePage;
 import io.dbfs.console.ConsoleRefusal;
 import io.dbfs.console.FilePart;
+import io.dbfs.console.PageArguments;
 import io.dbfs.console.PageOrder;
 import io.dbfs.console.PageQuery;
 import io.dbfs.files.FileInfo;
+import io.dbfs.files.RestoreRequest;
+import io.dbfs.proto.Snapshot;
 import io.dbfs.services.client.ClientAccess;
 import io.dbfs.services.client.FilesClient;
 import java.io.ByteArrayOutputStream;
@@ -23,17 +26,29 @@ final class FilesAccount implements ConsoleAccount {
     /** Within the time that a reply may take. */
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
+    /** A restore that ends within this time reports its result in the reply to the action. */
+    private static final Duration RESTORE_WAIT = Duration.ofSeconds(2);
+
     private static final ByteString ROOT = ByteString.copyFromUtf8("/");
 
     private final String name;
     private final ClientAccess access;
     private final Supplier<List<String>> gateways;
     private final FileQueries pages;
+    private final Restores restores = new Restores(RESTORE_WAIT);
     private @Nullable FilesClient client;
 
-    /** @param gateways finds "host:port" of those that are there now */
-    FilesAccount(String name, ClientAccess access, Supplier<List<String>> gateways, Supplier<OwnerNames> owners) {
-        pages = new FileQueries(InstantSource.system(), owners);
+    /**
+     * @param gateways finds "host:port" of those that are there now
+     * @param snapshots lists all snapshots of the system
+     */
+    FilesAccount(
+            String name,
+            ClientAccess access,
+            Supplier<List<String>> gateways,
+            Supplier<OwnerNames> owners,
+            Supplier<List<Snapshot>> snapshots) {
+        pages = new FileQueries(InstantSource.system(), owners, new SnapshotQueries(snapshots));
         this.name = name;
         this.access = access;
         this.gateways = gateways;
@@ -78,7 +93,7 @@ final class FilesAccount implements ConsoleAccount {
 
     @Override
     public String read(PageQuery query) {
-        return Refused.from(() -> pages.read(client(), query));
+        return query.page() == ConsolePage.RESTORES ? restores.list() : Refused.from(() -> pages.read(client(), query));
     }
 
     @Override
@@ -86,7 +101,16 @@ final class FilesAccount implements ConsoleAccount {
         if (order.page() != ConsolePage.FILES) {
             throw new ConsoleRefusal(Refused.FORBIDDEN, order.page().text() + " is available to administrators only");
         }
-        return Refused.from(() -> FileOrders.execute(client(), order));
+        return Refused.from(() -> switch (order.action()) {
+            case "restore" -> restore(client(), order.arguments());
+            case "cancel_restore" -> restores.cancel(order.arguments().text("id"));
+            default -> FileOrders.execute(client(), order);
+        });
+    }
+
+    private String restore(FilesClient files, PageArguments arguments) {
+        RestoreRequest request = RestoreArguments.request(files, arguments);
+        return restores.start(progress -> files.restore(request, progress));
     }
 
     @Override
@@ -121,6 +145,7 @@ final class FilesAccount implements ConsoleAccount {
 
     @Override
     public synchronized void close() {
+        restores.close();
         if (client != null) {
             client.close();
         }

@@ -45,6 +45,8 @@ final class SystemPages {
             // The status page shows which servers do not respond.
             case SLOW ->
                 json(admin.health().slow(statuses.recent(admin).reply(), unreachable -> {}, inodes -> Map.of()));
+            case SNAPSHOTS ->
+                json(admin.snapshots().list(statuses.fromLeader(admin).reply()));
             case TOKENS -> json(admin.tokens().list());
             case CERTIFICATES -> json(admin.certificates().list(false));
             case USERS -> json(admin.users().list());
@@ -55,7 +57,7 @@ final class SystemPages {
                 yield json(audit.read());
             }
             case WHY -> why(JsonText.path(FileQueries.path(arguments)));
-            case FILES, FILE, SEARCH, CHANGES, TRANSFERS ->
+            case FILES, FILE, SEARCH, CHANGES, TRANSFERS, FILE_SNAPSHOTS, VERSIONS, RESTORES ->
                 throw new IllegalArgumentException(query.page() + " is not a system page");
         };
     }

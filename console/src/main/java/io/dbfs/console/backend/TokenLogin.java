@@ -86,7 +86,8 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
         shared = new SharedSources(
                 new AuditTail(auditDirectory),
                 new StatusCache(System::nanoTime),
-                Suppliers.memoizeWithExpiration(this::readOwnerNames, OWNER_NAMES_SECONDS, TimeUnit.SECONDS));
+                Suppliers.memoizeWithExpiration(this::readOwnerNames, OWNER_NAMES_SECONDS, TimeUnit.SECONDS),
+                this.own.snapshots()::snapshots);
     }
 
     private OwnerNames readOwnerNames() {
@@ -147,7 +148,7 @@ public final class TokenLogin implements ConsoleLogin, AutoCloseable {
         // Only gateways know the user's name. `dbfs user list` shows whose token has this id.
         String name =
                 "token-" + UserViews.id(BearerToken.hash(BearerToken.parse(text).text()));
-        FilesAccount account = new FilesAccount(name, access, own::gateways, shared.owners());
+        FilesAccount account = new FilesAccount(name, access, own::gateways, shared.owners(), shared.snapshots());
         try {
             account.check();
             return new AuditedAccount(account, new PeerIdentity("console", Role.CLIENT, name), actions);

@@ -53,7 +53,8 @@ final class FilesAccountTest {
                 "root",
                 ClientAccess.of("0:0", TransportSecurity.off()),
                 () -> List.of("127.0.0.1:" + gateway.port()),
-                () -> new OwnerNames(Map.of(0L, "root"), Map.of(0L, "wheel")));
+                () -> new OwnerNames(Map.of(0L, "root"), Map.of(0L, "wheel")),
+                List::of);
         assertTrue(Polling.await(FilesAccountTest::isServed, Duration.ofSeconds(60)));
     }
 

@@ -141,6 +141,40 @@ final class TokenLoginTest {
     }
 
     @Test
+    void snapshotsAreTakenScheduledAndDeleted() {
+        try (ConsoleAccount account = login.open(token(Role.ADMIN).text());
+                ConsoleAccount viewer = login.open(link(true))) {
+            account.execute(onSnapshots("create", "name", "monday"));
+            account.execute(onSnapshots("create", "name", "tuesday"));
+            assertTrue(account.execute(onSnapshots("estimate", "names", "monday,tuesday"))
+                    .contains("\"freed\":{"));
+            assertThrows(ConsoleRefusal.class, () -> viewer.execute(onSnapshots("delete", "names", "tuesday")));
+            assertThrows(
+                    ConsoleRefusal.class, () -> account.execute(onSnapshots("delete", "names", "tuesday,unknown")));
+            account.execute(onSnapshots("delete", "names", "monday"));
+            account.execute(onSnapshots("schedule", "rules", "1d:7, 90m:2"));
+
+            String page = read(viewer, ConsolePage.SNAPSHOTS);
+            assertTrue(page.contains("\"tuesday\"") && !page.contains("monday"), page);
+            assertTrue(
+                    page.contains("[{\"interval_seconds\":5400,\"keep\":2},{\"interval_seconds\":86400,\"keep\":7}]"),
+                    page);
+            for (String rules : List.of("1h", "1h:0", "1s:1", "often:2", "1h:1,", "1h:1,60m:2")) {
+                assertThrows(
+                        ConsoleRefusal.class, () -> account.execute(onSnapshots("schedule", "rules", rules)), rules);
+            }
+            assertEquals(2, root.snapshots().schedule().size());
+            account.execute(onSnapshots("schedule", "rules", ""));
+            assertEquals(List.of(), root.snapshots().schedule());
+            awaitAudited(account, "snapshots: delete", "monday", AuditLog.DONE);
+        }
+    }
+
+    private static PageOrder onSnapshots(String action, String argument, String value) {
+        return new PageOrder(ConsolePage.SNAPSHOTS, action, new PageArguments(Map.of(argument, value)));
+    }
+
+    @Test
     void nodesAreDrainedAndInMaintenance() throws IOException {
         try (MemoryCluster cluster = MemoryCluster.start(
                         "first",

@@ -248,12 +248,7 @@ final class ConsoleBrowserIT {
         browser.await("!document.querySelector('#login').hidden");
         logIn(token);
         browser.awaitText("leader");
-        // What the page has asked for in between is refused, which Chromium itself reports.
-        assertEquals(
-                List.of(),
-                browser.takeProblems().stream()
-                        .filter(problem -> !problem.contains("401 (Unauthorized)"))
-                        .toList());
+        assertEquals(List.of(), problemsOtherThan("401 (Unauthorized)"));
     }
 
     @Test
@@ -360,6 +355,125 @@ final class ConsoleBrowserIT {
                 () -> Files.readAllLines(directory.resolve("security/supernode/console-audit.log")).stream()
                         .anyMatch(line -> line.contains("client/token-") && line.contains("/forbidden")));
         assertEquals("403", browser.evaluate("fetch('/api/status').then((reply) => reply.status)"));
+    }
+
+    @Test
+    void snapshotsAreTakenScheduledAndDeleted() {
+        Shell.run(system.mount(), "head -c 9000000 /dev/urandom | dd of=held conv=fsync status=none");
+        show("snapshots");
+        browser.type("input[name=name]", "before-upgrade");
+        browser.enter();
+        browser.awaitText("before-upgrade");
+        Shell.run(system.mount(), "rm held");
+        browser.press("Take snapshot");
+        browser.awaitText("snap-");
+
+        browser.press("Edit schedule");
+        browser.press("Add rule");
+        browser.type("dialog .fields:last-child input[name=interval]", "often");
+        browser.type("dialog .fields:last-child input[name=keep]", "4");
+        browser.enter();
+        browser.awaitText("interval: often (expected:");
+        browser.photograph(PICTURES.resolve("snapshots-schedule.png"));
+        browser.type("dialog .fields:last-child input[name=interval]", "7d");
+        browser.enter();
+        browser.awaitText("Every 7d, keep 4.");
+
+        browser.press("Edit schedule");
+        browser.press("Remove rule");
+        browser.press("Save");
+        browser.awaitText("No snapshots are scheduled.");
+
+        show("overview");
+        browser.await("/snapshots hold \\S+ MiB on all replicas/.test(document.body.innerText)");
+        show("snapshots");
+        browser.await("document.querySelectorAll('tbody input').length >= 2");
+        browser.evaluate("document.querySelectorAll('tbody input').forEach((box) => box.click())");
+        browser.photograph(PICTURES.resolve("snapshots.png"));
+        browser.press("Delete selected (" + browser.evaluate("document.querySelectorAll('tbody input').length") + ")");
+        browser.await("/This frees \\S+ MiB/.test(document.body.innerText)");
+        browser.photograph(PICTURES.resolve("snapshots-delete.png"));
+        browser.enter();
+        browser.awaitText("There are no snapshots.");
+        show("security/audit");
+        browser.awaitText("snapshots: delete");
+        assertEquals(List.of(), problemsOtherThan("400 (Bad Request)"));
+    }
+
+    @Test
+    void aLongListOfSnapshotsIsShownInPartsAndFiltered() {
+        show("files");
+        browser.awaitText("report.txt");
+        browser.evaluate("""
+                import('/versions.js').then(({ snapshotTable }) => {
+                  const list = snapshotTable(['Snapshot'], (snapshot) => [snapshot.name]);
+                  list.show(Array.from({ length: 1000 }, (_, index) => ({ name: `snap-${index}`, time: '2026-01-01T00:00:00Z' })));
+                  document.querySelector('main').replaceChildren(list.box);
+                })""");
+        browser.await("document.querySelectorAll('tbody tr').length === 100");
+        browser.press("Show more");
+        browser.awaitText("Showing the newest 200 of 1,000.");
+        browser.type("main input[type=search]", "snap-999");
+        browser.await("document.querySelector('tbody').innerText.trim() === 'snap-999'");
+    }
+
+    /** Chromium reports every refused request, including those that a page expects. */
+    private List<String> problemsOtherThan(String status) {
+        return browser.takeProblems().stream()
+                .filter(problem -> !problem.contains(status))
+                .toList();
+    }
+
+    @Test
+    void filesAreBrowsedAndRestoredFromASnapshot() {
+        Shell.run(system.mount(), "mkdir -p site/images; cd site; echo old >'<b>%41'; echo logo >images/logo");
+        DbfsCommand.Result created = system.dbfs("snapshot", "create", "monday");
+        assertEquals(0, created.status(), created::err);
+        Shell.run(system.mount(), "cd site; echo newer >'<b>%41'; rm -r images; sync .");
+        show("files/site");
+        browser.awaitText("<b>%41");
+        browser.press("Choose a snapshot");
+        browser.awaitText("monday");
+        browser.photograph(PICTURES.resolve("snapshot-choice.png"));
+        browser.press("monday");
+        browser.awaitText("Snapshot monday (read-only)");
+        assertEquals("true", browser.evaluate("!document.body.innerText.includes('New directory')"));
+        browser.press("Download <b>%41");
+        Await.until(
+                "the old contents are stored",
+                TIMEOUT,
+                () -> Shell.run(browser.downloads(), "cat ./*%41").equals("old\n"));
+
+        browser.press("Restore images");
+        browser.type("#question-input", "/site/images.old");
+        browser.enter();
+        browser.awaitText("1 file, 1 directory, 5 B, done");
+        assertEquals("logo\n", Shell.run(system.mount(), "cat site/images.old/logo"));
+        browser.press("Restore deleted files");
+        browser.awaitText("Existing files are not changed.");
+        browser.enter();
+        awaitTransfers(3);
+        browser.photograph(PICTURES.resolve("snapshot-files.png"));
+        assertEquals("logo\nnewer\n", Shell.run(system.mount(), "cat site/images/logo 'site/<b>%41'"));
+
+        browser.press("Back to the live files");
+        browser.awaitText("New directory");
+        browser.press("Details of <b>%41");
+        browser.press("Versions");
+        browser.awaitText("(current)");
+        browser.photograph(PICTURES.resolve("versions.png"));
+        browser.press("Restore the version of monday");
+        browser.awaitText("to this path");
+        browser.enter();
+        browser.awaitText("exists. Replace it?");
+        browser.enter();
+        awaitTransfers(4);
+        assertEquals("old\n", Shell.run(system.mount(), "cat 'site/<b>%41'"));
+        assertEquals(List.of(), problemsOtherThan("404 (Not Found)"));
+    }
+
+    private void awaitTransfers(int count) {
+        browser.await("document.querySelector('.transfers').innerText.match(/, done/g).length === " + count);
     }
 
     /** The process that serves the page is the whole supernode here, so nothing works meanwhile. Last: a drain would copy its file. */

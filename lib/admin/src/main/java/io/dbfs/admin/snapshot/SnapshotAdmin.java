@@ -17,6 +17,7 @@ import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.CreateSnapshotReply;
 import io.dbfs.proto.CreateSnapshotRequest;
 import io.dbfs.proto.DeleteSnapshotsRequest;
+import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.ListSnapshotsReply;
 import io.dbfs.proto.ListSnapshotsRequest;
 import io.dbfs.proto.SetSnapshotScheduleRequest;
@@ -77,11 +78,16 @@ public record SnapshotAdmin(SystemAccess access) {
     }
 
     public Listing list() {
+        return list(access.statusFromLeader());
+    }
+
+    /** As {@link #list()}, with the space from a status that the caller already has. */
+    public Listing list(GetStatusReply status) {
         ListSnapshotsReply reply = listed();
         return new Listing(
                 reply.getSnapshotsList().stream().map(Listed::of).toList(),
                 Rule.of(reply.getScheduleList()),
-                Space.of(access.statusFromLeader()));
+                Space.of(status));
     }
 
     /** Returns all snapshots, oldest first. */
