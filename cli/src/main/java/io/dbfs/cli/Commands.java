@@ -65,6 +65,7 @@ import io.dbfs.cli.storage.ClusterCommand;
 import io.dbfs.cli.storage.FsckCommand;
 import io.dbfs.cli.storage.GcCommand;
 import io.dbfs.cli.storage.PolicyCommand;
+import io.dbfs.cli.storage.QuotaCommand;
 import io.dbfs.cli.storage.ScrubCommand;
 import io.dbfs.cli.storage.SnapshotCommand;
 import io.dbfs.cli.storage.WhatIfCommand;
@@ -126,6 +127,7 @@ final class Commands {
             new Entry("scrub", ScrubCommand.class, STORAGE),
             new Entry("fsck", FsckCommand.class, STORAGE),
             new Entry("gc", GcCommand.class, STORAGE),
+            new Entry("quota", QuotaCommand.class, STORAGE),
             new Entry("snapshot", SnapshotCommand.class, STORAGE),
             new Entry("backup", BackupCommand.class, STORAGE),
             new Entry("token", TokenCommand.class, SECURITY),

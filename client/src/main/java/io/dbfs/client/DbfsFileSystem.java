@@ -359,7 +359,12 @@ public final class DbfsFileSystem implements FileSystem {
 
     @Override
     public Statistics statFilesystem(Caller caller, InodeId inode) {
-        return parts.statistics.get();
+        return parts.quotas.narrow(parts.statistics.get(), inode);
+    }
+
+    @Override
+    public void requireRoom(InodeId directory, long bytes) {
+        parts.quotas.requireRoom(directory, bytes);
     }
 
     @Override

@@ -29,6 +29,9 @@ import io.dbfs.client.operations.FlagOperations;
 import io.dbfs.client.operations.RemoteInvalidations;
 import io.dbfs.client.operations.StatfsCache;
 import io.dbfs.client.operations.XattrOperations;
+import io.dbfs.client.quota.FileQuotas;
+import io.dbfs.client.quota.NameQuotas;
+import io.dbfs.client.quota.QuotaLedger;
 import io.dbfs.client.read.ReadServices;
 import io.dbfs.client.read.ReadSources;
 import io.dbfs.client.snapshot.SnapshotServices;
@@ -73,6 +76,7 @@ final class MountParts {
     final OperationsInFlight operations = new OperationsInFlight(System::nanoTime);
     final ExportedTree tree;
     final SnapshotServices snapshots;
+    final FileQuotas quotas;
 
     private final MountThreads threads;
     private final HomeClusters homes;
@@ -119,20 +123,17 @@ final class MountParts {
                 eofPages);
         operations.reportAlso(locks::slow);
         this.statistics = new StatfsCache(supernode, nanoTime);
-        this.homes = new HomeClusters(
-                services.clusters(),
-                services.transports(),
-                statistics::isReleasing,
-                this::runSoon,
-                config.operationTimeout(),
-                services.time());
+        this.homes = homeClusters(services);
         FileFactory factory = new FileFactory(
                 homes,
                 readServices(config),
                 new WriteServices(
                         fileServices(config, kernelPages, services), flusher, new DurableVersions(), locks::fence));
         this.nameCaches = new NameCaches(supernode, validity, stats, nameNotices);
-        this.names = new NameOperations(supernode, nameCaches, stats, nameNotices);
+        QuotaLedger ledger = new QuotaLedger(new MountQuotas(services.connection(), supernode, flusher), nanoTime);
+        this.quotas = new FileQuotas(ledger, stats);
+        this.names = new NameOperations(
+                supernode, nameCaches, stats, nameNotices, new NameQuotas(ledger, supernode, stats, tree));
         this.xattrs = new XattrOperations(supernode, names, stats);
         this.files = new FileOperations(
                 names,
@@ -141,11 +142,28 @@ final class MountParts {
                 new KernelView(kernelPages, notices, eofPages),
                 statistics,
                 locks,
-                xattrs);
+                xattrs,
+                quotas);
         this.changes = new AttributeChanges(names, files, stats, services.time().wallClock());
         this.directories = new Directories(supernode, nameCaches, stats, services.budget(), session::releaseOrphan);
         this.flags = new FlagOperations(names, files, stats, notices);
-        this.snapshots = new SnapshotServices(
+        this.snapshots = snapshotServices(services, factory);
+        this.owned = new OwnedNames(supernode, stats);
+        this.remoteInvalidations = new RemoteInvalidations(open, notices, nameNotices, eofPages, nameCaches);
+    }
+
+    private HomeClusters homeClusters(MountServices services) {
+        return new HomeClusters(
+                services.clusters(),
+                services.transports(),
+                statistics::isReleasing,
+                this::runSoon,
+                operationTimeout,
+                services.time());
+    }
+
+    private SnapshotServices snapshotServices(MountServices services, FileFactory factory) {
+        return new SnapshotServices(
                 services.connection().snapshots(),
                 factory,
                 files,
@@ -153,8 +171,6 @@ final class MountParts {
                 threads.timer(),
                 threads.workers(),
                 services.time().wallClock());
-        this.owned = new OwnedNames(supernode, stats);
-        this.remoteInvalidations = new RemoteInvalidations(open, notices, nameNotices, eofPages, nameCaches);
     }
 
     private FileServices fileServices(MountConfig config, KernelPages kernelPages, MountServices services) {

@@ -40,6 +40,10 @@ import io.dbfs.supernode.member.MemberQuery;
 import io.dbfs.supernode.member.Membership;
 import io.dbfs.supernode.member.Promotion;
 import io.dbfs.supernode.mirror.MirrorPairs;
+import io.dbfs.supernode.quota.ExportBackstop;
+import io.dbfs.supernode.quota.QuotaMonitor;
+import io.dbfs.supernode.quota.QuotasService;
+import io.dbfs.supernode.quota.Usage;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.registry.ServedHomes;
 import io.dbfs.supernode.release.ContentsDropper;
@@ -59,6 +63,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -102,6 +107,8 @@ final class Supernode implements AutoCloseable {
     private final ActivityHistory history;
     private final SystemIdKeeper systemId;
     private final RollbackGuard rollbacks;
+    private final Usage usage;
+    private final QuotaMonitor quotas;
 
     /**
      * @param initial returns the initial processes of the group
@@ -118,6 +125,7 @@ final class Supernode implements AutoCloseable {
             boolean joins,
             ContentsDropper dropper,
             MemberQuery memberQuery,
+            Function<Supplier<List<String>>, Usage> countUsage,
             OwnFigures figures,
             Patience patience,
             Caller rootOwner,
@@ -142,7 +150,10 @@ final class Supernode implements AutoCloseable {
         leases = new SessionLeases(patience.session(), nanoTime);
         profiles = new MountProfiles(nanoTime);
         peers = new SupernodePeers(() -> others(self.get()), memberQuery, InstantSource.system());
-        system = new SystemStatus(namespace, registry, leases, status::list, peers, security, InstantSource.system());
+        usage = countUsage.apply(this::addresses);
+        quotas = new QuotaMonitor(namespace, usage);
+        system = new SystemStatus(
+                namespace, registry, leases, status::list, peers, quotas::summary, security, InstantSource.system());
         health = new HealthMonitor(system::snapshot);
         activity = new SystemActivity(system, leases);
         history = new ActivityHistory(InstantSource.system());
@@ -210,6 +221,10 @@ final class Supernode implements AutoCloseable {
         return new KeyRing(namespace, registry, new NodeKeys(groupKey));
     }
 
+    Usage usage() {
+        return usage;
+    }
+
     DirectoryReports directories() {
         return system.directories();
     }
@@ -246,8 +261,11 @@ final class Supernode implements AutoCloseable {
     List<ServerServiceDefinition> services() {
         return List.of(
                 new ExportedNames(
-                                namespace, new NamesService(namespace, registry, orphans, subscribers, disk::exhausted))
+                                namespace,
+                                new NamesService(namespace, registry, orphans, subscribers, disk::exhausted),
+                                new ExportBackstop(usage)::admit)
                         .bindService(),
+                new QuotasService(namespace, usage).bindService(),
                 ServerInterceptors.intercept(watching, new ExportedStreams(namespace)),
                 directoryLeases.bindService(),
                 changeLog.bindService(),
@@ -273,6 +291,8 @@ final class Supernode implements AutoCloseable {
     /** Registers the metrics of the system, as its supernode knows them. */
     void describe(Metrics metrics) {
         new SupernodeMetrics(namespace, registry, health::findings).describe(metrics);
+        quotas.describe(metrics);
+        usage.describe(metrics);
     }
 
     /** Background work; called once a second. */
@@ -291,6 +311,7 @@ final class Supernode implements AutoCloseable {
         backup.tick();
         indexer.tick();
         mirrors.tick();
+        quotas.tick();
         disk.check();
         if (!promotion.isRunning()) {
             membership.tick();

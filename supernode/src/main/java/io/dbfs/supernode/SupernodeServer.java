@@ -29,12 +29,16 @@ import io.dbfs.rpc.host.DiskSpace;
 import io.dbfs.rpc.http.ConsoleLinks;
 import io.dbfs.rpc.process.ProcessProbe;
 import io.dbfs.rpc.wire.WireServer;
-import io.dbfs.search.IndexKeeper;
 import io.dbfs.search.SearchService;
+import io.dbfs.search.SearchStorage;
+import io.dbfs.search.feed.IndexKeeper;
+import io.dbfs.search.feed.InodeIndexer;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.backup.BackupWorker;
 import io.dbfs.supernode.gateway.WebConsoleService;
 import io.dbfs.supernode.member.GrpcMemberQuery;
+import io.dbfs.supernode.quota.Usage;
+import io.dbfs.supernode.quota.UsageStorage;
 import io.dbfs.supernode.release.GrpcContentsDropper;
 import io.dbfs.supernode.snapshot.SnapshotKeeper;
 import io.dbfs.supernode.snapshot.SnapshotsService;
@@ -67,6 +71,7 @@ public final class SupernodeServer implements AutoCloseable {
     private static final String STATE_FOLDER = "state";
     private static final String RAFT_FOLDER = "raft";
     private static final String SEARCH_FOLDER = "search";
+    private static final String USAGE_FOLDER = "usage";
 
     private final String address;
     private final Supplier<List<String>> members;
@@ -130,6 +135,7 @@ public final class SupernodeServer implements AutoCloseable {
                     new Patience(config.sessionLease(), config.clusterDeadAfter()),
                     config.rootOwner(),
                     () -> FSDirectory.open(directory.resolve(SEARCH_FOLDER)),
+                    UsageStorage.in(directory.resolve(USAGE_FOLDER)),
                     authority,
                     failed::complete,
                     resources);
@@ -293,7 +299,8 @@ public final class SupernodeServer implements AutoCloseable {
             WireServer wire,
             Patience patience,
             Caller rootOwner,
-            IndexKeeper.Storage searchIndex,
+            SearchStorage.Place searchIndex,
+            UsageStorage.Place usageIndex,
             Optional<Path> authority,
             Consumer<String> failed,
             Resources resources)
@@ -307,6 +314,7 @@ public final class SupernodeServer implements AutoCloseable {
                 joins,
                 new GrpcContentsDropper(channels),
                 new GrpcMemberQuery(channels),
+                addresses -> resources.add(Usage.create(group, addresses, channels, usageIndex)),
                 new OwnFigures(new ProcessProbe(wire.security(), InstantSource.system()), disk, auditLog, backups),
                 patience,
                 rootOwner,
@@ -316,8 +324,14 @@ public final class SupernodeServer implements AutoCloseable {
                 new SplittableRandom());
         SecurityParts certification =
                 new SecurityParts(supernode, authority, wire.security(), auditLog, InstantSource.system());
-        IndexKeeper index =
-                resources.add(new IndexKeeper(group, supernode::addresses, channels, searchIndex, TimeSource.SYSTEM));
+        IndexKeeper<InodeIndexer> index = resources.add(new IndexKeeper<>(
+                "search",
+                group,
+                supernode::addresses,
+                channels,
+                new SearchStorage(group, searchIndex),
+                () -> false,
+                TimeSource.SYSTEM));
         SearchService search = resources.add(new SearchService(group, index, channels));
         AuditedCalls audit = new AuditedCalls(auditLog);
         List<ServerServiceDefinition> services = new ArrayList<>();
@@ -347,6 +361,7 @@ public final class SupernodeServer implements AutoCloseable {
         resources.measure(supernode::describe);
         resources.measure(index::describe);
         index.start();
+        supernode.usage().start();
         backups.ifPresent(worker -> {
             resources.add(worker).start(supernode::addresses);
             resources.measure(worker::describe);
@@ -354,6 +369,7 @@ public final class SupernodeServer implements AutoCloseable {
         CompletableFuture<Void> unused = supernode.removed().thenRun(() -> {
             backups.ifPresent(BackupWorker::close);
             index.close();
+            supernode.usage().close();
             group.close();
         });
         return new Serving(server.port(), supernode::addresses, links);

@@ -54,6 +54,7 @@ public final class MemorySupernode {
                     new Patience(SupernodeConfig.DEFAULT_SESSION_LEASE, Optional.empty()),
                     Caller.ROOT,
                     ByteBuffersDirectory::new,
+                    MemoryKvStore::new,
                     authority,
                     failed::complete,
                     resources);

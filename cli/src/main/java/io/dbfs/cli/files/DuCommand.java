@@ -21,8 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "du",
         description = {
             "Shows the space used by a directory and its subdirectories.",
-            "The command reads the metadata from the servers, so no mount is required. A file with"
-                    + " several hard links is counted once."
+            "The supernode keeps these totals, so the answer is immediate and no mount is required. A file with several hard links is counted once, in the directory of one of its names."
         },
         footer = "dbfs du /projects --depth 2")
 public final class DuCommand extends BaseCommand {
@@ -46,6 +45,12 @@ public final class DuCommand extends BaseCommand {
             description = "The number of directory levels to list (default: ${DEFAULT-VALUE}).")
     private int depth;
 
+    @Option(
+            names = "--scan",
+            description =
+                    "Traverse the tree instead, which also counts the files whose hard links are charged elsewhere.")
+    private boolean scan;
+
     @Mixin
     private NameOutput names;
 
@@ -54,7 +59,7 @@ public final class DuCommand extends BaseCommand {
         if (depth < 0) {
             throw ArgumentChecks.invalid("--depth", depth, "at least 0");
         }
-        List<UsageRow> rows = system.admin().usage(path, depth, progress());
+        List<UsageRow> rows = system.admin().usage(path, depth, scan, progress());
         output.print(rows, (unused, out) -> out.print(names.isNullTerminated() ? entries(rows) : table(rows)));
     }
 

@@ -375,4 +375,10 @@ public final class AttributeService {
         }
         return answers;
     }
+
+    /** Returns the directory whose quotas apply to an inode, even if it is open without a name. Null if that is not known. */
+    public @Nullable InodeId directoryOf(Identity identity) {
+        OpenFile file = open.get(identity.inode());
+        return file == null ? identity.parent() : file.directory();
+    }
 }

@@ -44,7 +44,8 @@ public final class SessionCalls {
                         Duration.ofMillis(reply.getLeaseMillis()),
                         reply.getSupernodesList(),
                         reply.hasExport() ? tree(reply.getExport()) : ExportedTree.WHOLE,
-                        reply.getSystemId()));
+                        reply.getSystemId(),
+                        QuotaCalls.kinds(reply.getQuotas())));
     }
 
     private static ExportedTree tree(ExportView export) {
@@ -74,12 +75,14 @@ public final class SessionCalls {
             String mountPoint,
             String version,
             ProcessProbe process,
-            OperationsReport operations) {
+            OperationsReport operations,
+            long quotaRevision) {
         KeepAliveRequest.Builder request = KeepAliveRequest.newBuilder()
                 .setSession(session)
                 .setHost(host)
                 .setMountPoint(mountPoint)
                 .setVersion(version)
+                .setQuotaRevision(quotaRevision)
                 .setProcess(process.figures())
                 .addAllSlow(
                         operations.slow().stream().map(SessionCalls::toProto).toList())
@@ -90,7 +93,8 @@ public final class SessionCalls {
                         reply.getOrphansList().stream().map(InodeId::new).toList(),
                         reply.getSupernodesList(),
                         reply.hasProfile() ? Optional.of(order(reply.getProfile())) : Optional.empty(),
-                        reply.getSystemId()));
+                        reply.getSystemId(),
+                        QuotaCalls.kinds(reply.getQuotas())));
     }
 
     private static ProfileOrder order(ProfileRequest profile) {

@@ -4,6 +4,7 @@ import io.dbfs.client.codec.NameCalls;
 import io.dbfs.client.codec.SessionCalls;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
+import io.dbfs.client.model.QuotaKinds;
 import io.dbfs.client.model.SessionLease;
 import io.dbfs.client.model.SessionRenewal;
 import io.dbfs.client.model.SessionRenewal.ProfileOrder;
@@ -52,6 +53,7 @@ public final class Session implements AutoCloseable {
     private final long leaseMillis;
     private final ExportedTree tree;
     private volatile long id;
+    private volatile QuotaKinds quotas = QuotaKinds.NONE;
     private final ProcessProbe process;
     private volatile OrphanHolder holder = inode -> false;
     private volatile Supplier<OperationsReport> operations = () -> OperationsReport.NONE;
@@ -151,7 +153,14 @@ public final class Session implements AutoCloseable {
     private List<InodeId> renewLease() {
         try {
             SessionRenewal renewal = supernode.call(SessionCalls.keepAlive(
-                    id, identity.host(), identity.mountPoint(), identity.version(), process, operations.get()));
+                    id,
+                    identity.host(),
+                    identity.mountPoint(),
+                    identity.version(),
+                    process,
+                    operations.get(),
+                    quotas.revision()));
+            quotas = renewal.quotas();
             system.adopt(renewal.systemId());
             addresses.learn(renewal.supernodes());
             profiles.accept(renewal.profile());
@@ -173,6 +182,7 @@ public final class Session implements AutoCloseable {
     private SessionLease begin() {
         SessionLease lease =
                 supernode.call(SessionCalls.open(identity.host(), identity.mountPoint(), identity.version()));
+        quotas = lease.quotas();
         system.adopt(lease.systemId());
         addresses.learn(lease.supernodes());
         return lease;
@@ -201,5 +211,10 @@ public final class Session implements AutoCloseable {
         } catch (FsException e) {
             LOG.warn("the supernode is not responding; session {} will time out: {}", id, e.getMessage());
         }
+    }
+
+    /** Returns which quotas existed at the last heartbeat. */
+    public QuotaKinds quotas() {
+        return quotas;
     }
 }

@@ -9,6 +9,7 @@ import io.dbfs.client.model.Identity;
 import io.dbfs.client.read.FileReader;
 import io.dbfs.client.write.FileWriter;
 import io.dbfs.common.InodeId;
+import org.jspecify.annotations.Nullable;
 
 /** A regular file that is open on this mount, shared by all its handles. */
 public final class OpenFile {
@@ -18,6 +19,8 @@ public final class OpenFile {
     private final FileWriter writer;
     private volatile Identity identity;
     /** Another mount has changed the identity since it was fetched. */
+    private volatile @Nullable InodeId directory;
+
     private volatile boolean identityOutdated;
     /** The file has no links: the supernode keeps it until the last close. */
     private volatile boolean orphan;
@@ -32,6 +35,7 @@ public final class OpenFile {
     OpenFile(Identity identity, FileState state, FileReader reader, FileWriter writer) {
         this.inode = identity.inode();
         this.identity = identity;
+        this.directory = identity.parent();
         this.state = state;
         this.reader = reader;
         this.writer = writer;
@@ -68,6 +72,9 @@ public final class OpenFile {
         // An outdated identity has the later ctime if its change was lost with a directory lease.
         if (identityOutdated || received.compareAge(identity) >= 0) {
             identity = received;
+            if (received.parent() != null) {
+                directory = received.parent();
+            }
             identityOutdated = false;
             // An unnamed file can be linked later.
             named |= orphan && received.linkCount() > 0;
@@ -152,5 +159,20 @@ public final class OpenFile {
     boolean removeHandle() {
         handles--;
         return handles == 0;
+    }
+
+    /** Returns the directory whose quotas apply: where one of its names is, or last was. Null if that is not known. */
+    public @Nullable InodeId directory() {
+        return directory;
+    }
+
+    /** Records in which directory a file without a name was created. */
+    public void createdIn(InodeId parent) {
+        directory = parent;
+    }
+
+    /** Returns the allocated bytes without those of buffered writes. */
+    public long committedAllocatedBytes() {
+        return state.committed().allocatedBytes();
     }
 }

@@ -14,7 +14,12 @@ import java.util.List;
  * @param systemId empty if the system has no id yet
  */
 public record SessionLease(
-        long session, Duration duration, List<String> supernodes, ExportedTree tree, String systemId) {
+        long session,
+        Duration duration,
+        List<String> supernodes,
+        ExportedTree tree,
+        String systemId,
+        QuotaKinds quotas) {
     public SessionLease {
         supernodes = List.copyOf(supernodes);
         if (session == 0) {

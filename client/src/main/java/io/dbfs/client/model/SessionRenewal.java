@@ -14,7 +14,11 @@ import java.util.Optional;
  * @param systemId empty if the system has no id yet
  */
 public record SessionRenewal(
-        List<InodeId> orphans, List<String> supernodes, Optional<ProfileOrder> profile, String systemId) {
+        List<InodeId> orphans,
+        List<String> supernodes,
+        Optional<ProfileOrder> profile,
+        String systemId,
+        QuotaKinds quotas) {
     public SessionRenewal {
         orphans = List.copyOf(orphans);
         supernodes = List.copyOf(supernodes);

@@ -9,6 +9,7 @@ import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
+import io.dbfs.client.quota.NameQuotas;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
@@ -25,10 +26,13 @@ public final class NameOperations {
     private final NameCaches caches;
     private final AttributeService stats;
     private final NameNotices kernel;
+    private final NameQuotas quotas;
     private final LookupAhead ahead;
     private final OpenAhead openAhead;
 
-    public NameOperations(NamesClient names, NameCaches caches, AttributeService stats, NameNotices kernel) {
+    public NameOperations(
+            NamesClient names, NameCaches caches, AttributeService stats, NameNotices kernel, NameQuotas quotas) {
+        this.quotas = quotas;
         this.names = names;
         this.caches = caches;
         this.stats = stats;
@@ -158,6 +162,10 @@ public final class NameOperations {
     /** Executes a command and updates all caches with its outcome. */
     @CanIgnoreReturnValue
     public NameOutcome execute(Caller caller, NameCommand command) {
+        return quotas.execute(caller, command, () -> apply(caller, command));
+    }
+
+    private NameOutcome apply(Caller caller, NameCommand command) {
         List<InodeId> directories = directoriesOf(command);
         long stamp = caches.begin(command);
         directories.forEach(kernel::changing);

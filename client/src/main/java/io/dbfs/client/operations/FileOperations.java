@@ -18,8 +18,9 @@ import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
-import io.dbfs.client.model.SnapshotFile;
+import io.dbfs.client.model.PastFile;
 import io.dbfs.client.namespace.NameOperations;
+import io.dbfs.client.quota.FileQuotas;
 import io.dbfs.client.read.FileReader;
 import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.client.write.ContentsChange;
@@ -59,9 +60,11 @@ public final class FileOperations {
     private final StatfsCache statistics;
     private final FileLocks locks;
     private final XattrOperations xattrs;
+    private final FileQuotas quotas;
     private final UnnamedFiles unnamed = new UnnamedFiles();
     private final Handles<FileHandle> handles;
 
+    // Not grouped: each is a service of the mount that other operations share.
     public FileOperations(
             NameOperations names,
             AttributeService stats,
@@ -69,7 +72,9 @@ public final class FileOperations {
             KernelView kernel,
             StatfsCache statistics,
             FileLocks locks,
-            XattrOperations xattrs) {
+            XattrOperations xattrs,
+            FileQuotas quotas) {
+        this.quotas = quotas;
         this.names = names;
         this.stats = stats;
         this.files = files;
@@ -123,6 +128,7 @@ public final class FileOperations {
             return files.open(identity);
         });
         file.orphaned();
+        file.createdIn(parent);
         FileSystem.Entry entry =
                 new FileSystem.Entry(stats.ofNew(file.identity()), 0, stats.forKernelNanos(file.inode()));
         return new FileSystem.Created(entry, opened(file, flags, memory));
@@ -293,8 +299,13 @@ public final class FileOperations {
         FileHandle handle = handles.get(id);
         OpenFile file = handle.file();
         OpenFlags flags = currentFlags.isPresent() ? new OpenFlags(currentFlags.getAsInt()) : handle.flags();
-        dropCapability(caller, file);
         int count = source.remaining();
+        if (flags.appends()) {
+            quotas.admitAppend(file, count);
+        } else {
+            quotas.admitWrite(file, offset, count);
+        }
+        dropCapability(caller, file);
         if (!handle.usesPages(flags)) {
             write(handle, offset, source, flags.appends() ? WriteMode.APPEND : WriteMode.POSITIONED);
             kernel.eofPages().extendedPastPages(file);
@@ -327,7 +338,9 @@ public final class FileOperations {
 
     /** The kernel follows this with an fsync if one is needed. */
     public void writePages(HandleId id, long offset, ByteBuffer source) {
-        write(handles.get(id), offset, source, WriteMode.POSITIONED);
+        FileHandle handle = handles.get(id);
+        quotas.chargePages(handle.file(), offset, source.remaining());
+        write(handle, offset, source, WriteMode.POSITIONED);
     }
 
     private void write(FileHandle handle, long offset, ByteBuffer source, WriteMode mode) {
@@ -434,6 +447,9 @@ public final class FileOperations {
         FileHandle handle = handles.remove(id);
         if (handle != null) {
             handle.readAhead().close();
+            if (handle.file().isOrphan()) {
+                quotas.closedOrphan();
+            }
             files.commitAtClose(handle.file());
             locks.closeHandle(id);
             // Usually has nothing left to commit, except writes through mmap after the last close(2).
@@ -469,6 +485,9 @@ public final class FileOperations {
                 && length - file.contents().allocatedBytes() > statistics.get().freeBytes()) {
             throw new FsException(Errno.ENOSPC, "fallocate of " + length + " bytes");
         }
+        if (allocation.reserves()) {
+            quotas.requireRoom(file, offset, length);
+        }
         if (allocation.zeroes()) {
             file.writer().zero(offset, length, allocation.keepsSize());
         } else if (!allocation.keepsSize()) {
@@ -494,13 +513,22 @@ public final class FileOperations {
         FileHandle from = handles.get(source.handle());
         FileHandle to = handles.get(target.handle());
         prepareClone(caller, from.file().identity(), from.file().contents().sizeBytes(), to);
+        quotas.admitClone(
+                to.file(),
+                target.offset(),
+                from.file().reader(),
+                source.offset(),
+                Math.min(length, from.file().contents().sizeBytes() - source.offset()));
         commit(from);
         return clone(source.inode(), 0, source.offset(), target, length);
     }
 
     /** As {@link #copyRange}, from a file in a snapshot. */
-    public long copyRange(Caller caller, SnapshotFile source, long offset, FileSystem.FileRange target, long length) {
-        prepareClone(caller, source.identity(), source.sizeBytes(), handles.get(target.handle()));
+    public long copyRange(
+            Caller caller, PastFile source, FileReader reader, long offset, FileSystem.FileRange target, long length) {
+        FileHandle to = handles.get(target.handle());
+        prepareClone(caller, source.identity(), source.sizeBytes(), to);
+        quotas.admitClone(to.file(), target.offset(), reader, offset, Math.min(length, source.sizeBytes() - offset));
         return clone(source.identity().inode(), source.epoch(), offset, target, length);
     }
 

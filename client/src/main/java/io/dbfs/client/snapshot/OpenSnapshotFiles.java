@@ -5,7 +5,7 @@ import io.dbfs.client.handle.FileFactory;
 import io.dbfs.client.handle.Handles;
 import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.Identity;
-import io.dbfs.client.model.SnapshotFile;
+import io.dbfs.client.model.PastFile;
 import io.dbfs.client.read.FileReader;
 import io.dbfs.client.read.ReadAhead;
 import io.dbfs.common.Caller;
@@ -21,7 +21,7 @@ final class OpenSnapshotFiles {
 
     private static final HeapBudget.Use HANDLE = new HeapBudget.Use("open file in a snapshot", 2048, Errno.ENFILE);
 
-    record Open(SnapshotFile file, long version, FileReader reader, ReadAhead readAhead) {}
+    record Open(PastFile file, long version, FileReader reader, ReadAhead readAhead) {}
 
     private final SnapshotClient client;
     private final FileFactory factory;
@@ -47,8 +47,7 @@ final class OpenSnapshotFiles {
                     identity,
                     map,
                     (inode, offset, length, extentsMax) -> client.extents(epoch, identity, offset, length, extentsMax));
-            SnapshotFile file =
-                    new SnapshotFile(epoch, identity, map.attributes().sizeBytes());
+            PastFile file = new PastFile(epoch, identity, map.attributes().sizeBytes());
             return handles.add(new Open(file, map.attributes().version(), reader, factory.readAhead(identity)), memory);
         }));
     }

@@ -199,6 +199,12 @@ abstract class ReadOnlySnapshots extends ForwardingFileSystem {
     }
 
     @Override
+    public void requireRoom(InodeId directory, long bytes) {
+        requireLive(directory);
+        super.requireRoom(directory, bytes);
+    }
+
+    @Override
     public void closing(HandleId handle) {
         if (!OpenSnapshotFiles.contains(handle)) {
             super.closing(handle);

@@ -153,10 +153,11 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
     @Override
     public long copyRange(Caller caller, FileRange source, FileRange target, long lengthBytes) {
         requireLive(target.inode());
-        return OpenSnapshotFiles.contains(source.handle())
-                ? services.files()
-                        .copyRange(caller, files.get(source.handle()).file(), source.offset(), target, lengthBytes)
-                : super.copyRange(caller, source, target, lengthBytes);
+        if (!OpenSnapshotFiles.contains(source.handle())) {
+            return super.copyRange(caller, source, target, lengthBytes);
+        }
+        OpenSnapshotFiles.Open open = files.get(source.handle());
+        return services.files().copyRange(caller, open.file(), open.reader(), source.offset(), target, lengthBytes);
     }
 
     @Override
@@ -204,6 +205,11 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
     @Override
     public InodeFlags getFlags(InodeId inode) {
         return SnapshotNodes.contains(inode) ? tree.flags(nodes.node(inode)) : super.getFlags(inode);
+    }
+
+    @Override
+    public Statistics statFilesystem(Caller caller, InodeId inode) {
+        return super.statFilesystem(caller, SnapshotNodes.contains(inode) ? root() : inode);
     }
 
     @Override

@@ -122,4 +122,15 @@ public final class Flusher {
             }
         }
     }
+
+    /** Commits all buffered writes now. A failure is reported to the programs that have the file open, as after a background commit. */
+    public void commitAllNow() {
+        for (FileWriter writer : List.copyOf(dirty)) {
+            try {
+                writer.flush(false);
+            } catch (FsException e) {
+                LOG.warn("commit of {} failed: {}", writer.inode(), e.getMessage());
+            }
+        }
+    }
 }

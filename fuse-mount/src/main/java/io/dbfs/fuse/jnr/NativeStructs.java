@@ -21,9 +21,6 @@ final class NativeStructs {
     private static final int STAT_BLOCK_BYTES = 512;
     private static final int BLOCK_BYTES = 4096;
 
-    /** Inode numbers are practically unlimited: this is the free count that statvfs reports. */
-    private static final long FREE_INODES = 1L << 32;
-
     /**
      * The bits of {@code fuse_file_info} lie at byte 20; jnr-fuse wrongly expects them at byte 16, which is {@code writepage} in
      * C.
@@ -77,9 +74,9 @@ final class NativeStructs {
         target.f_blocks.set(statistics.totalBytes() / BLOCK_BYTES);
         target.f_bfree.set(statistics.freeBytes() / BLOCK_BYTES);
         target.f_bavail.set(statistics.freeBytes() / BLOCK_BYTES);
-        target.f_files.set(statistics.inodes() + FREE_INODES);
-        target.f_ffree.set(FREE_INODES);
-        target.f_favail.set(FREE_INODES);
+        target.f_files.set(statistics.inodes() + statistics.freeInodes());
+        target.f_ffree.set(statistics.freeInodes());
+        target.f_favail.set(statistics.freeInodes());
         target.f_namemax.set(Name.MAX_BYTES);
     }
 

@@ -9,6 +9,7 @@ import io.dbfs.admin.node.NodeAdmin;
 import io.dbfs.admin.node.SupernodeAdmin;
 import io.dbfs.admin.placement.MirrorAdmin;
 import io.dbfs.admin.placement.PolicyAdmin;
+import io.dbfs.admin.quota.QuotaAdmin;
 import io.dbfs.admin.replica.ReplicaAdmin;
 import io.dbfs.admin.security.CertificateAdmin;
 import io.dbfs.admin.security.ConsoleAdmin;
@@ -17,6 +18,7 @@ import io.dbfs.admin.security.ServerProtection;
 import io.dbfs.admin.security.TokenAdmin;
 import io.dbfs.admin.security.UserAdmin;
 import io.dbfs.admin.snapshot.SnapshotAdmin;
+import io.dbfs.admin.tree.CountedUsage;
 import io.dbfs.admin.tree.PathFinder;
 import io.dbfs.admin.tree.SystemTree;
 import io.dbfs.admin.tree.UsageRow;
@@ -27,10 +29,13 @@ import io.dbfs.common.Progress;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
+import io.dbfs.proto.Inode;
+import io.dbfs.proto.InodeType;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Administers one system. Calls block, follow the leaders, and are retried until the timeout. They throw {@link
@@ -62,9 +67,22 @@ public record AdminClient(SystemAccess access) implements AutoCloseable {
         return access.gateways();
     }
 
-    /** Returns the space used by a file or tree, followed by that of its subdirectories down to this depth. */
-    public List<UsageRow> usage(String path, int depth, Progress progress) {
-        return UsageWalk.run(access, SystemTree.find(access, path), path, depth, progress);
+    /**
+     * Returns the usage of a file, or of a directory and those below it.
+     *
+     * @param scan whether to traverse the tree even if the supernode has its totals
+     */
+    public List<UsageRow> usage(String path, int depth, boolean scan, Progress progress) {
+        Inode top = SystemTree.find(access, path);
+        Optional<List<UsageRow>> counted = scan || top.getType() != InodeType.DIRECTORY
+                ? Optional.empty()
+                : CountedUsage.run(access, top.getId(), path, depth, true);
+        return counted.orElseGet(() -> UsageWalk.run(access, top, path, depth, progress));
+    }
+
+    /** Returns the administration of quotas. */
+    public QuotaAdmin quotas() {
+        return new QuotaAdmin(access);
     }
 
     /** Returns the paths of each inode that has a name. This scans all directories. */

@@ -48,6 +48,7 @@ import io.dbfs.proto.OpenSessionReply;
 import io.dbfs.proto.Refusal;
 import io.dbfs.proto.ReservedInodes;
 import io.dbfs.proto.SecurityOutcome;
+import io.dbfs.proto.SetQuotaReply;
 import io.dbfs.proto.StampedNameOperation;
 import java.nio.ByteBuffer;
 
@@ -81,6 +82,7 @@ public final class NamesMachine implements StateMachine {
             case SECURITY -> SecurityOutcome.getDefaultInstance();
             case LEASE -> JournalReply.getDefaultInstance();
             case SNAPSHOT -> CreateSnapshotReply.getDefaultInstance();
+            case SET_QUOTA -> SetQuotaReply.getDefaultInstance();
             case COMMAND_NOT_SET -> throw new IllegalStateException("command of a newer version");
         };
     }
@@ -202,6 +204,9 @@ public final class NamesMachine implements StateMachine {
             case SNAPSHOT -> {
                 return SnapshotCommands.apply(transaction.state(), command.getSnapshot());
             }
+            case SET_QUOTA -> {
+                return QuotaCommands.set(transaction.state(), command.getSetQuota());
+            }
             case CONFIRM_RELEASED -> ClusterCommands.confirmReleased(transaction, command.getConfirmReleased());
             case CHANGE_SUPERNODES -> SupernodeCommands.change(transaction, command.getChangeSupernodes());
             case PUT_PAIR -> ClusterCommands.putPair(transaction, command.getPutPair());
@@ -235,6 +240,7 @@ public final class NamesMachine implements StateMachine {
             case SECURITY -> SecurityOutcome.newBuilder().setRefusal(refusal).build();
             case SNAPSHOT ->
                 CreateSnapshotReply.newBuilder().setRefusal(refusal).build();
+            case SET_QUOTA -> SetQuotaReply.newBuilder().setRefusal(refusal).build();
             default -> NameOutcome.newBuilder().setRefusal(refusal).build();
         };
     }

@@ -15,8 +15,10 @@ import io.dbfs.proto.FindReply;
 import io.dbfs.proto.FindRequest;
 import io.dbfs.proto.SearchIndexGrpc;
 import io.dbfs.rpc.Channels;
-import io.dbfs.search.IndexKeeper.Opened;
 import io.dbfs.search.feed.Freshness;
+import io.dbfs.search.feed.IndexKeeper;
+import io.dbfs.search.feed.IndexKeeper.Opened;
+import io.dbfs.search.feed.InodeIndexer;
 import io.dbfs.search.index.Finder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -39,13 +41,13 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private final ReplicatedGroup names;
-    private final IndexKeeper keeper;
+    private final IndexKeeper<InodeIndexer> keeper;
     private final Freshness freshness;
     private final ThreadPoolExecutor threads = pool(THREADS, "search");
     /** For searches that first wait for the index, and so would keep others waiting. */
     private final ThreadPoolExecutor waiting = pool(WAITING_THREADS, "search-fresh");
 
-    public SearchService(ReplicatedGroup names, IndexKeeper keeper, Channels channels) {
+    public SearchService(ReplicatedGroup names, IndexKeeper<InodeIndexer> keeper, Channels channels) {
         this.names = names;
         this.keeper = keeper;
         freshness = new Freshness(keeper.groups(), channels, keeper.time().monotonic());
@@ -64,13 +66,13 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
     }
 
     private FindReply find(FindRequest request) throws IOException, InterruptedException {
-        Opened index = requireOpen();
+        Opened<InodeIndexer> index = requireOpen();
         if (request.getFresh()) {
             freshness.await(index.feed(), keeper.time().monotonicNanos() + FRESH_NANOS);
         }
         long end = keeper.time().monotonicNanos() + SEARCH_NANOS;
         // The index first: it refers to nothing that the view does not have.
-        return index.store().read(reader -> {
+        return index.index().store().read(reader -> {
             try (StateView view = names.view(KvStore.NEWEST)) {
                 return new Finder(
                                 new NamesReader(view),
@@ -81,7 +83,7 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
         });
     }
 
-    private Opened requireOpen() {
+    private Opened<InodeIndexer> requireOpen() {
         return keeper.opened()
                 .filter(index -> index.feed().isComplete())
                 .orElseThrow(() -> new FsException(Errno.EAGAIN, "the search index is being built"));
@@ -96,11 +98,11 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
         if (keeper.opened().isEmpty()) {
             return DescribeIndexReply.getDefaultInstance();
         }
-        Opened index = keeper.opened().get();
+        Opened<InodeIndexer> index = keeper.opened().get();
         return DescribeIndexReply.newBuilder()
                 .setComplete(index.feed().isComplete())
-                .setNames(index.store().names())
-                .setBytes(index.store().bytes())
+                .setNames(index.index().store().names())
+                .setBytes(index.index().store().bytes())
                 .build();
     }
 

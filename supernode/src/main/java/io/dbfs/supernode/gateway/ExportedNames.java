@@ -47,8 +47,10 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
 
     private final Namespace namespace;
     private final NamesService service;
+    private final Backstop backstop;
 
-    public ExportedNames(Namespace namespace, NamesService service) {
+    public ExportedNames(Namespace namespace, NamesService service, Backstop backstop) {
+        this.backstop = backstop;
         this.namespace = namespace;
         this.service = service;
     }
@@ -93,7 +95,12 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
 
     @Override
     public void execute(NameOperation request, StreamObserver<NameOutcome> client) {
-        serve(request, 0, ExportedChange::admit, service::execute, client, NameOutcome.getDefaultInstance());
+        Check<NameOperation> check = (scope, names, asked) -> {
+            NameOperation admitted = ExportedChange.admit(scope, names, asked);
+            backstop.admit(scope, names, admitted);
+            return admitted;
+        };
+        serve(request, 0, check, service::execute, client, NameOutcome.getDefaultInstance());
     }
 
     @Override
@@ -199,5 +206,11 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
     @Override
     public void getPlaces(GetPlacesRequest request, StreamObserver<GetPlacesReply> client) {
         service.getPlaces(request, client);
+    }
+
+    /** Refuses an operation that an export allows, but its quota does not. */
+    @FunctionalInterface
+    public interface Backstop {
+        void admit(ExportScope scope, NamesReader names, NameOperation operation);
     }
 }

@@ -82,6 +82,7 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
         return namespace.readHere(names -> {
             OpenSessionReply.Builder reply = opened.toBuilder()
                     .setSystemId(names.namespace().getSystemId())
+                    .setQuotas(names.quotas().settings())
                     .setLeaseMillis(leases.leaseMillis())
                     .addAllSupernodes(Membership.addresses(names));
             holder.ifPresent(limited -> reply.setExport(limited.in(names).view()));
@@ -109,8 +110,9 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
             throw new FsException(Errno.ESTALE, "session " + session + " has ended");
         }
         leases.renew(session, MountReport.of(request, InstantSource.system()));
-        KeepAliveReply.Builder reply =
-                KeepAliveReply.newBuilder().setSystemId(names.namespace().getSystemId());
+        KeepAliveReply.Builder reply = KeepAliveReply.newBuilder()
+                .setQuotas(names.quotas().settings())
+                .setSystemId(names.namespace().getSystemId());
         profiles.renewed(session, request.getProfile()).ifPresent(reply::setProfile);
         return reply.addAllOrphans(orphans.heldBy(names, session, ORPHANS_MAX).stream()
                         .map(InodeId::value)

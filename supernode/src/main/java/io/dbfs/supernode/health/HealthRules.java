@@ -14,6 +14,7 @@ final class HealthRules {
             SupernodeRules::check,
             EncryptionRules::check,
             SnapshotRules::check,
+            QuotaRules::check,
             ReleaseRules::check);
 
     private HealthRules() {}

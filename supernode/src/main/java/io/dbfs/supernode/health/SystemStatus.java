@@ -8,6 +8,7 @@ import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.NamespaceRecord;
 import io.dbfs.proto.Protection;
+import io.dbfs.proto.QuotaSummary;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.SlowMount;
@@ -34,18 +35,21 @@ public final class SystemStatus {
     private final SessionLeases leases;
     private final Supplier<List<SupernodeStatus>> supernodes;
     private final SupernodePeers peers;
+    private final Supplier<QuotaSummary> quotas;
     private final DirectoryReports directories = new DirectoryReports(System::nanoTime);
     private final TransportSecurity security;
     private final InstantSource clock;
     private final UnrenewedCertificates unrenewed = new UnrenewedCertificates();
 
     /** @param supernodes returns all members of the supernode's group, with the leader marked */
+    // Not grouped: each is the source of another part of the status.
     public SystemStatus(
             Namespace namespace,
             ClusterRegistry registry,
             SessionLeases leases,
             Supplier<List<SupernodeStatus>> supernodes,
             SupernodePeers peers,
+            Supplier<QuotaSummary> quotas,
             TransportSecurity security,
             InstantSource clock) {
         this.security = security;
@@ -54,6 +58,7 @@ public final class SystemStatus {
         this.leases = leases;
         this.supernodes = supernodes;
         this.peers = peers;
+        this.quotas = quotas;
         this.clock = clock;
     }
 
@@ -137,6 +142,7 @@ public final class SystemStatus {
                 .setReleasesPending(counts.getReleasesPending())
                 .setProtection(protection(names))
                 .setEncryption(directories.describe(names.security()))
+                .setQuotas(quotas.get())
                 .setSnapshots(names.snapshots().summary())
                 .addAllPins(names.pins());
         List<RegisteredCluster> clusters = names.clusters();
@@ -168,8 +174,9 @@ public final class SystemStatus {
     }
 
     private MountStatus mount(SessionId id, SessionRecord session, int directoryLeases) {
-        return MountStatus.newBuilder()
-                .setLeases(directoryLeases)
+        MountStatus.Builder mount = MountStatus.newBuilder();
+        leases.report(id).quotaRevision().ifPresent(mount::setQuotaRevision);
+        return mount.setLeases(directoryLeases)
                 .setSession(id.value())
                 .setHost(session.getHost())
                 .setMountPoint(session.getMountPoint())

@@ -51,6 +51,8 @@ import io.dbfs.proto.SecurityCommand;
 import io.dbfs.proto.SecurityOutcome;
 import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.SetPolicyCommand;
+import io.dbfs.proto.SetQuotaReply;
+import io.dbfs.proto.SetQuotaRequest;
 import io.dbfs.proto.SkipInodesCommand;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotCommand;
@@ -322,6 +324,19 @@ public final class Namespace {
                 .thenApply(outcome -> {
                     Refusals.check(outcome.getRefusal());
                     return outcome.getSnapshot();
+                });
+    }
+
+    /** Sets or removes a quota; a refusal fails the future with an {@link FsException}. */
+    public CompletableFuture<SetQuotaReply> setQuota(SetQuotaRequest request) {
+        if (featureLevel() < FeatureLevel.RELEASE_0_3) {
+            return CompletableFuture.failedFuture(
+                    new FsException(Errno.EOPNOTSUPP, "quotas require a finalized upgrade: dbfs upgrade finalize"));
+        }
+        return propose(NamesCommand.newBuilder().setSetQuota(request), SetQuotaReply.getDefaultInstance())
+                .thenApply(outcome -> {
+                    Refusals.check(outcome.getRefusal());
+                    return outcome;
                 });
     }
 

@@ -7,6 +7,7 @@ import io.dbfs.proto.SlowOperation;
 import io.dbfs.rpc.process.ProcessProbe;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * What a mount has reported with its last keep-alive.
@@ -14,9 +15,10 @@ import java.util.List;
  * @param slow its operations that have waited for longer than a second, at most 100
  * @param activity with at most 200 samples
  */
-public record MountReport(ProcessFigures process, List<SlowOperation> slow, Activity activity) {
-    static final MountReport NONE =
-            new MountReport(ProcessFigures.getDefaultInstance(), List.of(), Activity.getDefaultInstance());
+public record MountReport(
+        ProcessFigures process, List<SlowOperation> slow, Activity activity, OptionalLong quotaRevision) {
+    static final MountReport NONE = new MountReport(
+            ProcessFigures.getDefaultInstance(), List.of(), Activity.getDefaultInstance(), OptionalLong.empty());
 
     private static final int SLOW_MAX = 100;
     private static final int SAMPLES_MAX = 200;
@@ -34,7 +36,8 @@ public record MountReport(ProcessFigures process, List<SlowOperation> slow, Acti
                         .limit(SLOW_MAX)
                         .map(MountReport::shortened)
                         .toList(),
-                bounded(request.getActivity()));
+                bounded(request.getActivity()),
+                request.hasQuotaRevision() ? OptionalLong.of(request.getQuotaRevision()) : OptionalLong.empty());
     }
 
     private static Activity bounded(Activity activity) {

@@ -79,7 +79,8 @@ final class AuthoritySystem implements AutoCloseable {
                         new ClusterRegistry(nanoTime, new SplittableRandom(1)),
                         orphans,
                         new InvalidationSubscribers(nanoTime),
-                        () -> false));
+                        () -> false),
+                (scope, reader, operation) -> {});
         SessionLeases leases = new SessionLeases(SupernodeConfig.DEFAULT_SESSION_LEASE, nanoTime);
         sessions = new SessionsService(
                 namespace,

@@ -204,6 +204,36 @@ class HealthRulesTest {
                 HealthCode.DRAIN_STUCK, system -> system.node().setDrains(true).setShrunkMillis(HOUR + 1));
     }
 
+    private static void addSpaceFaults(Map<HealthCode, Consumer<HealthRulesTest>> faults) {
+        faults.put(
+                HealthCode.SNAPSHOT_OVERDUE,
+                system -> system.status
+                        .getSnapshotsBuilder()
+                        .setScheduledNanos(TimeUnit.SECONDS.toNanos(NOW.getEpochSecond() - 7200))
+                        .addScheduleBuilder()
+                        .setIntervalSeconds(3600));
+        faults.put(
+                HealthCode.SNAPSHOTS_EXPIRED_EARLY,
+                system -> system.status
+                        .getSnapshotsBuilder()
+                        .setExpiredEarlyNanos(TimeUnit.SECONDS.toNanos(NOW.getEpochSecond() - 60)));
+        faults.put(
+                HealthCode.QUOTAS_NOT_ENFORCED,
+                system -> system.status.getQuotasBuilder().getSettingsBuilder().setUsers(1));
+        faults.put(HealthCode.QUOTA_NEARLY_FULL, system -> {
+            system.status
+                    .getQuotasBuilder()
+                    .setCounted(true)
+                    .getSettingsBuilder()
+                    .setUsers(1);
+            system.status
+                    .getQuotasBuilder()
+                    .addNearlyFullBuilder()
+                    .getQuotaBuilder()
+                    .setBytes(1);
+        });
+    }
+
     private static void addProcessFaults(Map<HealthCode, Consumer<HealthRulesTest>> faults) {
         faults.put(
                 HealthCode.CLOCK_OFF,
@@ -267,18 +297,6 @@ class HealthRulesTest {
                 HealthCode.NOT_ENCRYPTED,
                 system -> system.directory().setProtection(DirectoryProtection.DIRECTORY_PLAIN));
         faults.put(HealthCode.KEY_ON_DATA_DISK, system -> system.directory().setExposedKeyFile("/etc/dbfs/key"));
-        faults.put(
-                HealthCode.SNAPSHOT_OVERDUE,
-                system -> system.status
-                        .getSnapshotsBuilder()
-                        .setScheduledNanos(TimeUnit.SECONDS.toNanos(NOW.getEpochSecond() - 7200))
-                        .addScheduleBuilder()
-                        .setIntervalSeconds(3600));
-        faults.put(
-                HealthCode.SNAPSHOTS_EXPIRED_EARLY,
-                system -> system.status
-                        .getSnapshotsBuilder()
-                        .setExpiredEarlyNanos(TimeUnit.SECONDS.toNanos(NOW.getEpochSecond() - 60)));
         faults.put(HealthCode.SECURITY_OFF, system -> system.status.setProtection(Protection.PROTECTION_OFF));
         faults.put(HealthCode.SECURITY_OPTIONAL, system -> system.status.setProtection(Protection.PROTECTION_OPTIONAL));
     }
@@ -289,6 +307,7 @@ class HealthRulesTest {
         addClusterFaults(faults);
         addNodeFaults(faults);
         addProcessFaults(faults);
+        addSpaceFaults(faults);
         Set<HealthCode> untested = EnumSet.allOf(HealthCode.class);
         untested.removeAll(faults.keySet());
         assertEquals(Set.of(HealthCode.SUPERNODE_WITHOUT_LEADER), untested, "only dbfs health itself finds that");

@@ -19,9 +19,6 @@ import java.util.Optional;
 public final class AttributeHandlers {
     private static final int GETATTR_HANDLE = 1;
 
-    /** Inode numbers are practically unlimited: this is the free count that statvfs reports. */
-    private static final long FREE_INODES = 1L << 32;
-
     private static final int STATFS_SPARE_BYTES = 28;
 
     private final FileSystem fileSystem;
@@ -82,8 +79,8 @@ public final class AttributeHandlers {
         reply.u64(statistics.totalBytes() / block)
                 .u64(statistics.freeBytes() / block)
                 .u64(statistics.freeBytes() / block)
-                .u64(statistics.inodes() + FREE_INODES)
-                .u64(FREE_INODES)
+                .u64(statistics.inodes() + statistics.freeInodes())
+                .u64(statistics.freeInodes())
                 .u32(block)
                 .u32(Name.MAX_BYTES)
                 .u32(block)

@@ -247,6 +247,9 @@ public interface FileSystem extends AutoCloseable {
 
     Statistics statFilesystem(Caller caller, InodeId inode);
 
+    /** Fails with EDQUOT if the quotas of a directory have no room for this many more bytes. Nothing is reserved. */
+    default void requireRoom(InodeId directory, long bytes) {}
+
     /**
      * ENODATA if there is no such attribute. The kernel requests "security.capability" before the first write to an inode: where
      * the answer is known, as for a new inode, it should cost no request.
@@ -365,6 +368,18 @@ public interface FileSystem extends AutoCloseable {
         REPLACE
     }
 
-    /** statvfs(3), in bytes. */
-    record Statistics(long totalBytes, long freeBytes, long inodes) {}
+    /**
+     * statvfs(3), in bytes.
+     *
+     * @param inodes those in use
+     */
+    record Statistics(long totalBytes, long freeBytes, long inodes, long freeInodes) {
+        /** Shown where only the disks limit the number of inodes. */
+        private static final long PLENTY = 1L << 32;
+
+        /** Statistics without a limit on inodes. */
+        public Statistics(long totalBytes, long freeBytes, long inodes) {
+            this(totalBytes, freeBytes, inodes, PLENTY);
+        }
+    }
 }

@@ -305,4 +305,9 @@ public abstract class ForwardingFileSystem implements FileSystem {
     public SnapshotAccess snapshots() {
         return delegate.get().snapshots();
     }
+
+    @Override
+    public void requireRoom(InodeId directory, long bytes) {
+        delegate.get().requireRoom(directory, bytes);
+    }
 }

@@ -258,7 +258,17 @@ public enum HealthCode {
             Severity.SEVERITY_WARNING,
             Duration.ZERO,
             "snapshots expired early within the last day because space was short",
-            "add disks, or keep fewer snapshots; see: dbfs snapshot schedule");
+            "add disks, or keep fewer snapshots; see: dbfs snapshot schedule"),
+    QUOTA_NEARLY_FULL(
+            Severity.SEVERITY_WARNING,
+            Duration.ZERO,
+            "a directory, user or group has used 90 % of its quota or more",
+            "delete files or raise the limit; see: dbfs quota list"),
+    QUOTAS_NOT_ENFORCED(
+            Severity.SEVERITY_WARNING,
+            Duration.ofSeconds(10),
+            "the usage is being counted, or a mount runs a release without quotas",
+            "wait for the count to finish, or upgrade and restart the mount");
 
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\b(?:ROLE/NAME|HOST:PORT|NAME|CLUSTER|HOST|DIR|TIME)\\b");

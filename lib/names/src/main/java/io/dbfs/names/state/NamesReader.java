@@ -73,6 +73,11 @@ public final class NamesReader {
         return new SnapshotCatalog(state);
     }
 
+    /** Returns the limits of directories, users and groups. */
+    public QuotaTable quotas() {
+        return new QuotaTable(state);
+    }
+
     /** Directory leases and their holders. */
     public LeaseTable leases() {
         return new LeaseTable(state);

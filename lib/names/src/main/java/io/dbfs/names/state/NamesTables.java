@@ -19,6 +19,9 @@ import io.dbfs.proto.JournalState;
 import io.dbfs.proto.NameIndexRecord;
 import io.dbfs.proto.NamespaceRecord;
 import io.dbfs.proto.OrphanRecord;
+import io.dbfs.proto.Quota;
+import io.dbfs.proto.QuotaSettings;
+import io.dbfs.proto.QuotaSubject;
 import io.dbfs.proto.RecoveryDirectoriesRecord;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.SessionRecord;
@@ -99,6 +102,19 @@ public final class NamesTables {
 
     public static final Singleton<SnapshotsRecord> SNAPSHOT_SETTINGS =
             new Singleton<>(42, Codec.of(SnapshotsRecord.parser()));
+
+    public static final Table<QuotaSubject, Quota> QUOTAS = new Table<>(
+            43,
+            KeyCodec.ofLongs(
+                    QuotaSubject::getKindValue,
+                    QuotaSubject::getId,
+                    (kind, id) -> QuotaSubject.newBuilder()
+                            .setKindValue((int) kind)
+                            .setId(id)
+                            .build()),
+            Codec.of(Quota.parser()));
+
+    public static final Singleton<QuotaSettings> QUOTA_SETTINGS = new Singleton<>(44, Codec.of(QuotaSettings.parser()));
 
     /** The history of the tables that snapshots include. */
     public static final History HISTORY = new History(key -> INODES.owns(key)

@@ -10,7 +10,6 @@ import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.changes.GroupLogs;
-import io.dbfs.search.index.IndexedInode.Contents;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterContents {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterContents.class);
     /** Of one request. */
-    static final int FILES_MAX = 1000;
+    public static final int FILES_MAX = 1000;
 
     private static final long TIMEOUT_SECONDS = 5;
     private static final long PAUSE_MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -54,28 +53,20 @@ public final class ClusterContents {
         return until == null || nanoTime.getAsLong() - until >= 0;
     }
 
-    /** Size and times of regular files by inode; without those of clusters that do not answer. At most {@link #FILES_MAX}. Blocks. */
-    Map<Long, Contents> read(List<Inode> files) {
+    /** Attributes of regular files by inode; without those of clusters that do not answer. At most {@link #FILES_MAX}. Blocks. */
+    public Map<Long, FileAttributes> read(List<Inode> files) {
         Map<Integer, List<Inode>> byCluster = new HashMap<>();
         files.forEach(file -> byCluster
                 .computeIfAbsent(file.getHomeCluster(), cluster -> new ArrayList<>())
                 .add(file));
-        Map<Long, Contents> all = new HashMap<>();
+        Map<Long, FileAttributes> all = new HashMap<>();
         byCluster.forEach((cluster, its) -> {
             if (isAvailable(cluster)) {
-                ask(cluster, its).ifPresent(reply -> add(its, reply, all));
+                ask(cluster, its)
+                        .ifPresent(reply -> reply.getFilesList().forEach(file -> all.put(file.getInode(), file)));
             }
         });
         return all;
-    }
-
-    private static void add(List<Inode> files, StatReply reply, Map<Long, Contents> all) {
-        for (int i = 0; i < files.size(); i++) {
-            FileAttributes file = reply.getFiles(i);
-            // A file that was never written has its creation's times.
-            long mtime = file.getExists() ? file.getMtimeNanos() : files.get(i).getMtimeNanos();
-            all.put(files.get(i).getId(), new Contents(file.getSize(), mtime));
-        }
     }
 
     private Optional<StatReply> ask(int cluster, List<Inode> files) {

@@ -16,15 +16,27 @@ import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Waits until an index has everything that was acknowledged before. Thread-safe. */
 public final class Freshness {
     private static final long TIMEOUT_SECONDS = 5;
     private static final long RETRY_MILLIS = 100;
 
+    /** A group that has no leader for this long is not asked again for a while. */
+    private static final long LEADER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long UNAVAILABLE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final Logger LOG = LoggerFactory.getLogger(Freshness.class);
+
+    private final Map<Integer, Long> unavailableUntilNanos = new ConcurrentHashMap<>();
     private final GroupLogs groups;
     private final Channels channels;
     private final LongSupplier nanoTime;
@@ -50,13 +62,13 @@ public final class Freshness {
             Optional<ChangePosition> position = index.reached().flatMap(reached -> reached.of(group));
             if (!known || position.isEmpty()) {
                 throw new FsException(
-                        Errno.ETIMEDOUT, "the search index did not start indexing " + name(group) + " in time");
+                        Errno.ETIMEDOUT, "the " + index.name() + " did not start indexing " + name(group) + " in time");
             }
             long last = lastChange(group, position.get(), deadlineNanos);
             if (!index.await(group, last, deadlineNanos)) {
                 throw new FsException(
                         Errno.ETIMEDOUT,
-                        "the search index has not caught up with " + name(group) + " in time: change " + last
+                        "the " + index.name() + " has not caught up with " + name(group) + " in time: change " + last
                                 + " is missing");
             }
             while (!index.isSized(group)) {
@@ -67,6 +79,49 @@ public final class Freshness {
                 TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
             }
         }
+    }
+
+    /**
+     * Waits for what the groups that answer have acknowledged, without asking mounts to flush. Returns whether the index has caught up.
+     *
+     * @param deadlineNanos by the clock of this object
+     */
+    public boolean awaitAvailable(IndexFeed index, long deadlineNanos) throws InterruptedException {
+        Map<Integer, Long> wanted = new HashMap<>();
+        for (int group : groups.groups()) {
+            Optional<ChangePosition> position = index.reached().flatMap(reached -> reached.of(group));
+            long now = nanoTime.getAsLong();
+            if (now - unavailableUntilNanos.getOrDefault(group, now) < 0) {
+                continue;
+            }
+            try {
+                wanted.put(
+                        group,
+                        position.isPresent()
+                                ? lastChange(group, position.get(), now + LEADER_NANOS)
+                                : begins(group, now + LEADER_NANOS));
+            } catch (FsException unavailable) {
+                LOG.debug("the {} does not wait: {}", index.name(), unavailable.getMessage());
+                unavailableUntilNanos.put(group, nanoTime.getAsLong() + UNAVAILABLE_NANOS);
+            }
+        }
+        for (Map.Entry<Integer, Long> group : wanted.entrySet()) {
+            if (!index.await(group.getKey(), group.getValue(), deadlineNanos)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the index to wait for in a log that is not followed yet, if one of its replicas answers. */
+    private long begins(int group, long deadlineNanos) throws InterruptedException {
+        return askLeader(
+                        group,
+                        ChangeLogGrpc.getDescribeLogMethod(),
+                        DescribeLogRequest.getDefaultInstance(),
+                        deadlineNanos)
+                .getNewest()
+                .getIndex();
     }
 
     /** Has mounts ship what they have done under directory leases. */

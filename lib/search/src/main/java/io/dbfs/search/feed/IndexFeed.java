@@ -11,7 +11,6 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.Change;
 import io.dbfs.proto.ChangePosition;
 import io.dbfs.rpc.changes.GroupLogs;
-import io.dbfs.search.index.NameStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,8 +41,8 @@ public final class IndexFeed implements AutoCloseable {
     private final ReplicatedGroup names;
     private final GroupLogs groups;
     private final ClusterContents contents;
-    private final NameStore store;
-    private final InodeIndexer indexer;
+    private final InodeIndex store;
+    private final String name;
     private final TimeSource time;
     private final BooleanSupplier stops;
     private final ClusterChanges clusters;
@@ -60,20 +59,22 @@ public final class IndexFeed implements AutoCloseable {
     @GuardedBy("this")
     private Optional<Positions> reached;
 
-    /** Searches that wait for a change. */
+    /** Queries that wait for a change. */
     @GuardedBy("this")
     private int waiting;
 
     /**
      * Goes on with what the store was committed with.
      *
+     * @param name such as "search index", for messages
      * @param stops whether to give up building
      */
     public IndexFeed(
             ReplicatedGroup names,
             GroupLogs groups,
             ClusterContents contents,
-            NameStore store,
+            String name,
+            InodeIndex store,
             TimeSource time,
             BooleanSupplier stops) {
         this.names = names;
@@ -82,7 +83,7 @@ public final class IndexFeed implements AutoCloseable {
         this.store = store;
         this.time = time;
         this.stops = stops;
-        indexer = new InodeIndexer(names, contents, store);
+        this.name = name;
         clusters = new ClusterChanges(groups);
         committedAt = time.monotonicNanos();
         checkedAt = committedAt - CHECK_NANOS;
@@ -93,6 +94,10 @@ public final class IndexFeed implements AutoCloseable {
     /** How far the index is; empty while it is being built. */
     synchronized Optional<Positions> reached() {
         return reached;
+    }
+
+    String name() {
+        return name;
     }
 
     /** Whether the index has been built. */
@@ -129,6 +134,7 @@ public final class IndexFeed implements AutoCloseable {
             checkedAt = time.monotonicNanos();
             clusters.followAll(groups.groups(), before.get());
             addUnsized();
+            changed.addAll(store.outdated());
         }
         if (!changed.isEmpty()) {
             index();
@@ -180,7 +186,7 @@ public final class IndexFeed implements AutoCloseable {
     private void index() throws IOException {
         List<Long> all = new ArrayList<>(changed);
         for (int at = 0; at < all.size(); at += ClusterContents.FILES_MAX) {
-            indexer.index(all.subList(at, Math.min(all.size(), at + ClusterContents.FILES_MAX)));
+            store.index(all.subList(at, Math.min(all.size(), at + ClusterContents.FILES_MAX)));
         }
     }
 
@@ -189,7 +195,7 @@ public final class IndexFeed implements AutoCloseable {
         if (begin.isEmpty()) {
             return;
         }
-        LOG.info("building the search index");
+        LOG.info("building the {}", name);
         long since = time.epochNanos() - CLOCK_DIFFERENCE_NANOS;
         groups.groups();
         store.clear();
@@ -198,13 +204,13 @@ public final class IndexFeed implements AutoCloseable {
             if (stops.getAsBoolean()) {
                 return;
             }
-            last = indexer.indexAfter(last.get());
+            last = store.indexAfter(last.get());
         }
         store.refresh();
         Positions positions = Positions.since(since, begin.get());
         commit(positions);
         reach(positions);
-        LOG.info("the search index is complete: {} names", store.names());
+        LOG.info("the {} is complete", name);
     }
 
     /** Where the log of names is before the index is built; empty while the names of an earlier release are not indexed. */
@@ -238,7 +244,7 @@ public final class IndexFeed implements AutoCloseable {
         }
     }
 
-    /** Whether a search waits for the next {@link #step}. */
+    /** Whether a query waits for the next {@link #step}. */
     public synchronized boolean isAwaited() {
         return waiting > 0;
     }

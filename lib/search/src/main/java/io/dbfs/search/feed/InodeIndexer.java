@@ -6,6 +6,7 @@ import io.dbfs.machine.KvStore;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.StateView;
 import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
 import io.dbfs.search.index.IndexedInode;
@@ -23,7 +24,7 @@ import java.util.Optional;
  * Writes inodes to the index as they are now. Whatever has happened to an inode, this is the answer; it may be repeated, and changes that
  * come in another order end the same. Used by one thread.
  */
-final class InodeIndexer {
+public final class InodeIndexer implements InodeIndex {
     /** Further hard links of one inode are not found. */
     private static final int NAMES_MAX = 1000;
 
@@ -33,14 +34,15 @@ final class InodeIndexer {
     private final ClusterContents contents;
     private final NameStore store;
 
-    InodeIndexer(ReplicatedGroup names, ClusterContents contents, NameStore store) {
+    /** Takes ownership of the store. */
+    public InodeIndexer(ReplicatedGroup names, ClusterContents contents, NameStore store) {
         this.names = names;
         this.contents = contents;
         this.store = store;
     }
 
-    /** Writes these inodes, at most {@link ClusterContents#FILES_MAX}; removes those that do not exist any more. */
-    void index(Collection<Long> inodes) throws IOException {
+    @Override
+    public void index(Collection<Long> inodes) throws IOException {
         List<IndexedInode> found = new ArrayList<>();
         try (StateView view = names.view(KvStore.NEWEST)) {
             NamesReader reader = new NamesReader(view);
@@ -56,8 +58,8 @@ final class InodeIndexer {
         write(found);
     }
 
-    /** Writes the next inodes after an id. Returns the last one, or empty if there are none. */
-    Optional<Long> indexAfter(long inode) throws IOException {
+    @Override
+    public Optional<Long> indexAfter(long inode) throws IOException {
         List<IndexedInode> found;
         try (StateView view = names.view(KvStore.NEWEST)) {
             NamesReader reader = new NamesReader(view);
@@ -84,13 +86,53 @@ final class InodeIndexer {
     }
 
     private void write(List<IndexedInode> inodes) throws IOException {
-        Map<Long, Contents> sizes = contents.read(inodes.stream()
+        Map<Long, FileAttributes> sizes = contents.read(inodes.stream()
                 .filter(each -> !each.names().isEmpty())
                 .map(IndexedInode::inode)
                 .filter(inode -> inode.getType() == InodeType.REGULAR)
                 .toList());
         for (IndexedInode each : inodes) {
-            store.put(each.with(Optional.ofNullable(sizes.get(each.inode().getId()))));
+            // A file that was never written has the times of its creation.
+            store.put(each.with(Optional.ofNullable(sizes.get(each.inode().getId()))
+                    .map(file -> new Contents(
+                            file.getSize(),
+                            file.getExists()
+                                    ? file.getMtimeNanos()
+                                    : each.inode().getMtimeNanos()))));
         }
+    }
+
+    public NameStore store() {
+        return store;
+    }
+
+    @Override
+    public List<Long> unsized(int cluster, int limit) throws IOException {
+        return store.unsized(cluster, limit);
+    }
+
+    @Override
+    public void refresh() throws IOException {
+        store.refresh();
+    }
+
+    @Override
+    public void clear() throws IOException {
+        store.clear();
+    }
+
+    @Override
+    public void commit(Map<String, String> positions) throws IOException {
+        store.commit(positions);
+    }
+
+    @Override
+    public Map<String, String> committed() {
+        return store.committed();
+    }
+
+    @Override
+    public void close() throws IOException {
+        store.close();
     }
 }

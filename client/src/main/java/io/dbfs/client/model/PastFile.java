@@ -1,4 +1,4 @@
 package io.dbfs.client.model;
 
 /** A regular file as it was in the snapshot with an epoch. */
-public record SnapshotFile(long epoch, Identity identity, long sizeBytes) {}
+public record PastFile(long epoch, Identity identity, long sizeBytes) {}

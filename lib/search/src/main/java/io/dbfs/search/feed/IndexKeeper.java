@@ -1,4 +1,4 @@
-package io.dbfs.search;
+package io.dbfs.search.feed;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -9,9 +9,6 @@ import io.dbfs.machine.NotLeaderException;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.changes.GroupLogs;
-import io.dbfs.search.feed.ClusterContents;
-import io.dbfs.search.feed.IndexFeed;
-import io.dbfs.search.index.NameStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -19,35 +16,36 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.apache.lucene.store.Directory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the index of this process open and up to date, on a thread of its own. Whatever goes wrong, nobody else notices: the index is
+ * Keeps an index of this process open and up to date, on a thread of its own. Whatever goes wrong, nobody else notices: the index is
  * opened again later, and built anew if it is damaged or has missed something. Thread-safe.
  */
-public final class IndexKeeper implements AutoCloseable {
+public final class IndexKeeper<I extends InodeIndex> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IndexKeeper.class);
-    /** A search that waits for a change gets it after this long. */
+    /** A query that waits for a change gets it after this long. */
     private static final long TICK_MILLIS = 200;
-    /** Between steps that no search waits for: each writes a part of the index, for one change as for a thousand. */
+    /** Between steps that no query waits for: each writes a part of the index, for one change as for a thousand. */
     private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long CLOSE_SECONDS = 10;
 
     private final ReplicatedGroup names;
-    private final Storage storage;
+    private final String kind;
+    private final String name;
+    private final Storage<I> storage;
+    private final BooleanSupplier urgent;
     private final TimeSource time;
     private final GroupLogs groups;
     private final ClusterContents contents;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("search-index"));
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("search-logs"));
-    private volatile Optional<Opened> opened = Optional.empty();
+    private final ScheduledExecutorService thread;
+    private final ScheduledExecutorService timer;
+    private volatile Optional<Opened<I>> opened = Optional.empty();
     private volatile boolean closed;
     /** When the index last had all changes. */
     private volatile long currentNanos;
@@ -58,26 +56,37 @@ public final class IndexKeeper implements AutoCloseable {
     private long steppedNanos;
 
     /** An index that is open. */
-    record Opened(NameStore store, IndexFeed feed) {}
+    public record Opened<I>(I index, IndexFeed feed) {}
 
     /** Where the index is stored. */
-    @FunctionalInterface
-    public interface Storage {
-        /** Opens the place; the index closes it. */
-        Directory open() throws IOException;
+    public interface Storage<I> {
+        /** Opens the index, which is empty at first. */
+        I open(ClusterContents contents) throws IOException;
+
+        /** Deletes the closed index. */
+        void delete() throws IOException;
     }
 
     /**
      * Does not take ownership of the group and the channels.
      *
+     * @param kind "search" or "usage"
      * @param supernodes host:port of each supernode process
+     * @param urgent whether every change is wanted as soon as possible
      */
     public IndexKeeper(
+            String kind,
             ReplicatedGroup names,
             Supplier<List<String>> supernodes,
             Channels channels,
-            Storage storage,
+            Storage<I> storage,
+            BooleanSupplier urgent,
             TimeSource time) {
+        this.kind = kind;
+        this.name = kind + " index";
+        this.urgent = urgent;
+        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(kind + "-index"));
+        this.timer = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(kind + "-logs"));
         this.names = names;
         this.storage = storage;
         this.time = time;
@@ -95,21 +104,21 @@ public final class IndexKeeper implements AutoCloseable {
     /** Registers the metrics of the index. */
     public void describe(Metrics metrics) {
         metrics.gauge(
-                "dbfs_search_lag_seconds",
-                "Time since the search index of this process was last up to date.",
+                "dbfs_" + kind + "_lag_seconds",
+                "Time since the " + name + " of this process was last up to date.",
                 () -> (time.monotonicNanos() - currentNanos) / 1e9);
     }
 
     /** The index, if it is open. */
-    Optional<Opened> opened() {
+    public Optional<Opened<I>> opened() {
         return opened;
     }
 
-    TimeSource time() {
+    public TimeSource time() {
         return time;
     }
 
-    GroupLogs groups() {
+    public GroupLogs groups() {
         return groups;
     }
 
@@ -119,7 +128,10 @@ public final class IndexKeeper implements AutoCloseable {
         }
         try {
             IndexFeed feed = open().feed;
-            if (feed.isComplete() && !feed.isAwaited() && time.monotonicNanos() - steppedNanos < STEP_NANOS) {
+            if (feed.isComplete()
+                    && !feed.isAwaited()
+                    && !urgent.getAsBoolean()
+                    && time.monotonicNanos() - steppedNanos < STEP_NANOS) {
                 return;
             }
             steppedNanos = time.monotonicNanos();
@@ -132,13 +144,13 @@ public final class IndexKeeper implements AutoCloseable {
             failedAt = Optional.empty();
         } catch (FsException e) {
             if (e.errno() == Errno.ERANGE || e.errno() == Errno.ESTALE) {
-                LOG.info("the search index has missed changes and is being rebuilt: {}", e.getMessage());
+                LOG.info("the {} has missed changes and is being rebuilt: {}", name, e.getMessage());
                 discard();
             } else {
-                LOG.debug("the search index waits: {}", e.getMessage());
+                LOG.debug("the {} waits: {}", name, e.getMessage());
             }
         } catch (NotLeaderException e) {
-            LOG.debug("the search index waits for the state of this process", e);
+            LOG.debug("the {} waits for the state of this process", name, e);
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             failed(e);
         }
@@ -149,7 +161,8 @@ public final class IndexKeeper implements AutoCloseable {
             return;
         }
         LOG.warn(
-                "the search index failed and will be reopened in {} s",
+                "the {} failed and will be reopened in {} s",
+                name,
                 TimeUnit.NANOSECONDS.toSeconds(RETRY_NANOS),
                 failure);
         if (opened.isEmpty() || failedAt.isPresent()) {
@@ -161,10 +174,11 @@ public final class IndexKeeper implements AutoCloseable {
         failedAt = Optional.of(time.monotonicNanos());
     }
 
-    private Opened open() throws IOException {
+    private Opened<I> open() throws IOException {
         if (opened.isEmpty()) {
-            NameStore store = new NameStore(storage.open());
-            opened = Optional.of(new Opened(store, new IndexFeed(names, groups, contents, store, time, () -> closed)));
+            I index = storage.open(contents);
+            opened = Optional.of(
+                    new Opened<>(index, new IndexFeed(names, groups, contents, name, index, time, () -> closed)));
         }
         return opened.get();
     }
@@ -174,9 +188,9 @@ public final class IndexKeeper implements AutoCloseable {
             opened = Optional.empty();
             index.feed.close();
             try {
-                index.store.close();
+                index.index.close();
             } catch (IOException | RuntimeException e) {
-                LOG.info("closing the search index: {}", e.toString());
+                LOG.info("closing the {}: {}", name, e.toString());
             }
         });
     }
@@ -184,12 +198,10 @@ public final class IndexKeeper implements AutoCloseable {
     /** The next tick builds a new one. */
     private void discard() {
         closeIndex();
-        try (Directory directory = storage.open()) {
-            for (String file : directory.listAll()) {
-                directory.deleteFile(file);
-            }
+        try {
+            storage.delete();
         } catch (IOException e) {
-            LOG.warn("deleting the search index failed", e);
+            LOG.warn("deleting the {} failed", name, e);
         }
     }
 
@@ -205,7 +217,7 @@ public final class IndexKeeper implements AutoCloseable {
         timer.shutdownNow();
         try {
             if (!thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("the search index has not closed within {} s", CLOSE_SECONDS);
+                LOG.warn("the {} has not closed within {} s", name, CLOSE_SECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

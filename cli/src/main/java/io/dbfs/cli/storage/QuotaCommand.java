@@ -1,0 +1,211 @@
+package io.dbfs.cli.storage;
+
+import io.dbfs.admin.quota.QuotaAdmin;
+import io.dbfs.admin.quota.QuotaView;
+import io.dbfs.cli.base.ArgumentChecks;
+import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Output;
+import io.dbfs.cli.base.PathArgument;
+import io.dbfs.cli.base.SystemFlags;
+import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.cli.output.NameOutput;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.config.Quantities;
+import io.dbfs.common.text.Quoting;
+import io.dbfs.host.access.UserIds;
+import io.dbfs.proto.QuotaSubject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code dbfs quota}. */
+@Command(
+        name = "quota",
+        description = {
+            "Limits the space and the number of files of directories, users and groups.",
+            "Operations that would exceed a quota fail with EDQUOT. Deleting, truncating and overwriting always work. Space is counted once, without replicas, holes and snapshots."
+        },
+        footer = {"dbfs quota set /projects --bytes 100G", "dbfs quota list"})
+public final class QuotaCommand extends BaseCommand {
+    private static final String UNLIMITED = "unlimited";
+    private static final int OWNERS_MAX = 10_000;
+
+    /** Whose quota is meant. */
+    static final class Subject {
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "DIR",
+                converter = PathArgument.class,
+                description = PathArgument.DESCRIPTION)
+        private @Nullable String path;
+
+        @Option(
+                names = "--user",
+                paramLabel = "USER",
+                description = "A user of this host or a user ID, instead of DIR.")
+        private @Nullable String user;
+
+        @Option(
+                names = "--group",
+                paramLabel = "GROUP",
+                description = "A group of this host or a group ID, instead of DIR.")
+        private @Nullable String group;
+
+        QuotaSubject find(SystemFlags system) throws IOException {
+            if (path != null && user == null && group == null) {
+                return system.admin().quotas().directory(path);
+            } else if (path == null && user != null && group == null) {
+                return QuotaAdmin.owner(QuotaSubject.Kind.USER, UserIds.of("--user", user));
+            } else if (path == null && user == null && group != null) {
+                return QuotaAdmin.owner(QuotaSubject.Kind.GROUP, UserIds.ofGroup("--group", group));
+            }
+            throw CommandFailure.usage("give exactly one of DIR, --user and --group");
+        }
+    }
+
+    @Command(
+            name = "set",
+            description = {
+                "Sets the limits of a directory, a user or a group.",
+                "A limit that is not given stays as it is. Directory quotas may be nested, and all quotas of a file apply."
+            },
+            footer = {"dbfs quota set /projects --bytes 100G --inodes 1000000", "dbfs quota set --user 1000 --bytes 10G"
+            })
+    void set(
+            @Mixin SystemFlags system,
+            @Mixin Output.Document output,
+            @Mixin Subject subject,
+            @Option(
+                            names = "--bytes",
+                            paramLabel = "SIZE",
+                            description = "The space that the files may use, such as 100G, or `unlimited`.")
+                    @Nullable
+                    String bytes,
+            @Option(
+                            names = "--inodes",
+                            paramLabel = "N",
+                            description = "The number of files, directories and other entries, or `unlimited`.")
+                    @Nullable
+                    String inodes)
+            throws IOException {
+        if (bytes == null && inodes == null) {
+            throw CommandFailure.usage("give a limit with --bytes or --inodes");
+        }
+        OptionalLong byteLimit = limit("--bytes", bytes, Quantities::bytes, "a size above 0, such as 100G");
+        OptionalLong inodeLimit = limit("--inodes", inodes, QuotaCommand::number, "a number above 0");
+        QuotaAdmin.Changed changed = system.admin().quotas().set(subject.find(system), byteLimit, inodeLimit);
+        output.print(changed, table(List.of(changed.quota())));
+        if (changed.quota().fullness().orElse(0) > 1) {
+            err().println(
+                            "warning: the quota is already exceeded; the existing files are kept, but nothing can be added");
+        }
+        warn("these mounts run an earlier release and ignore quotas until they are upgraded", changed.ignoringMounts());
+        warn("these mounts have not confirmed the quota yet", changed.unconfirmedMounts());
+    }
+
+    private static Optional<Long> number(String text) {
+        return text.matches("\\d{1,18}") ? Optional.of(Long.valueOf(text)) : Optional.empty();
+    }
+
+    private static OptionalLong limit(
+            String option, @Nullable String text, Function<String, Optional<Long>> parser, String expected) {
+        if (text == null) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(
+                text.equalsIgnoreCase(UNLIMITED)
+                        ? 0
+                        : parser.apply(text)
+                                .filter(value -> value > 0)
+                                .orElseThrow(
+                                        () -> ArgumentChecks.invalid(option, text, expected + ", or " + UNLIMITED)));
+    }
+
+    private void warn(String problem, List<String> mounts) {
+        if (!mounts.isEmpty()) {
+            err().println(Quoting.line("warning: " + problem + ": " + String.join(", ", mounts)));
+        }
+    }
+
+    @Command(
+            name = "get",
+            description = "Shows the usage and the limits of a directory, a user or a group.",
+            footer = "dbfs quota get /projects")
+    void get(@Mixin SystemFlags system, @Mixin Output.Document output, @Mixin Subject subject) throws IOException {
+        QuotaView quota = system.admin().quotas().get(subject.find(system));
+        output.print(quota, table(List.of(quota)));
+    }
+
+    @Command(
+            name = "list",
+            description = "Lists all quotas with their usage.",
+            footer = {"dbfs quota list", "dbfs quota list --users"})
+    void list(
+            @Mixin SystemOptions system,
+            @Mixin Output.Document output,
+            @Option(
+                            names = "--users",
+                            description = "List the users by their usage instead, also those without a quota.")
+                    boolean users,
+            @Option(
+                            names = "--groups",
+                            description = "List the groups by their usage instead, also those without a quota.")
+                    boolean groups) {
+        QuotaAdmin admin = system.admin().quotas();
+        List<QuotaView> quotas = new ArrayList<>(users || groups ? List.of() : admin.list(true));
+        if (users) {
+            quotas.addAll(admin.owners(QuotaSubject.Kind.USER, OWNERS_MAX, true).owners());
+        }
+        if (groups) {
+            quotas.addAll(
+                    admin.owners(QuotaSubject.Kind.GROUP, OWNERS_MAX, true).owners());
+        }
+        output.print(
+                quotas,
+                quotas.isEmpty() ? "There are no quotas. To set one, see: dbfs quota set --help\n" : table(quotas));
+    }
+
+    @Command(
+            name = "remove",
+            description = "Removes the quota of a directory, a user or a group.",
+            footer = "dbfs quota remove /projects")
+    void remove(@Mixin SystemFlags system, @Mixin Output.Document output, @Mixin Subject subject) throws IOException {
+        QuotaAdmin.Changed changed = system.admin().quotas().remove(subject.find(system));
+        output.println(changed, "removed the quota of " + shown(changed.quota()));
+    }
+
+    private static AlignedTable table(List<QuotaView> quotas) {
+        AlignedTable table = new AlignedTable("QUOTA", "USED", "LIMIT", "INODES", "INODE LIMIT", "FULL");
+        for (QuotaView quota : quotas) {
+            OptionalDouble fullness = quota.fullness();
+            table.row(
+                    shown(quota),
+                    Optional.ofNullable(quota.usedBytes())
+                            .map(Quantities::describeBytes)
+                            .orElse("counting"),
+                    Optional.ofNullable(quota.limitBytes())
+                            .map(Quantities::describeBytes)
+                            .orElse("-"),
+                    Objects.toString(quota.usedInodes(), "counting"),
+                    Objects.toString(quota.limitInodes(), "-"),
+                    fullness.isPresent() ? (long) (100 * fullness.getAsDouble()) + "%" : "-");
+        }
+        return table;
+    }
+
+    private static String shown(QuotaView quota) {
+        return quota.path() == null ? quota.subject() : NameOutput.shown(quota.subject());
+    }
+}

@@ -1,0 +1,34 @@
+package io.dbfs.client;
+
+import io.dbfs.client.connection.Connection;
+import io.dbfs.client.connection.NamesClient;
+import io.dbfs.client.model.Headroom;
+import io.dbfs.client.model.QuotaKinds;
+import io.dbfs.client.quota.QuotaLedger;
+import io.dbfs.client.write.Flusher;
+import io.dbfs.common.InodeId;
+import io.dbfs.rpc.leader.RemoteCall;
+import java.time.Duration;
+
+/** Connects a mount's quota ledger to its session, its buffers and the supernode. */
+record MountQuotas(Connection connection, NamesClient names, Flusher flusher) implements QuotaLedger.Mount {
+    @Override
+    public QuotaKinds kinds() {
+        return connection.session().quotas();
+    }
+
+    @Override
+    public Headroom ask(RemoteCall<Headroom> request, Duration timeout) {
+        return connection.supernode().call(request, timeout);
+    }
+
+    @Override
+    public void flushNames() {
+        names.syncOf(InodeId.ROOT).run();
+    }
+
+    @Override
+    public void flushContents() {
+        flusher.commitAllNow();
+    }
+}

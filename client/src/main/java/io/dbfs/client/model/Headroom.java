@@ -1,0 +1,65 @@
+package io.dbfs.client.model;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * What the supernode knows about some quotas.
+ *
+ * @param above the quotas of the directory that was asked for and of those above it
+ * @param fresh whether the usage includes everything that the servers had acknowledged before the request
+ * @param moved the usage below the directory that is about to be moved
+ */
+public record Headroom(List<Subject> above, Map<Subject, Standing> quotas, boolean fresh, Amount moved) {
+    /** A directory, user or group. */
+    public record Subject(Kind kind, long id) {
+        public enum Kind {
+            DIRECTORY,
+            USER,
+            GROUP
+        }
+
+        public static Subject user(int uid) {
+            return new Subject(Kind.USER, Integer.toUnsignedLong(uid));
+        }
+
+        public static Subject group(int gid) {
+            return new Subject(Kind.GROUP, Integer.toUnsignedLong(gid));
+        }
+
+        @Override
+        public String toString() {
+            return kind == Kind.DIRECTORY
+                    ? "the directory with inode " + id
+                    : kind.name().toLowerCase(Locale.ROOT) + " " + id;
+        }
+    }
+
+    /** Allocated bytes and inodes. */
+    public record Amount(long bytes, long inodes) {
+        public static final Amount NONE = new Amount(0, 0);
+        public static final Amount INODE = new Amount(0, 1);
+
+        public static Amount ofBytes(long bytes) {
+            return new Amount(bytes, 0);
+        }
+
+        public Amount plus(Amount other) {
+            return new Amount(bytes + other.bytes, inodes + other.inodes);
+        }
+
+        /** Returns what this has more than another, which is never negative. */
+        public Amount beyond(Amount other) {
+            return new Amount(Math.max(0, bytes - other.bytes), Math.max(0, inodes - other.inodes));
+        }
+    }
+
+    /**
+     * A quota and its usage.
+     *
+     * @param limit 0 where there is none, and while the usage is being counted
+     * @param hasOrphans whether deleted files are still charged
+     */
+    public record Standing(Amount limit, Amount used, boolean hasOrphans) {}
+}

@@ -1,0 +1,321 @@
+package io.dbfs.client.quota;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.codec.QuotaCalls;
+import io.dbfs.client.model.Headroom;
+import io.dbfs.client.model.Headroom.Amount;
+import io.dbfs.client.model.Headroom.Standing;
+import io.dbfs.client.model.Headroom.Subject;
+import io.dbfs.client.model.QuotaKinds;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.rpc.leader.RemoteCall;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The quotas that a mount is using, and which directories they apply to. Thread-safe; methods block for requests.
+ *
+ * <p>If the supernode does not answer, the last known figures stay in force, so that open files remain writable as without quotas.
+ */
+public final class QuotaLedger {
+    private static final Logger LOG = LoggerFactory.getLogger(QuotaLedger.class);
+    private static final long USAGE_VALID_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Other mounts may move directories between quotas. */
+    private static final long PLACE_VALID_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final long OUTAGE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** The longest wait for the usage index to catch up, or for deleted files to be released. */
+    private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long SETTLE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final int CACHED_MAX = 10_000;
+
+    /** What the ledger needs from its mount. */
+    public interface Mount {
+        QuotaKinds kinds();
+
+        /** Sends a request to the supernode. */
+        Headroom ask(RemoteCall<Headroom> request, Duration timeout);
+
+        /** Sends the buffered changes of the namespace to the supernode. */
+        void flushNames();
+
+        /** Commits all buffered writes. */
+        void flushContents();
+    }
+
+    private record Place(List<Subject> quotas, long revision, long fetchedNanos) {}
+
+    private final Mount mount;
+    private final LongSupplier nanoTime;
+    private final Cache<InodeId, Place> places = Caffeine.newBuilder()
+            .maximumSize(CACHED_MAX)
+            .executor(Runnable::run)
+            .build();
+
+    @GuardedBy("this")
+    private final Map<Subject, QuotaAccount> accounts = new LinkedHashMap<>(16, 0.75f, true);
+
+    @GuardedBy("this")
+    private long revision;
+
+    @GuardedBy("this")
+    private long revisionNanos;
+
+    private volatile long pausedUntilNanos;
+    private volatile long deletedNanos;
+
+    public QuotaLedger(Mount mount, LongSupplier nanoTime) {
+        this.mount = mount;
+        this.nanoTime = nanoTime;
+        revisionNanos = nanoTime.getAsLong();
+        pausedUntilNanos = revisionNanos;
+        deletedNanos = revisionNanos - SETTLE_NANOS;
+    }
+
+    QuotaKinds kinds() {
+        return mount.kinds();
+    }
+
+    /** Returns the quotas of a directory and of those above it. */
+    List<Subject> above(@Nullable InodeId directory) {
+        QuotaKinds kinds = mount.kinds();
+        if (directory == null || !kinds.directories()) {
+            return List.of();
+        }
+        Place known = places.getIfPresent(directory);
+        long now = nanoTime.getAsLong();
+        if (known != null && known.revision() == kinds.revision() && now - known.fetchedNanos() < PLACE_VALID_NANOS) {
+            return known.quotas();
+        }
+        Optional<Headroom> reply = locate(directory);
+        reply.ifPresent(this::update);
+        // The directory of an open file may have been removed. The file then stays under the quotas that it had.
+        List<Subject> quotas = reply.map(Headroom::above).orElse(known == null ? List.of() : known.quotas());
+        places.put(directory, new Place(quotas, kinds.revision(), now));
+        return quotas;
+    }
+
+    private Optional<Headroom> locate(InodeId directory) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return ask(QuotaCalls.headroom(Optional.of(directory), List.of(), false, Optional.empty()));
+            } catch (FsException refused) {
+                if (refused.errno() != Errno.ENOENT) {
+                    throw refused;
+                }
+                if (attempt > 1) {
+                    return Optional.empty();
+                }
+                mount.flushNames();
+            }
+        }
+    }
+
+    /** A new directory has the quotas of its parent, which saves a request. */
+    void created(InodeId directory, InodeId parent) {
+        Place known = places.getIfPresent(parent);
+        if (known != null) {
+            places.put(directory, known);
+        }
+    }
+
+    /** This mount has moved a directory between quotas. */
+    void moved() {
+        // The supernode must know the move before it is asked again.
+        mount.flushNames();
+        places.invalidateAll();
+    }
+
+    /** This mount has deleted a file, or closed a deleted one. */
+    void deleted() {
+        deletedNanos = nanoTime.getAsLong();
+    }
+
+    /** Charges some growth to quotas if it fits into their estimates, and otherwise charges nothing. */
+    boolean tryCharge(List<Subject> subjects, Amount growth) {
+        refresh(subjects);
+        return chargeIfAllowed(subjects, growth, true).isEmpty();
+    }
+
+    /** Charges growth that cannot be refused. */
+    synchronized void charge(List<Subject> subjects, Amount growth) {
+        known(subjects).forEach(account -> account.charge(growth));
+    }
+
+    /**
+     * Fails with EDQUOT if some growth exceeds a quota. Before that, this mount's changes are flushed and counted exactly.
+     *
+     * @param charges whether the growth is about to happen, or is only asked about
+     */
+    void require(List<Subject> subjects, Amount growth, boolean charges) {
+        refresh(subjects);
+        Optional<Subject> full = chargeIfAllowed(subjects, growth, charges);
+        long beganNanos = nanoTime.getAsLong();
+        while (full.isPresent()) {
+            Optional<Headroom> reply = settle(subjects, Optional.empty());
+            full = chargeIfAllowed(subjects, growth, charges);
+            long now = nanoTime.getAsLong();
+            boolean mayImprove = reply.isPresent()
+                    && (!reply.get().fresh()
+                            || (now - deletedNanos < SETTLE_NANOS
+                                    && reply.get().quotas().values().stream().anyMatch(Standing::hasOrphans)));
+            if (full.isPresent() && (!mayImprove || now - beganNanos >= SETTLE_NANOS)) {
+                throw new FsException(
+                        Errno.EDQUOT, "the quota of " + full.get() + " would be exceeded; see: dbfs quota list");
+            }
+            if (full.isPresent()) {
+                LockSupport.parkNanos(SETTLE_PAUSE_NANOS);
+            }
+        }
+    }
+
+    /** Returns the usage below a directory, including this mount's changes. */
+    Amount below(InodeId directory, List<Subject> subjects) {
+        return settle(subjects, Optional.of(directory)).map(Headroom::moved).orElse(Amount.NONE);
+    }
+
+    /** Returns the latest figures of some quotas. */
+    List<Standing> standings(List<Subject> subjects) {
+        refresh(subjects);
+        synchronized (this) {
+            return known(subjects).stream().map(QuotaAccount::latest).toList();
+        }
+    }
+
+    @GuardedBy("this")
+    private List<QuotaAccount> known(List<Subject> subjects) {
+        List<QuotaAccount> found = new ArrayList<>(subjects.size());
+        for (Subject subject : subjects) {
+            QuotaAccount account = accounts.get(subject);
+            if (account != null) {
+                found.add(account);
+            }
+        }
+        return found;
+    }
+
+    /** Returns a quota that has no room, if there is one. */
+    private synchronized Optional<Subject> chargeIfAllowed(List<Subject> subjects, Amount growth, boolean charges) {
+        for (Subject subject : subjects) {
+            QuotaAccount account = accounts.get(subject);
+            if (account != null && !account.allows(growth)) {
+                return Optional.of(subject);
+            }
+        }
+        if (charges) {
+            charge(subjects, growth);
+        }
+        return Optional.empty();
+    }
+
+    private void refresh(List<Subject> subjects) {
+        if (isOutdated(subjects)) {
+            ask(QuotaCalls.headroom(Optional.empty(), subjects, false, Optional.empty()))
+                    .ifPresent(this::update);
+        }
+    }
+
+    private synchronized boolean isOutdated(List<Subject> subjects) {
+        long now = nanoTime.getAsLong();
+        if (revision != mount.kinds().revision()) {
+            revision = mount.kinds().revision();
+            revisionNanos = now;
+        }
+        for (Subject subject : subjects) {
+            QuotaAccount account = accounts.get(subject);
+            if (account == null
+                    || now - account.fetchedNanos() >= USAGE_VALID_NANOS
+                    || account.fetchedNanos() - revisionNanos < 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private synchronized void update(Headroom reply) {
+        long now = nanoTime.getAsLong();
+        reply.quotas().forEach((subject, standing) -> {
+            QuotaAccount account = accounts.get(subject);
+            if (account == null) {
+                accounts.put(subject, new QuotaAccount(standing, now));
+            } else if (now - account.fetchedNanos() >= USAGE_VALID_NANOS
+                    || !standing.limit().equals(account.latest().limit())
+                    || account.fetchedNanos() - revisionNanos < 0) {
+                account.update(standing, now);
+            }
+        });
+        Iterator<Subject> oldest = accounts.keySet().iterator();
+        while (accounts.size() > CACHED_MAX) {
+            oldest.next();
+            oldest.remove();
+        }
+    }
+
+    private Optional<Headroom> settle(List<Subject> subjects, Optional<InodeId> moved) {
+        Map<Subject, Amount> chargedBefore = new HashMap<>();
+        synchronized (this) {
+            subjects.forEach(subject -> Optional.ofNullable(accounts.get(subject))
+                    .ifPresent(account -> chargedBefore.put(subject, account.charged())));
+        }
+        if (!isPaused()) {
+            mount.flushContents();
+            mount.flushNames();
+        }
+        Optional<Headroom> reply = ask(QuotaCalls.headroom(Optional.empty(), subjects, true, moved));
+        synchronized (this) {
+            reply.ifPresent(this::update);
+            reply.filter(Headroom::fresh)
+                    .ifPresent(fresh -> fresh.quotas().forEach((subject, standing) -> {
+                        QuotaAccount account = accounts.get(subject);
+                        if (account != null) {
+                            account.settle(
+                                    standing, chargedBefore.getOrDefault(subject, Amount.NONE), nanoTime.getAsLong());
+                        }
+                    }));
+        }
+        return reply;
+    }
+
+    private boolean isPaused() {
+        return nanoTime.getAsLong() - pausedUntilNanos < 0;
+    }
+
+    /** Returns empty if the supernode does not answer. */
+    private Optional<Headroom> ask(RemoteCall<Headroom> request) {
+        if (isPaused()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(mount.ask(request, PATIENCE));
+        } catch (FsException failure) {
+            if (failure.errno() != Errno.ETIMEDOUT) {
+                throw failure;
+            }
+            LOG.warn(
+                    "quotas are enforced with the last known usage, because the supernode is not responding: {}",
+                    failure.getMessage());
+            pausedUntilNanos = nanoTime.getAsLong() + OUTAGE_PAUSE_NANOS;
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.dbfs.search;
+
+import io.dbfs.machine.ReplicatedGroup;
+import io.dbfs.search.feed.ClusterContents;
+import io.dbfs.search.feed.IndexKeeper;
+import io.dbfs.search.feed.InodeIndexer;
+import io.dbfs.search.index.NameStore;
+import java.io.IOException;
+import org.apache.lucene.store.Directory;
+
+/** The place of the search index. */
+public record SearchStorage(ReplicatedGroup names, Place place) implements IndexKeeper.Storage<InodeIndexer> {
+    /** Opens a Lucene directory, which the caller closes. */
+    @FunctionalInterface
+    public interface Place {
+        Directory open() throws IOException;
+    }
+
+    @Override
+    public InodeIndexer open(ClusterContents contents) throws IOException {
+        return new InodeIndexer(names, contents, new NameStore(place.open()));
+    }
+
+    @Override
+    public void delete() throws IOException {
+        try (Directory directory = place.open()) {
+            for (String file : directory.listAll()) {
+                directory.deleteFile(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.dbfs.supernode.quota;
+
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.TimeSource;
+import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.common.metrics.Metrics;
+import io.dbfs.machine.KvStore;
+import io.dbfs.machine.ReplicatedGroup;
+import io.dbfs.machine.StateView;
+import io.dbfs.names.state.QuotaTable;
+import io.dbfs.proto.Quota;
+import io.dbfs.proto.QuotaSettings;
+import io.dbfs.proto.QuotaUsage;
+import io.dbfs.rpc.Channels;
+import io.dbfs.search.feed.Freshness;
+import io.dbfs.search.feed.IndexFeed;
+import io.dbfs.search.feed.IndexKeeper;
+import io.dbfs.search.usage.UsageIndex;
+import io.dbfs.search.usage.UsageReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The usage as this process has counted it. Thread-safe. */
+public final class Usage implements AutoCloseable {
+    private static final int WAITING_THREADS = 32;
+    private static final int QUEUE = 1000;
+
+    /** Shorter than the time after which a client sends its request again. */
+    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final IndexKeeper<UsageIndex> keeper;
+    private final Freshness freshness;
+    private final ThreadPoolExecutor waiting = new ThreadPoolExecutor(
+            WAITING_THREADS,
+            WAITING_THREADS,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(QUEUE),
+            DaemonThreads.factory("usage-fresh"));
+
+    /** Returns the usage of a namespace, which is not counted before {@link #start}. */
+    public static Usage create(
+            ReplicatedGroup names, Supplier<List<String>> supernodes, Channels channels, UsageStorage.Place place) {
+        // Mounts wait for the leader's figures, but only if there are quotas.
+        BooleanSupplier urgent = () -> {
+            if (!names.leadership().leads()) {
+                return false;
+            }
+            try (StateView view = names.view(KvStore.NEWEST)) {
+                QuotaSettings quotas = new QuotaTable(view).settings();
+                return quotas.getDirectories() + quotas.getUsers() + quotas.getGroups() > 0;
+            }
+        };
+        return new Usage(
+                new IndexKeeper<>(
+                        "usage",
+                        names,
+                        supernodes,
+                        channels,
+                        new UsageStorage(names, place),
+                        urgent,
+                        TimeSource.SYSTEM),
+                channels);
+    }
+
+    private Usage(IndexKeeper<UsageIndex> keeper, Channels channels) {
+        this.keeper = keeper;
+        this.freshness = new Freshness(keeper.groups(), channels, keeper.time().monotonic());
+        waiting.allowCoreThreadTimeOut(true);
+    }
+
+    private Optional<IndexKeeper.Opened<UsageIndex>> complete() {
+        return keeper.opened().filter(index -> index.feed().isComplete());
+    }
+
+    /** Answers a question. Its argument is empty while the usage is being counted. */
+    <R> R read(Function<Optional<UsageReader>, R> question) {
+        Optional<IndexKeeper.Opened<UsageIndex>> opened = complete();
+        if (opened.isEmpty()) {
+            return question.apply(Optional.empty());
+        }
+        try {
+            return opened.get().index().read(reader -> question.apply(Optional.of(reader)));
+        } catch (IllegalStateException failure) {
+            if (complete().equals(opened)) {
+                throw failure;
+            }
+            // The index has just been closed.
+            return question.apply(Optional.empty());
+        }
+    }
+
+    /** Completes with whether the index has caught up with the changes so far. It gives up after some seconds. */
+    CompletableFuture<Boolean> catchUp() {
+        Optional<IndexKeeper.Opened<UsageIndex>> opened = complete();
+        if (opened.isEmpty()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        long deadlineNanos = keeper.time().monotonicNanos() + FRESH_NANOS;
+        try {
+            return CompletableFuture.supplyAsync(() -> await(opened.get().feed(), deadlineNanos), waiting);
+        } catch (RejectedExecutionException busy) {
+            return CompletableFuture.failedFuture(
+                    new FsException(Errno.EAGAIN, "too many requests wait for the usage index"));
+        }
+    }
+
+    private boolean await(IndexFeed feed, long deadlineNanos) {
+        try {
+            return freshness.awaitAvailable(feed, deadlineNanos);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Joins a quota with its usage. */
+    static QuotaUsage of(Quota quota, Optional<UsageReader> usage) {
+        QuotaUsage.Builder joined = QuotaUsage.newBuilder().setQuota(quota);
+        usage.ifPresent(reader -> joined.setUsed(reader.of(quota.getSubject())));
+        return joined.build();
+    }
+
+    @Override
+    public void close() {
+        waiting.shutdownNow();
+        keeper.close();
+    }
+
+    /** Starts counting. */
+    public void start() {
+        keeper.start();
+    }
+
+    public void describe(Metrics metrics) {
+        keeper.describe(metrics);
+    }
+}
