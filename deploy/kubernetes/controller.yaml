@@ -1,4 +1,4 @@
-# Creates and deletes volumes.
+# Creates, expands and deletes volumes.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -75,6 +75,16 @@ spec:
           volumeMounts:
             - name: socket
               mountPath: /csi
+        - name: resizer
+          image: registry.k8s.io/sig-storage/csi-resizer:v1.13.1
+          args: [--csi-address=/csi/csi.sock, --timeout=5m, --handle-volume-inuse-error=false]
+          securityContext:
+            allowPrivilegeEscalation: false
+            # The socket belongs to root.
+            runAsUser: 0
+          volumeMounts:
+            - name: socket
+              mountPath: /csi
       volumes:
         - name: token
           secret:
@@ -103,6 +113,9 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, update]
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims/status]
+    verbs: [patch]
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get, list, watch]

@@ -18,4 +18,4 @@ metadata:
 provisioner: csi.dbfs.io
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
-allowVolumeExpansion: false
+allowVolumeExpansion: true

@@ -17,6 +17,7 @@ import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.KernelCache;
 import io.dbfs.common.fs.OwnerIndex;
+import io.dbfs.common.fs.QuotaAccess;
 import io.dbfs.common.fs.RequestOrder;
 import io.dbfs.common.fs.SnapshotNames;
 import io.dbfs.common.metrics.Metrics;
@@ -365,6 +366,11 @@ public final class DbfsFileSystem implements FileSystem {
     @Override
     public void requireRoom(InodeId directory, long bytes) {
         parts.quotas.requireRoom(directory, bytes);
+    }
+
+    @Override
+    public QuotaAccess quotas() {
+        return parts.quotas.access();
     }
 
     @Override

@@ -23,6 +23,10 @@ public enum ConsolePage {
     AUDITS(5),
     EVENTS(5),
     SNAPSHOTS(5),
+    USAGE(5),
+    OWNERS(5),
+    /** Takes one request for every 250 quotas. */
+    QUOTAS(15),
     FILES(0),
     FILE(0),
     SEARCH(0),

@@ -12,13 +12,14 @@ import * as security from "./security.js";
 import { follow, logIn, logOut, person } from "./server.js";
 import * as slow from "./slow.js";
 import * as snapshots from "./snapshots.js";
+import * as space from "./space.js";
 import * as tasks from "./tasks.js";
 
 /**
  * Each module has a title, and open(page, tools, argument), which fills the page. The argument is what follows the page's name in the
  * address. Those for everybody show files.
  */
-const PAGES = { overview, nodes, node, mounts, files, snapshots, events, tasks, slow, changes, security };
+const PAGES = { overview, nodes, node, mounts, files, space, snapshots, events, tasks, slow, changes, security };
 const FOR_EVERYBODY = ["files", "changes"];
 
 const LINK = "#login=";

@@ -112,6 +112,21 @@ export function tabs(label, page, names, current) {
   }));
 }
 
+/** A link to each directory above. Bytes that are no text are shown percent-encoded. */
+export function crumbs(page, path) {
+  const names = path.split("/").filter(Boolean);
+  const links = names.map((name, index) => element("a", { href: `${page}/${names.slice(0, index + 1).join("/")}` }, readable(name)));
+  return element("nav", { className: "crumbs", ariaLabel: "Directory" }, element("a", { href: page }, "All files"), ...links);
+}
+
+export function readable(name) {
+  try {
+    return decodeURIComponent(name);
+  } catch {
+    return name;
+  }
+}
+
 /** Text fields and buttons in one line; submit(values) gets what was typed, and the form is emptied once it has succeeded. */
 export function form(label, fields, submitText, submit) {
   const inputs = fields.map(({ text, options, ...properties }) => element("label", {}, element("span", {}, text),

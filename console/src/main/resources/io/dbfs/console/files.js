@@ -1,6 +1,6 @@
 // Directories and files: look, search, upload, download, change.
 
-import { action, button, bytes, element, setText, table, time } from "./elements.js";
+import { action, button, bytes, crumbs, element, setText, table, time } from "./elements.js";
 import { showDetails } from "./details.js";
 import { restore } from "./restore.js";
 import { order, read } from "./server.js";
@@ -50,7 +50,7 @@ export function open(page, tools, argument) {
       action("Upload", "Upload files", () => picker.click()), picker);
   const liveOnly = [search, ...toolbar.querySelectorAll(".action")];
   toolbar.append(button("Snapshots", "Choose a snapshot", () => chooseSnapshot(path, snapshot, tools)));
-  page.append(crumbs(path), notice, toolbar, rows.box, end, note, showTransfers());
+  page.append(crumbs("#files", path), notice, toolbar, rows.box, end, note, showTransfers());
 
   function setReadOnly(readOnly) {
     liveOnly.forEach((control) => {
@@ -134,21 +134,6 @@ export function open(page, tools, argument) {
     page.ondrop = null;
   });
   load();
-}
-
-/** A link to each directory above. Bytes that are no text are shown percent-encoded. */
-function crumbs(path) {
-  const names = path.split("/").filter(Boolean);
-  const links = names.map((name, index) => element("a", { href: `#files/${names.slice(0, index + 1).join("/")}` }, readable(name)));
-  return element("nav", { className: "crumbs", ariaLabel: "Directory" }, element("a", { href: "#files" }, "All files"), ...links);
-}
-
-function readable(name) {
-  try {
-    return decodeURIComponent(name);
-  } catch {
-    return name;
-  }
 }
 
 function cells(file, found, { open, download: get, restore: put }) {

@@ -72,7 +72,8 @@ public final class OpenFile {
         // An outdated identity has the later ctime if its change was lost with a directory lease.
         if (identityOutdated || received.compareAge(identity) >= 0) {
             identity = received;
-            if (received.parent() != null) {
+            // An unnamed file that is linked among the transfers has no parent, and leaves the quotas of its directory.
+            if (received.parent() != null || (orphan && received.linkCount() > 0)) {
                 directory = received.parent();
             }
             identityOutdated = false;

@@ -11,6 +11,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem.Statistics;
+import io.dbfs.common.fs.QuotaAccess;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -77,6 +78,10 @@ public final class FileQuotas {
         ledger.require(ledger.above(directory), Amount.ofBytes(bytes), false);
     }
 
+    public QuotaAccess access() {
+        return new LedgerAccess(ledger);
+    }
+
     /** A deleted file was closed, and will soon no longer be charged. */
     public void closedOrphan() {
         ledger.deleted();
@@ -136,13 +141,20 @@ public final class FileQuotas {
                 tightestBytes = free.bytes();
                 shown = new Statistics(
                         quota.limit().bytes(),
+                        free.bytes(),
                         Math.min(free.bytes(), system.freeBytes()),
-                        shown.inodes(),
+                        shown.freeInodes() < system.freeInodes()
+                                ? shown.inodes()
+                                : quota.used().inodes(),
                         shown.freeInodes());
             }
             if (quota.limit().inodes() != 0 && free.inodes() < shown.freeInodes()) {
                 shown = new Statistics(
-                        shown.totalBytes(), shown.freeBytes(), quota.limit().inodes() - free.inodes(), free.inodes());
+                        shown.totalBytes(),
+                        shown.unusedBytes(),
+                        shown.freeBytes(),
+                        quota.limit().inodes() - free.inodes(),
+                        free.inodes());
             }
         }
         return shown;

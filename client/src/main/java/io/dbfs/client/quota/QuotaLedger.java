@@ -21,9 +21,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,6 +83,9 @@ public final class QuotaLedger {
 
     @GuardedBy("this")
     private long revisionNanos;
+
+    /** The threads that are in {@link #overdraw}. */
+    private final Set<Thread> overdrawing = ConcurrentHashMap.newKeySet();
 
     private volatile long pausedUntilNanos;
     private volatile long deletedNanos;
@@ -189,6 +195,18 @@ public final class QuotaLedger {
         }
     }
 
+    /** Runs operations whose growth is charged, but never refused. */
+    <T> T overdraw(Supplier<T> operations) {
+        boolean outermost = overdrawing.add(Thread.currentThread());
+        try {
+            return operations.get();
+        } finally {
+            if (outermost) {
+                overdrawing.remove(Thread.currentThread());
+            }
+        }
+    }
+
     /** Returns the usage below a directory, including this mount's changes. */
     Amount below(InodeId directory, List<Subject> subjects) {
         return settle(subjects, Optional.of(directory)).map(Headroom::moved).orElse(Amount.NONE);
@@ -218,7 +236,7 @@ public final class QuotaLedger {
     private synchronized Optional<Subject> chargeIfAllowed(List<Subject> subjects, Amount growth, boolean charges) {
         for (Subject subject : subjects) {
             QuotaAccount account = accounts.get(subject);
-            if (account != null && !account.allows(growth)) {
+            if (account != null && !account.allows(growth) && !overdrawing.contains(Thread.currentThread())) {
                 return Optional.of(subject);
             }
         }

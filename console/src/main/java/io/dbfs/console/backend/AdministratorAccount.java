@@ -30,6 +30,7 @@ final class AdministratorAccount implements ConsoleAccount {
     private final Supplier<AdminClient> snapshotClients;
     private final SystemPages pages;
     private final SystemOrders orders;
+    private final QuotaActions quotas;
     private final FilesAccount files;
     private final BooleanSupplier isRevoked;
     private final Kind kind;
@@ -58,6 +59,7 @@ final class AdministratorAccount implements ConsoleAccount {
         snapshotClients = () -> new AdminClient(supernodes, SNAPSHOT_TIMEOUT, security);
         pages = new SystemPages(admin, shared);
         orders = new SystemOrders(admin);
+        quotas = new QuotaActions(admin.quotas(), shared.owners());
         files = new FilesAccount(
                 name, ClientAccess.of(ROOT, security), admin::gateways, shared.owners(), shared.snapshots());
     }
@@ -113,6 +115,7 @@ final class AdministratorAccount implements ConsoleAccount {
         return switch (order.page()) {
             case FILES -> files.execute(order);
             case SNAPSHOTS -> Refused.from(() -> executeOnSnapshots(order));
+            case QUOTAS -> Refused.from(() -> quotas.execute(order));
             default -> Refused.from(() -> orders.execute(order));
         };
     }

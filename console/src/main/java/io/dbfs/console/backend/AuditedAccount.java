@@ -27,7 +27,11 @@ record AuditedAccount(ConsoleAccount account, PeerIdentity identity, AuditLog lo
             "subject",
             "names",
             "rules",
-            "existing");
+            "existing",
+            "user",
+            "group",
+            "bytes",
+            "inodes");
 
     @Override
     public String execute(PageOrder order) {

@@ -6,6 +6,8 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.ExitCode;
 import io.dbfs.common.FsException;
 import io.dbfs.console.ConsoleRefusal;
+import io.dbfs.rpc.Overload;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.function.Supplier;
@@ -38,9 +40,17 @@ final class Refused {
             throw GatewayFailures.isUnreachable(failure)
                     ? new ConsoleRefusal(UNAVAILABLE, "no gateway is responding")
                     : new ConsoleRefusal(
-                            status(failure.getStatus().getCode()),
+                            isOverQuota(failure)
+                                    ? CONFLICT
+                                    : status(failure.getStatus().getCode()),
                             String.valueOf(failure.getStatus().getDescription()));
         }
+    }
+
+    /** Browsers repeat a transfer after 503, which does not help here. */
+    private static boolean isOverQuota(StatusRuntimeException failure) {
+        Metadata trailers = failure.getTrailers();
+        return trailers != null && Errno.EDQUOT.name().equals(trailers.get(Overload.REASON));
     }
 
     private static int status(Errno errno) {

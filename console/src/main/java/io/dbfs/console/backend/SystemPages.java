@@ -47,6 +47,9 @@ final class SystemPages {
                 json(admin.health().slow(statuses.recent(admin).reply(), unreachable -> {}, inodes -> Map.of()));
             case SNAPSHOTS ->
                 json(admin.snapshots().list(statuses.fromLeader(admin).reply()));
+            case USAGE -> new SpacePages(admin, owners).directory(arguments);
+            case OWNERS -> new SpacePages(admin, owners).owners(arguments);
+            case QUOTAS -> new SpacePages(admin, owners).quotas(arguments);
             case TOKENS -> json(admin.tokens().list());
             case CERTIFICATES -> json(admin.certificates().list(false));
             case USERS -> json(admin.users().list());

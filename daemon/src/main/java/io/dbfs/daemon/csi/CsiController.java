@@ -1,5 +1,8 @@
 package io.dbfs.daemon.csi;
 
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.proto.csi.CapacityRange;
 import io.dbfs.proto.csi.ControllerCapabilities;
 import io.dbfs.proto.csi.ControllerCapability;
 import io.dbfs.proto.csi.ControllerCapability.Rpc;
@@ -10,6 +13,8 @@ import io.dbfs.proto.csi.CreateVolumeSnapshotReply;
 import io.dbfs.proto.csi.CreateVolumeSnapshotRequest;
 import io.dbfs.proto.csi.DeleteVolumeRequest;
 import io.dbfs.proto.csi.DeleteVolumeSnapshotRequest;
+import io.dbfs.proto.csi.ExpandVolumeReply;
+import io.dbfs.proto.csi.ExpandVolumeRequest;
 import io.dbfs.proto.csi.GetCapacityReply;
 import io.dbfs.proto.csi.GetCapacityRequest;
 import io.dbfs.proto.csi.ListVolumeSnapshotsReply;
@@ -29,7 +34,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Creates, lists and deletes volumes and their snapshots, for the whole system. Thread-safe. */
+/** Creates, lists, expands and deletes volumes and their snapshots, for the whole system. Thread-safe. */
 final class CsiController extends ControllerGrpc.ControllerImplBase {
     /** A reply with more would be too long for some callers. */
     private static final int LISTED_MAX = 5000;
@@ -210,7 +215,8 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
                 Rpc.Type.GET_CAPACITY,
                 Rpc.Type.CREATE_DELETE_SNAPSHOT,
                 Rpc.Type.LIST_SNAPSHOTS,
-                Rpc.Type.CLONE_VOLUME)) {
+                Rpc.Type.CLONE_VOLUME,
+                Rpc.Type.EXPAND_VOLUME)) {
             capabilities.addCapabilities(
                     ControllerCapability.newBuilder().setRpc(Rpc.newBuilder().setType(type)));
         }
@@ -232,8 +238,25 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
     }
 
     @Override
-    public void controllerExpandVolume(NoFields request, StreamObserver<NoFields> caller) {
-        CsiCalls.refuse(
-                caller, "volumes cannot be expanded: DBFS has no quotas, so each volume can use all free space");
+    public void controllerExpandVolume(ExpandVolumeRequest request, StreamObserver<ExpandVolumeReply> caller) {
+        calls.answer(caller, "volume " + request.getVolumeId(), () -> {
+            String id = CsiCalls.required("volume_id", request.getVolumeId());
+            CapacityRange range = request.getCapacityRange();
+            if (range.getRequiredBytes() == 0 && range.getLimitBytes() == 0) {
+                throw CsiCalls.refusal(Status.INVALID_ARGUMENT, "capacity_range: missing");
+            }
+            VolumeWishes.requirePossible(range);
+            if (request.hasVolumeCapability()) {
+                VolumeWishes.requireSupported(List.of(request.getVolumeCapability()));
+            }
+            try {
+                return ExpandVolumeReply.newBuilder()
+                        .setCapacityBytes(provisioner.get().volumes().expand(id, range))
+                        .build();
+            } catch (FsException e) {
+                // For this call, FAILED_PRECONDITION would mean that the volume must be unpublished first.
+                throw e.errno() == Errno.EOPNOTSUPP ? CsiCalls.refusal(Status.UNAVAILABLE, e.explanation()) : e;
+            }
+        });
     }
 }

@@ -41,6 +41,10 @@ final class CsiIdentity extends IdentityGrpc.IdentityImplBase {
             capabilities.addCapabilities(PluginCapability.newBuilder()
                     .setService(PluginCapability.Service.newBuilder()
                             .setType(PluginCapability.Service.Type.CONTROLLER_SERVICE)));
+            capabilities
+                    .addCapabilitiesBuilder()
+                    .getVolumeExpansionBuilder()
+                    .setType(PluginCapability.VolumeExpansion.Type.ONLINE);
         }
         calls.answer(caller, capabilities::build);
     }

@@ -1,5 +1,8 @@
 package io.dbfs.daemon.csi;
 
+import io.dbfs.natives.LocalFile;
+import io.dbfs.natives.LocalSpace;
+import io.dbfs.natives.NativeException;
 import io.dbfs.proto.csi.NoFields;
 import io.dbfs.proto.csi.NodeCapabilities;
 import io.dbfs.proto.csi.NodeCapability;
@@ -12,7 +15,7 @@ import io.dbfs.proto.csi.VolumeStatsRequest;
 import io.dbfs.proto.csi.VolumeUsage;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import java.io.File;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -56,22 +59,33 @@ final class CsiNode extends NodeGrpc.NodeImplBase {
         });
     }
 
-    /** A volume may use all of the system's space, so that is what is shown, as df(1) does. */
+    /** Reports what df(1) shows: the volume's quota and usage, or those of the system if it has no quota. */
     @Override
     public void nodeGetVolumeStats(VolumeStatsRequest request, StreamObserver<VolumeStatsReply> caller) {
         calls.answer(caller, () -> {
             String unused = CsiCalls.required("volume_id", request.getVolumeId());
-            File space = volumes.requirePublished(target("volume_path", request.getVolumePath()))
-                    .toFile();
-            long total = space.getTotalSpace();
+            LocalSpace space = space(volumes.requirePublished(target("volume_path", request.getVolumePath())));
             return VolumeStatsReply.newBuilder()
                     .addUsage(VolumeUsage.newBuilder()
                             .setUnit(VolumeUsage.Unit.BYTES)
-                            .setTotal(total)
-                            .setAvailable(space.getUsableSpace())
-                            .setUsed(total - space.getFreeSpace()))
+                            .setTotal(space.totalBytes())
+                            .setAvailable(space.availableBytes())
+                            .setUsed(space.usedBytes()))
+                    .addUsage(VolumeUsage.newBuilder()
+                            .setUnit(VolumeUsage.Unit.INODES)
+                            .setTotal(space.totalInodes())
+                            .setAvailable(space.freeInodes())
+                            .setUsed(space.totalInodes() - space.freeInodes()))
                     .build();
         });
+    }
+
+    private static LocalSpace space(Path volume) {
+        try (LocalFile directory = LocalFile.directory(volume.toString().getBytes(StandardCharsets.UTF_8))) {
+            return directory.space();
+        } catch (NativeException e) {
+            throw CsiCalls.refusal(Status.UNAVAILABLE, volume + ": " + e.getMessage());
+        }
     }
 
     @Override
@@ -109,7 +123,7 @@ final class CsiNode extends NodeGrpc.NodeImplBase {
 
     @Override
     public void nodeExpandVolume(NoFields request, StreamObserver<NoFields> caller) {
-        CsiCalls.refuse(caller, "volumes cannot be expanded: each volume can already use all free space");
+        CsiCalls.refuse(caller, "volumes need no expansion on a host: the controller raises their quota");
     }
 
     private static Path target(String field, String path) {

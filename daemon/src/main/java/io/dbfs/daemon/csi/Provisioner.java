@@ -21,14 +21,15 @@ final class Provisioner implements AutoCloseable {
     private final TreeCopier copier;
     private final VolumeSnapshots snapshots;
 
-    private Provisioner(Directory directory, TreeCopier copier, Optional<VolumeExports> exports) {
-        this.volumes = new VolumeDirectory(directory, exports);
+    private Provisioner(Directory directory, TreeCopier copier, Optional<VolumeExports> exports, VolumeQuotas quotas) {
+        this.volumes = new VolumeDirectory(directory, exports, quotas);
         this.copier = copier;
         this.snapshots = new VolumeSnapshots(directory, volumes, copier, snapshotJobs);
     }
 
     /** Opens or creates the directory of volumes, and starts to delete the clones that an earlier process has left incomplete. */
-    static Provisioner open(DbfsFileSystem fileSystem, String path, Optional<VolumeExports> exports) {
+    static Provisioner open(
+            DbfsFileSystem fileSystem, String path, Optional<VolumeExports> exports, VolumeQuotas quotas) {
         Directory directory = new Directory(fileSystem, fileSystem.root());
         for (String name : path.split("/", -1)) {
             if (!name.isEmpty()) {
@@ -37,7 +38,7 @@ final class Provisioner implements AutoCloseable {
         }
         TreeCopier copier = new TreeCopier(fileSystem.tracked(), directory);
         DaemonThreads.start("csi-cleanup", copier.cleanup());
-        return new Provisioner(directory, copier, exports);
+        return new Provisioner(directory, copier, exports, quotas);
     }
 
     VolumeDirectory volumes() {

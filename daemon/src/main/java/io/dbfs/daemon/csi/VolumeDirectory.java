@@ -6,8 +6,10 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem.XattrMode;
+import io.dbfs.proto.csi.CapacityRange;
 import io.dbfs.proto.csi.Volume;
 import io.dbfs.proto.csi.VolumeSource;
+import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -25,8 +27,10 @@ final class VolumeDirectory {
 
     private final Directory directory;
     private final Optional<VolumeExports> exports;
+    private final VolumeQuotas quotas;
 
-    VolumeDirectory(Directory directory, Optional<VolumeExports> exports) {
+    VolumeDirectory(Directory directory, Optional<VolumeExports> exports, VolumeQuotas quotas) {
+        this.quotas = quotas;
         this.directory = directory;
         this.exports = exports;
     }
@@ -34,7 +38,7 @@ final class VolumeDirectory {
     /**
      * Creates an empty volume with its export, or returns the one that has this id already.
      *
-     * @param capacityBytes recorded but not enforced; 0 for none
+     * @param capacityBytes the quota of a new volume; 0 for none
      * @throws FsException EEXIST if a directory of this name has files but is not a volume
      */
     Volume create(String id, long capacityBytes) {
@@ -44,11 +48,13 @@ final class VolumeDirectory {
         return stored;
     }
 
-    private static Volume addRecord(String id, Directory volume, long capacityBytes) {
+    private Volume addRecord(String id, Directory volume, long capacityBytes) {
         // An empty directory is the remainder of an interrupted call.
         if (!volume.entries(0, 1).isEmpty()) {
             throw notAVolume(id);
         }
+        // Before the record, because a repeated call leaves a volume with a record as it is.
+        quotas.limitNew(id, volume, capacityBytes);
         try {
             volume.setXattr(RECORD, decimal(capacityBytes), XattrMode.CREATE);
             return Volume.newBuilder()
@@ -79,6 +85,7 @@ final class VolumeDirectory {
         return new TreeCopier.Target(directory, volume.getVolumeId(), clone -> {
             clone.setXattr(RECORD, decimal(volume.getCapacityBytes()), XattrMode.CREATE_OR_REPLACE);
             clone.setXattr(SOURCE, volume.getContentSource().toByteArray(), XattrMode.CREATE_OR_REPLACE);
+            quotas.limitNew(volume.getVolumeId(), clone, volume.getCapacityBytes());
         });
     }
 
@@ -89,6 +96,32 @@ final class VolumeDirectory {
     /** Returns the directory of a volume, which has no record if an administrator has created it. */
     Optional<Directory> tree(String id) {
         return VolumeIds.isValid(id) ? directory.child(id) : Optional.empty();
+    }
+
+    /**
+     * Raises the capacity of a volume, and gives it a quota if it has none. Neither the capacity nor the quota is ever lowered.
+     *
+     * @return the capacity from now on
+     */
+    long expand(String id, CapacityRange range) {
+        Directory volume = tree(id).orElseThrow(() -> CsiCalls.refusal(Status.NOT_FOUND, "no volume " + id));
+        Optional<Volume> stored = record(id, volume);
+        long before = Math.max(stored.map(Volume::getCapacityBytes).orElse(0L), quotas.limitBytes(volume));
+        long needed = Math.max(before, range.getRequiredBytes());
+        long bytes = needed == 0 ? range.getLimitBytes() : needed;
+        if (!VolumeWishes.fits(range, bytes)) {
+            throw CsiCalls.refusal(
+                    Status.OUT_OF_RANGE,
+                    "limit_bytes: " + range.getLimitBytes() + " (expected: at least " + before
+                            + ", because a volume cannot shrink)");
+        }
+        quotas.set(volume, bytes);
+        // A record would allow the driver to delete a directory that an administrator has created.
+        if (stored.isPresent()) {
+            volume.setXattr(RECORD, decimal(bytes), XattrMode.CREATE_OR_REPLACE);
+            volume.sync();
+        }
+        return bytes;
     }
 
     /** Returns the recorded capacity of a volume, or 0. */

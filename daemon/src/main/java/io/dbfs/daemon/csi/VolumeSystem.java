@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ final class VolumeSystem implements AutoCloseable {
     private @Nullable DbfsFileSystem fileSystem;
     private @Nullable CertificateKeeper certificate;
     private @Nullable Provisioner provisioner;
+    private @Nullable VolumeQuotas quotas;
     private Optional<VolumeExports> exports = Optional.empty();
 
     /** @param directory path of the directory of volumes */
@@ -41,7 +43,7 @@ final class VolumeSystem implements AutoCloseable {
         Provisioner opened = provisioner;
         if (opened == null) {
             DbfsFileSystem connected = connected();
-            opened = Provisioner.open(connected, directory, exports);
+            opened = Provisioner.open(connected, directory, exports, Objects.requireNonNull(quotas));
             provisioner = opened;
         }
         return opened;
@@ -65,6 +67,7 @@ final class VolumeSystem implements AutoCloseable {
                     MountConfig.of(system.supernodes(), "csi", HostName.current(), Version.current()),
                     new Channels(transport));
             fileSystem = connected;
+            quotas = new VolumeQuotas(transport, connected.supernodes());
             if (security.isPresent()) {
                 SecurityDirectory host = new SecurityDirectory(security.get());
                 certificate = CertificateKeeper.start(host, Role.MOUNT, connected.supernodes(), transport.system());
@@ -84,6 +87,9 @@ final class VolumeSystem implements AutoCloseable {
             provisioner.close();
         }
         exports.ifPresent(VolumeExports::close);
+        if (quotas != null) {
+            quotas.close();
+        }
         if (certificate != null) {
             certificate.close();
         }

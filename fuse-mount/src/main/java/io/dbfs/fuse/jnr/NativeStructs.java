@@ -72,7 +72,7 @@ final class NativeStructs {
         target.f_bsize.set(BLOCK_BYTES);
         target.f_frsize.set(BLOCK_BYTES);
         target.f_blocks.set(statistics.totalBytes() / BLOCK_BYTES);
-        target.f_bfree.set(statistics.freeBytes() / BLOCK_BYTES);
+        target.f_bfree.set(statistics.unusedBytes() / BLOCK_BYTES);
         target.f_bavail.set(statistics.freeBytes() / BLOCK_BYTES);
         target.f_files.set(statistics.inodes() + statistics.freeInodes());
         target.f_ffree.set(statistics.freeInodes());

@@ -106,9 +106,18 @@ public final class LocalFile implements AutoCloseable {
 
     /** Whether this file is on a FUSE filesystem, such as a mount of DBFS. */
     public boolean isOnFuse() throws NativeException {
+        return statfs()[0] == FUSE_SUPER_MAGIC;
+    }
+
+    /** Returns the size and usage of this file's filesystem. */
+    public LocalSpace space() throws NativeException {
+        return LocalSpace.parse(statfs());
+    }
+
+    private long[] statfs() throws NativeException {
         long[] status = new long[STATFS_WORDS];
         descriptor.call("statfs", at -> SystemCalls.C.fstatfs(at, status));
-        return status[0] == FUSE_SUPER_MAGIC;
+        return status;
     }
 
     /** Fails unless this process may write to an entry. */

@@ -38,7 +38,9 @@ public final class StagingDirectory implements AutoCloseable {
         this.fileSystem = fileSystem;
         Name first = Name.of(".dbfs-" + name);
         try (References references = new References(fileSystem)) {
-            directory = references.add(fileSystem.makeDirectory(Caller.ROOT, destination, first, MODE));
+            directory = references.add(fileSystem
+                    .quotas()
+                    .overdraw(() -> fileSystem.makeDirectory(Caller.ROOT, destination, first, MODE)));
         }
         fileSystem.rename(Caller.ROOT, destination, first, InodeId.TRANSFERS, name, RenameMode.NO_REPLACE);
     }

@@ -129,7 +129,10 @@ final class TransferFiles {
      */
     void replace(ServiceUser user, Name name, Attributes attributes, FileAccess old, Transfer record) {
         Name next = TransferNames.next(name);
-        try (FileAccess copy = copy(user, attributes, old, Messages.of(record.getDestination()));
+        // Both files are charged until the old one is deleted below.
+        try (FileAccess copy = fileSystem
+                        .quotas()
+                        .overdraw(() -> copy(user, attributes, old, Messages.of(record.getDestination())));
                 References references = new References(fileSystem)) {
             add(next, copy, record, references);
         } catch (FsException e) {

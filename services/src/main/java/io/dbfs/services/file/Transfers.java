@@ -150,7 +150,7 @@ public final class Transfers {
      *
      * @param offset of the first byte that follows
      * @throws FsException ESTALE if it has not, or another one has taken the transfer over; EBUSY if another client sends it; ESPIPE if
-     *     it does not stand at the offset
+     *     it does not stand at the offset; EDQUOT if its announced size does not fit
      */
     public Upload open(ServiceUser user, String id, long offset) {
         try (References references = new References(fileSystem)) {
@@ -167,12 +167,15 @@ public final class Transfers {
                             Errno.ESPIPE,
                             "transfer " + id + " is at offset " + received + " (requested: " + offset + ")");
                 }
+                UploadRoom room = uploads.room(user, transfer.destination());
+                room.requireAnnounced(file);
                 return new Upload(
                         fileSystem,
                         inode -> publish(user, name, transfer, inode),
                         transfer.destination(),
                         file,
-                        received);
+                        received,
+                        room::requireSize);
             } catch (FsException e) {
                 file.close();
                 throw e;

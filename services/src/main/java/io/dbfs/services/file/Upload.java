@@ -12,6 +12,7 @@ import io.dbfs.common.fs.FileSystem;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * A file that is being uploaded: it has no name until {@link #complete}. Used by one thread at a time.
@@ -26,10 +27,21 @@ public final class Upload implements AutoCloseable {
     private final Destination destination;
     private final FileAccess file;
     private final Optional<MessageDigest> digest;
+    private final LongConsumer requireRoom;
     private long sizeBytes;
 
-    /** @param received bytes that the file has already */
-    Upload(FileSystem fileSystem, Publisher publisher, Destination destination, FileAccess file, long received) {
+    /**
+     * @param received bytes that the file has already
+     * @param requireRoom gets each size that the file is about to reach, and throws to refuse it
+     */
+    Upload(
+            FileSystem fileSystem,
+            Publisher publisher,
+            Destination destination,
+            FileAccess file,
+            long received,
+            LongConsumer requireRoom) {
+        this.requireRoom = requireRoom;
         this.fileSystem = fileSystem;
         this.publisher = publisher;
         this.destination = destination;
@@ -63,7 +75,7 @@ public final class Upload implements AutoCloseable {
         return sizeBytes;
     }
 
-    /** Adds bytes; blocks while the servers are slower than the client. EBADMSG beyond the announced size. */
+    /** Adds bytes; blocks while the servers are slower than the client. EBADMSG beyond the announced size, EDQUOT beyond a quota. */
     public void write(ByteString data) {
         if (destination.sizeBytes().isPresent()
                 && sizeBytes + data.size() > destination.sizeBytes().getAsLong()) {
@@ -71,6 +83,7 @@ public final class Upload implements AutoCloseable {
                     Errno.EBADMSG,
                     "more than the announced " + destination.sizeBytes().getAsLong() + " bytes");
         }
+        requireRoom.accept(sizeBytes + data.size());
         for (ByteBuffer part : data.asReadOnlyByteBufferList()) {
             digest.ifPresent(all -> all.update(part.duplicate()));
             int bytes = part.remaining();

@@ -22,9 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Begins uploads, and gives complete ones their names. Thread-safe. */
 public final class Uploads {
+    private static final Logger LOG = LoggerFactory.getLogger(Uploads.class);
     private static final int DEFAULT_MODE = 0644;
     private static final int DIRECTORY_MODE = 0755;
     private static final int MKDIR_BITS = 01777;
@@ -41,29 +45,113 @@ public final class Uploads {
     /**
      * Begins an upload that ends with this gateway: without {@link Upload#complete} nothing of it stays.
      *
-     * @throws FsException if the file could not get its name either: EEXIST, EISDIR, EACCES, ENOENT
+     * @throws FsException if the file could not get its name either: EEXIST, EISDIR, EACCES, ENOENT, EDQUOT
      */
     public Upload begin(ServiceUser user, Destination destination) {
-        FileAccess file = create(user, destination);
-        return new Upload(fileSystem, inode -> publish(user, destination, inode), destination, file, 0);
+        try (References references = new References(fileSystem)) {
+            Place place = requirePlace(user, destination, references);
+            FileAccess file = create(user, destination, place);
+            try {
+                if (place.entry().isEmpty()
+                        || fileSystem
+                                .quotas()
+                                .limitedDirectories(place.directory().inode())
+                                .isEmpty()) {
+                    // The filesystem charges each write to the directory in which the file was created.
+                    return new Upload(
+                            fileSystem, inode -> publish(user, destination, inode), destination, file, 0, size -> {});
+                }
+                return beginAside(user, destination, place, file, references);
+            } catch (FsException e) {
+                file.close();
+                throw e;
+            }
+        }
+    }
+
+    /** Keeps a replacement among the transfers, so that a directory quota need not have room for both versions. */
+    private Upload beginAside(
+            ServiceUser user, Destination destination, Place place, FileAccess file, References references) {
+        Name waiting = setAside(file.inode(), references);
+        file.atClose(() -> discard(waiting));
+        Upload.Publisher publisher = inode -> {
+            try (References later = new References(fileSystem)) {
+                Place now = requirePlace(user, destination, later);
+                copyAttributes(user, destination, now, inode);
+                move(waiting, now, destination);
+                file.atClose(() -> {});
+            }
+        };
+        return new Upload(fileSystem, publisher, destination, file, 0, room(destination, place)::require);
+    }
+
+    private Name setAside(InodeId inode, References references) {
+        Name waiting = Name.of("upload-" + UUID.randomUUID());
+        references.add(fileSystem.link(Caller.ROOT, inode, InodeId.TRANSFERS, waiting));
+        return waiting;
+    }
+
+    private void discard(Name waiting) {
+        try {
+            fileSystem.unlink(Caller.ROOT, InodeId.TRANSFERS, waiting);
+        } catch (FsException e) {
+            LOG.warn("the incomplete upload {} will be deleted when it expires: {}", waiting, e.explanation());
+        }
+    }
+
+    /** Returns the quota checks for a transfer that continues. */
+    UploadRoom room(ServiceUser user, Destination destination) {
+        return new UploadRoom(fileSystem.quotas(), destination, () -> {
+            try (References references = new References(fileSystem)) {
+                return room(destination, requirePlace(user, destination, references));
+            }
+        });
+    }
+
+    private DestinationRoom room(Destination destination, Place place) {
+        return DestinationRoom.of(
+                fileSystem, destination.path(), place.directory().inode(), place.entry());
     }
 
     /** Creates the user's file without a name in the destination's directory. */
     FileAccess create(ServiceUser user, Destination destination) {
-        return create(user, user.caller(), destination.mode().orElse(DEFAULT_MODE), destination);
+        try (References references = new References(fileSystem)) {
+            return create(user, destination, requirePlace(user, destination, references));
+        }
+    }
+
+    /** Fails with EDQUOT if the announced size does not fit. */
+    private FileAccess create(ServiceUser user, Destination destination, Place place) {
+        FileAccess file = replacing(
+                place, () -> unnamed(user, user.caller(), destination.mode().orElse(DEFAULT_MODE), place));
+        try {
+            new UploadRoom(fileSystem.quotas(), destination, () -> room(destination, place)).requireAnnounced(file);
+            return file;
+        } catch (FsException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /** Creates an inode. If it replaces another, it needs no room in a quota on inodes. */
+    private <T> T replacing(Place place, Supplier<T> creation) {
+        return place.entry().isPresent() ? fileSystem.quotas().overdraw(creation) : creation.get();
     }
 
     /** A file without a name in the destination's directory, which belongs to {@code owner}. */
     FileAccess create(ServiceUser user, Caller owner, int mode, Destination destination) {
         try (References references = new References(fileSystem)) {
-            Place place = requirePlace(user, destination, references);
-            return files.transferred(FileAccess.unnamed(
-                    fileSystem,
-                    owner,
-                    place.directory().inode(),
-                    SetIdRules.atCreation(
-                            user.fileUser(), files.permissions().of(place.directory()), InodeType.REGULAR, mode)));
+            return unnamed(user, owner, mode, requirePlace(user, destination, references));
         }
+    }
+
+    private FileAccess unnamed(ServiceUser user, Caller owner, int mode, Place place) {
+        return files.transferred(FileAccess.unnamed(
+                fileSystem,
+                owner,
+                place.directory().inode(),
+                SetIdRules.atCreation(
+                        user.fileUser(), files.permissions().of(place.directory()), InodeType.REGULAR, mode)));
     }
 
     /** The destination, checked: the user may put a file there. */
@@ -160,8 +248,9 @@ public final class Uploads {
             if (place.entry().isPresent()) {
                 fileSystem.unlink(user.caller(), directory, place.requireName());
             }
-            Attributes link = references.add(
-                    fileSystem.makeSymlink(user.caller(), directory, place.requireName(), target.toByteArray()));
+            Attributes link = references.add(replacing(
+                    place,
+                    () -> fileSystem.makeSymlink(user.caller(), directory, place.requireName(), target.toByteArray())));
             if (destination.preserved().isPresent()) {
                 link = destination.preserved().get().applyTo(files, user, link);
             }
@@ -195,9 +284,15 @@ public final class Uploads {
             if (place.entry().isEmpty() && link(inode, place, destination, references)) {
                 return;
             }
-            Name waiting = Name.of("upload-" + UUID.randomUUID());
-            references.add(fileSystem.link(Caller.ROOT, inode, InodeId.TRANSFERS, waiting));
-            move(waiting, place, destination);
+            Name waiting = setAside(inode, references);
+            try {
+                move(waiting, place, destination);
+            } catch (FsException e) {
+                if (e.errno() == Errno.EDQUOT) {
+                    discard(waiting);
+                }
+                throw e;
+            }
         }
     }
 

@@ -8,7 +8,6 @@ import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
@@ -17,6 +16,7 @@ import io.dbfs.common.fs.SnapshotAccess.Listed;
 import io.dbfs.files.ExistingTarget;
 import io.dbfs.files.RestoreProgress;
 import io.dbfs.files.RestoreRequest;
+import io.dbfs.services.file.DestinationRoom;
 import io.dbfs.services.file.StagingDirectory;
 import io.dbfs.services.file.TreeCursor;
 import io.dbfs.services.path.FilePath;
@@ -185,9 +185,11 @@ public final class Restore implements AutoCloseable {
     }
 
     private void publish(Source source, Selection selection, Target target) {
-        InodeId destination = requireUsable(source, target).directory().inode();
+        Place first = requireUsable(source, target);
+        DestinationRoom room =
+                DestinationRoom.of(fileSystem, target.path(), first.directory().inode(), first.entry());
         used.add(source.snapshot());
-        clones.stage(source.path(), source.attributes(), selection, destination, staging -> {
+        clones.stage(source.path(), source.attributes(), selection, room, staging -> {
             // Cloning can take long, so the permissions are checked again.
             Place place = requireUsable(source, target);
             place.entry()
@@ -228,6 +230,9 @@ public final class Restore implements AutoCloseable {
                                 + ", because only a directory replaces a directory; give the full path of the restored file");
             }
             rules.requireRemovable(() -> path, place.directory(), existing);
+            if (isDirectory(existing)) {
+                requireNoQuota(() -> path, existing);
+            }
         });
         return place;
     }
@@ -243,8 +248,19 @@ public final class Restore implements AutoCloseable {
             Child child = next.get();
             rules.requireRemovable(() -> tree.path(child), tree.directory(), child.attributes());
             if (isDirectory(child.attributes())) {
+                requireNoQuota(() -> tree.path(child), child.attributes());
                 tree.enter(child);
             }
+        }
+    }
+
+    /** A quota belongs to an inode, so it would disappear with a directory that is replaced. */
+    private void requireNoQuota(Supplier<FilePath> path, Attributes directory) {
+        if (fileSystem.quotas().limitedDirectories(directory.inode()).contains(directory.inode())) {
+            throw new FsException(
+                    Errno.EBUSY,
+                    "cannot replace " + path.get()
+                            + ", because its quota would be lost; restore the entries in it, or remove the quota first and set it again afterwards");
         }
     }
 

@@ -16,6 +16,7 @@ import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.RenameMode;
+import io.dbfs.services.file.DestinationRoom;
 import io.dbfs.services.file.StagingDirectory;
 import io.dbfs.services.file.TreeCursor;
 import io.dbfs.services.path.FilePath;
@@ -38,6 +39,7 @@ final class StagedClones implements AutoCloseable {
     private Optional<InodeId> lastDestination = Optional.empty();
     private long renewedNanos;
     private long scaffolds;
+    private long stagedBytes;
 
     /** What becomes of an entry of the source. */
     enum Choice {
@@ -52,7 +54,7 @@ final class StagedClones implements AutoCloseable {
         Choice choose(List<Name> directory, Name name, Attributes source);
     }
 
-    private record Job(FilePath source, Selection selection, StagingDirectory staging) {}
+    private record Job(FilePath source, Selection selection, StagingDirectory staging, DestinationRoom room) {}
 
     /** @param step runs often, and may throw to cancel the work */
     StagedClones(FileSystem fileSystem, UserRules rules, Runnable step, LongSupplier wallNanos) {
@@ -68,9 +70,12 @@ final class StagedClones implements AutoCloseable {
      *
      * @param publish gets the staging directory, in which the clone has the name {@link StagingDirectory#TREE}
      */
-    void stage(FilePath path, Attributes source, Selection selection, InodeId destination, Consumer<InodeId> publish) {
+    void stage(FilePath path, Attributes source, Selection selection, DestinationRoom room, Consumer<InodeId> publish) {
+        InodeId destination = room.directory();
+        stagedBytes = 0;
+        charge(room, source);
         try (StagingDirectory staging = new StagingDirectory(fileSystem, destination)) {
-            running = Optional.of(new Job(path, selection, staging));
+            running = Optional.of(new Job(path, selection, staging, room));
             renewedNanos = wallNanos.getAsLong();
             clone.add(source.inode(), staging.inode(), StagingDirectory.TREE);
             staging.renew();
@@ -81,9 +86,17 @@ final class StagedClones implements AutoCloseable {
         }
     }
 
+    /** Fails with EDQUOT before a file is cloned that no longer fits. Each hard link stands for its share of the file. */
+    private void charge(DestinationRoom room, Attributes source) {
+        if (source.type() == InodeType.REGULAR) {
+            stagedBytes += source.allocatedBytes() / Math.max(1, source.linkCount());
+            room.require(stagedBytes);
+        }
+    }
+
     /** Clones the selected entries of a directory into a live one. An entry whose name has been taken in the meantime is dropped. */
     void stageEntries(FilePath path, Attributes source, Selection selection, InodeId destination) {
-        stage(path, source, selection, destination, staging -> {
+        stage(path, source, selection, DestinationRoom.of(fileSystem, path, destination, Optional.empty()), staging -> {
             scaffolds++;
             Attributes top = DirectoryWalk.lookup(fileSystem, staging, StagingDirectory.TREE)
                     .orElseThrow(() -> new FsException(Errno.ESTALE, "the restore has expired; repeat it"));
@@ -123,6 +136,7 @@ final class StagedClones implements AutoCloseable {
             Choice choice = job.selection().choose(directory, name, source);
             if (choice == Choice.CLONE) {
                 rules.requireReadable(() -> job.source().resolve(directory).resolve(name), source);
+                charge(job.room(), source);
             }
             if (choice != Choice.SKIP && source.type() == InodeType.DIRECTORY) {
                 TreeCursor.requireDepth(directory.size());

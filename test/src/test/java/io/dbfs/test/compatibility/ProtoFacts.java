@@ -21,7 +21,10 @@ final class ProtoFacts {
      * message can be exchanged with any other, so a caller with the earlier declaration is still understood.
      */
     private static final Set<String> FORMER_PLACEHOLDERS = Set.of(
-            "csi.v1.Controller.CreateSnapshot", "csi.v1.Controller.DeleteSnapshot", "csi.v1.Controller.ListSnapshots");
+            "csi.v1.Controller.ControllerExpandVolume",
+            "csi.v1.Controller.CreateSnapshot",
+            "csi.v1.Controller.DeleteSnapshot",
+            "csi.v1.Controller.ListSnapshots");
 
     private final Facts facts = new Facts();
 

@@ -401,6 +401,42 @@ final class ConsoleBrowserIT {
     }
 
     @Test
+    void spaceIsShownAndAQuotaStopsAnUpload() throws IOException {
+        Shell.run(system.mount(), "mkdir -p limited/inner; head -c 1000000 /dev/urandom >limited/inner/f");
+        show("space");
+        browser.press("limited");
+        browser.awaitText("inner");
+        browser.awaitText("977 KiB");
+        browser.press("Set the quota of /limited");
+        browser.type("dialog input[name=bytes]", "1M");
+        browser.enter();
+        browser.awaitText("nearly full");
+        browser.photograph(PICTURES.resolve("space.png"));
+        show("space/users");
+        browser.awaitText("user " + System.getProperty("user.name"));
+        show("files/limited");
+        browser.awaitText("inner");
+        browser.choose(Files.write(profile.resolve("too-large"), new byte[100_000]));
+        browser.awaitText("/limited/too-large: the quota of");
+        show("space/quotas/other");
+        browser.awaitText("No quota matches the filter.");
+        show("space/quotas");
+        browser.awaitText("1 quota is at least 90% full.");
+        browser.press("New quota");
+        browser.type("dialog input[name=subject]", "/limited/inner");
+        browser.type("dialog input[name=inodes]", "many");
+        browser.enter();
+        browser.awaitText("inodes: many (expected: a number above 0, or unlimited)");
+        browser.photograph(PICTURES.resolve("quotas.png"));
+        browser.press("Cancel");
+        browser.press("Remove the quota of /limited");
+        browser.enter();
+        browser.awaitText("There are no quotas.");
+        show("security/audit");
+        browser.awaitText("quotas: remove");
+    }
+
+    @Test
     void aLongListOfSnapshotsIsShownInPartsAndFiltered() {
         show("files");
         browser.awaitText("report.txt");

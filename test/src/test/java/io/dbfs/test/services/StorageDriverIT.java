@@ -17,6 +17,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.proto.csi.CapacityRange;
+import io.dbfs.proto.csi.ExpandVolumeReply;
+import io.dbfs.proto.csi.ExpandVolumeRequest;
 import io.dbfs.proto.csi.GetCapacityRequest;
 import io.dbfs.proto.csi.InfoRequest;
 import io.dbfs.proto.csi.ListVolumesReply;
@@ -32,6 +34,7 @@ import io.dbfs.proto.csi.VolumeCapability;
 import io.dbfs.proto.csi.VolumeSource;
 import io.dbfs.proto.csi.VolumeStatsRequest;
 import io.dbfs.proto.csi.VolumeUsage;
+import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
@@ -52,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 final class StorageDriverIT {
     private static final NoFields NOTHING = NoFields.getDefaultInstance();
+    private static final long MIB = 1L << 20;
     private static final long GIB = 1L << 30;
 
     @TempDir
@@ -88,9 +92,9 @@ final class StorageDriverIT {
     void itSaysWhoItIsAndWhatItCan() {
         assertEquals("csi.dbfs.io", caller.identity().getPluginInfo(NOTHING).getName());
         assertFalse(caller.identity().getPluginInfo(NOTHING).getVendorVersion().isEmpty());
-        assertEquals(1, caller.identity().getPluginCapabilities(NOTHING).getCapabilitiesCount());
+        assertEquals(2, caller.identity().getPluginCapabilities(NOTHING).getCapabilitiesCount());
         assertTrue(caller.identity().probe(NOTHING).getReady().getValue());
-        assertEquals(6, caller.controller().controllerGetCapabilities(NOTHING).getCapabilitiesCount());
+        assertEquals(7, caller.controller().controllerGetCapabilities(NOTHING).getCapabilitiesCount());
         assertEquals(2, caller.node().nodeGetCapabilities(NOTHING).getCapabilitiesCount());
         assertEquals("host-1", caller.node().nodeGetInfo(NOTHING).getNodeId());
     }
@@ -115,7 +119,7 @@ final class StorageDriverIT {
     void whatItCannotIsRefused() {
         refused(UNIMPLEMENTED, () -> caller.controller().controllerPublishVolume(NOTHING));
         refused(UNIMPLEMENTED, () -> caller.controller().controllerUnpublishVolume(NOTHING));
-        refused(UNIMPLEMENTED, () -> caller.controller().controllerExpandVolume(NOTHING));
+
         refused(UNIMPLEMENTED, () -> caller.node().nodeStageVolume(NOTHING));
         refused(UNIMPLEMENTED, () -> caller.node().nodeUnstageVolume(NOTHING));
         refused(UNIMPLEMENTED, () -> caller.node().nodeExpandVolume(NOTHING));
@@ -135,6 +139,86 @@ final class StorageDriverIT {
         caller.delete(id);
         caller.delete("../../etc");
         assertEquals("", Shell.run(deployment.mount(), "ls -A volumes | grep pvc-1 || true"));
+    }
+
+    @Test
+    void aVolumeAndItsCloneShowTheirOwnSize() {
+        Path pod = published(caller.create("sized", GIB).getVolumeId(), GIB);
+        Shell.run(pod, "head -c 1048576 /dev/urandom >f && mkdir d");
+        VolumeStatsRequest request = VolumeStatsRequest.newBuilder()
+                .setVolumeId("sized")
+                .setVolumePath(pod.toString())
+                .build();
+        Await.until(
+                "the volume's own bytes and inodes are reported",
+                Duration.ofMinutes(1),
+                () -> caller.node().nodeGetVolumeStats(request).getUsageList().stream()
+                        .map(usage -> usage.getUnit() + " " + usage.getUsed())
+                        .toList()
+                        .equals(List.of("BYTES 1048576", "INODES 2")));
+        assertEquals(GIB, caller.node().nodeGetVolumeStats(request).getUsage(0).getTotal());
+        Path clone = published(caller.cloneOf("sized", "sized-clone").getVolumeId(), GIB);
+        remove("sized", pod);
+        remove("sized-clone", clone);
+    }
+
+    @Test
+    void aVolumeStopsItsWriterUntilItIsExpanded() {
+        String id = caller.create("small", 4 * MIB).getVolumeId();
+        Path pod = published(id, 4 * MIB);
+        String write =
+                "LC_ALL=C dd if=/dev/urandom of=f bs=1M count=6 iflag=fullblock oflag=append conv=notrunc status=none 2>&1; stat -c %s f";
+        String stopped = Shell.run(pod, "{ " + write + "; } || true");
+        assertTrue(stopped.endsWith("Disk quota exceeded\n" + 4 * MIB + "\n"), stopped);
+
+        assertEquals(10 * MIB, expand(id, 10 * MIB, 0));
+        assertEquals(10 * MIB + "\n", Shell.run(pod, write));
+        assertEquals(10 * MIB, expand(id, 10 * MIB, 0));
+        assertEquals(10 * MIB, expand(id, MIB, 0), "it never shrinks");
+        assertEquals(10 * MIB, caller.create(id, 4 * MIB).getCapacityBytes());
+        refused(OUT_OF_RANGE, () -> expand(id, MIB, 2 * MIB));
+        refused(INVALID_ARGUMENT, () -> expand(id, 0, 0));
+        refused(INVALID_ARGUMENT, () -> expand("", MIB, 0));
+        refused(NOT_FOUND, () -> expand("none", MIB, 0));
+        remove(id, pod);
+    }
+
+    @Test
+    void anEarlierVolumeGetsItsQuotaOnlyByExpansion() {
+        var unused = caller.create("earlier", 0);
+        Path volume = deployment.mount().resolve("volumes/earlier");
+        Shell.run(volume, "setfattr -n trusted.dbfs.volume -v 4096 .");
+        assertEquals(4096, caller.create("earlier", 4096).getCapacityBytes());
+        Shell.run(volume, "head -c 1048576 /dev/urandom >f");
+        assertEquals(2 * MIB, expand("earlier", 2 * MIB, 0));
+        remove("earlier", published("earlier", 2 * MIB));
+    }
+
+    private static Path published(String id, long bytes) {
+        Path pod = scratch.resolve("pods/" + id);
+        caller.publish(id, pod, false);
+        Await.until(
+                "df shows the size of " + id,
+                Duration.ofMinutes(1),
+                () -> Shell.run(pod, "df -B1 --output=size . | tail -1").strip().equals(Long.toString(bytes)));
+        return pod;
+    }
+
+    private static void remove(String id, Path pod) {
+        caller.unpublish(id, pod);
+        caller.delete(id);
+    }
+
+    private static long expand(String id, long required, long limit) {
+        ExpandVolumeReply reply = caller.controller()
+                .controllerExpandVolume(ExpandVolumeRequest.newBuilder()
+                        .setVolumeId(id)
+                        .setCapacityRange(CapacityRange.newBuilder()
+                                .setRequiredBytes(required)
+                                .setLimitBytes(limit))
+                        .build());
+        assertFalse(reply.getNodeExpansionRequired());
+        return reply.getCapacityBytes();
     }
 
     @Test

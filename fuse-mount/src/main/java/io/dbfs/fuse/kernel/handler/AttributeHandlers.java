@@ -77,7 +77,7 @@ public final class AttributeHandlers {
         Statistics statistics = fileSystem.statFilesystem(in.caller(), in.inode());
         int block = RequestMemory.PAGE_BYTES;
         reply.u64(statistics.totalBytes() / block)
-                .u64(statistics.freeBytes() / block)
+                .u64(statistics.unusedBytes() / block)
                 .u64(statistics.freeBytes() / block)
                 .u64(statistics.inodes() + statistics.freeInodes())
                 .u64(statistics.freeInodes())

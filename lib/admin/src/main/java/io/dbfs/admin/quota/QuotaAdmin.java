@@ -102,11 +102,16 @@ public record QuotaAdmin(SystemAccess access) {
 
     /** Returns the usage and the limits of a subject, which need not have a quota. */
     public QuotaView get(QuotaSubject subject) {
+        return get(subject, true);
+    }
+
+    /** As {@link #get(QuotaSubject)}. Unless it is fresh, the usage may lack the changes of the last second. */
+    public QuotaView get(QuotaSubject subject, boolean fresh) {
         return QuotaView.of(call(
                         QuotasGrpc.getListQuotasMethod(),
                         ListQuotasRequest.newBuilder()
                                 .setSubject(subject)
-                                .setFresh(true)
+                                .setFresh(fresh)
                                 .build())
                 .getQuotas(0));
     }

@@ -250,6 +250,10 @@ public interface FileSystem extends AutoCloseable {
     /** Fails with EDQUOT if the quotas of a directory have no room for this many more bytes. Nothing is reserved. */
     default void requireRoom(InodeId directory, long bytes) {}
 
+    default QuotaAccess quotas() {
+        return QuotaAccess.NONE;
+    }
+
     /**
      * ENODATA if there is no such attribute. The kernel requests "security.capability" before the first write to an inode: where
      * the answer is known, as for a new inode, it should cost no request.
@@ -371,15 +375,16 @@ public interface FileSystem extends AutoCloseable {
     /**
      * statvfs(3), in bytes.
      *
+     * @param freeBytes what can still be written; less than the unused bytes if a quota is larger than the free space
      * @param inodes those in use
      */
-    record Statistics(long totalBytes, long freeBytes, long inodes, long freeInodes) {
+    record Statistics(long totalBytes, long unusedBytes, long freeBytes, long inodes, long freeInodes) {
         /** Shown where only the disks limit the number of inodes. */
         private static final long PLENTY = 1L << 32;
 
         /** Statistics without a limit on inodes. */
         public Statistics(long totalBytes, long freeBytes, long inodes) {
-            this(totalBytes, freeBytes, inodes, PLENTY);
+            this(totalBytes, freeBytes, freeBytes, inodes, PLENTY);
         }
     }
 }

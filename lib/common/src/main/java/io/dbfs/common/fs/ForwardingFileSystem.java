@@ -310,4 +310,9 @@ public abstract class ForwardingFileSystem implements FileSystem {
     public void requireRoom(InodeId directory, long bytes) {
         delegate.get().requireRoom(directory, bytes);
     }
+
+    @Override
+    public QuotaAccess quotas() {
+        return delegate.get().quotas();
+    }
 }
