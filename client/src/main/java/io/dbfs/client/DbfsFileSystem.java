@@ -360,7 +360,7 @@ public final class DbfsFileSystem implements FileSystem {
 
     @Override
     public Statistics statFilesystem(Caller caller, InodeId inode) {
-        return parts.quotas.narrow(parts.statistics.get(), inode);
+        return parts.quotas.narrow(parts.statistics.get(parts.stats.cachedReplicas(inode)), inode);
     }
 
     @Override

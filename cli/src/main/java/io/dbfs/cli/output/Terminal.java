@@ -10,7 +10,14 @@ public final class Terminal {
     static final int STANDARD_ERROR = 2;
     private static final int STANDARD_OUTPUT = 1;
 
+    private static final int STANDARD_INPUT = 0;
+
     private Terminal() {}
+
+    /** Whether a question on standard error can be seen and answered. */
+    public static boolean isInteractive() {
+        return isTerminal(STANDARD_INPUT) && isTerminal(STANDARD_ERROR);
+    }
 
     /** Colours where standard output is a terminal, unless NO_COLOR is set; nothing but text elsewhere. */
     public static Ansi colours() {

@@ -2,6 +2,7 @@ package io.dbfs.cli.start;
 
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.common.ReplicaLimits;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,7 +20,6 @@ import picocli.CommandLine.Option;
         },
         footer = {"dbfs init --mount /mnt/dbfs", "dbfs init --address 10.0.0.1 --data /srv/dbfs"})
 public final class InitCommand extends BaseCommand {
-    private static final int REPLICAS_MAX = 5;
 
     @Mixin
     private HostOptions host;
@@ -27,7 +27,8 @@ public final class InitCommand extends BaseCommand {
     @Option(
             names = "--replicas",
             paramLabel = "N",
-            description = "The number of replicas of all data, from 1 to 5 (default: 2). It cannot be changed later.")
+            description =
+                    "The number of replicas of all data, from 1 to 5 (default: 2). `dbfs cluster set` changes it later.")
     private @Nullable Integer replicas;
 
     @Option(
@@ -38,7 +39,7 @@ public final class InitCommand extends BaseCommand {
     @Override
     protected void run() throws IOException {
         if (replicas != null) {
-            ArgumentChecks.requireRange("--replicas", replicas, 1, REPLICAS_MAX);
+            ArgumentChecks.requireRange("--replicas", replicas, 1, ReplicaLimits.MAX);
         }
         host.setup(out()).init(replicas, encrypt);
     }

@@ -2,7 +2,9 @@ package io.dbfs.cli.storage;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
+import io.dbfs.admin.placement.ReplicaCountAdmin;
 import io.dbfs.admin.status.ClusterJson;
+import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
 import io.dbfs.cli.base.Output;
@@ -11,10 +13,12 @@ import io.dbfs.cli.base.SystemOptions;
 import io.dbfs.cli.monitor.MirrorText;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.ReplicaLimits;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.MirrorLag;
 import io.dbfs.proto.PairStatus;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cluster",
         description = {
-            "Lists clusters and manages their mirrors and failover.",
+            "Lists clusters and manages their replicas, mirrors and failover.",
             "A cluster is a group of storage nodes. A mirror is a second cluster that replicates its"
                     + " files and can take over from it."
         },
@@ -38,6 +42,8 @@ public final class ClusterCommand extends BaseCommand {
     private static final Duration FAILOVER_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration FAILBACK_TIMEOUT = Duration.ofMinutes(1);
+
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(15);
 
     /** When a change is acknowledged. */
     enum Mode {
@@ -60,6 +66,48 @@ public final class ClusterCommand extends BaseCommand {
                 Quantities.describeBytes(cluster.getFreeBytes()),
                 MirrorText.of(cluster)));
         output.print(clusters.stream().map(ClusterJson::of).toList(), table);
+    }
+
+    @Command(
+            name = "set",
+            description = {
+                "Changes the number of replicas of a cluster.",
+                "The number applies to all files without a policy of their own (see `dbfs policy`). Existing data is"
+                        + " converted in the background. Lowering the number asks for confirmation."
+            },
+            footer = "dbfs cluster set main --replicas 3")
+    void set(
+            @Mixin SystemFlags system,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "CLUSTER",
+                            description = "The cluster name, as shown by `dbfs cluster list`.")
+                    String name,
+            @Option(
+                            names = "--replicas",
+                            paramLabel = "N",
+                            required = true,
+                            description = "The number of replicas, from 1 to 5, and at most the number of hosts.")
+                    int replicas,
+            @Mixin Confirmation confirmation)
+            throws IOException {
+        ArgumentChecks.requireRange("--replicas", replicas, 1, ReplicaLimits.MAX);
+        ReplicaCountAdmin counts = system.admin().replicaCounts();
+        ClusterStatus cluster = counts.cluster(name);
+        if (replicas < cluster.getReplicas()) {
+            confirmation.require(
+                    ReplicasText.lowering("cluster " + name + " from " + cluster.getReplicas(), replicas), err());
+        }
+        counts.set(cluster, replicas);
+        // The status follows with the next report of the cluster. A command that runs next must compare with the new
+        // number.
+        if (!Polling.await(() -> counts.cluster(name).getReplicas() == replicas, REPORT_TIMEOUT)) {
+            err().println("the cluster has accepted the change, but has not reported it to the supernode yet");
+        }
+        out().println("cluster " + name + " keeps " + ReplicasText.count(replicas));
+        if (replicas != cluster.getReplicas()) {
+            out().println(ReplicasText.FOLLOW);
+        }
     }
 
     @Command(

@@ -2,11 +2,17 @@ package io.dbfs.cli.storage;
 
 import com.google.gson.JsonObject;
 import io.dbfs.admin.placement.PolicyAdmin;
+import io.dbfs.admin.placement.ReplicaCountAdmin;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.PathArgument;
 import io.dbfs.cli.base.SystemFlags;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.ReplicaLimits;
+import io.dbfs.proto.Inode;
+import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,26 +22,36 @@ import picocli.CommandLine.Parameters;
 /** {@code dbfs policy}. */
 @Command(
         name = "policy",
-        description = "Controls which directories store new files in a mirrored cluster.",
-        footer = "dbfs policy set /projects --mirror")
+        description = "Controls the number of replicas and the mirroring of the files in a directory.",
+        footer = {"dbfs policy set /projects --replicas 3", "dbfs policy set /projects --mirror"})
 public final class PolicyCommand extends BaseCommand {
-    /** Where new files go. */
+    /** The settings to change, of which there is at least one. */
     static final class Policy {
-        @Option(names = "--mirror", required = true, description = "Store new files in a mirrored cluster.")
+        @Option(names = "--mirror", description = "Store new files in a mirrored cluster.")
         private boolean mirror;
 
-        @Option(names = "--no-mirror", required = true, description = "Store new files in any cluster.")
-        @SuppressWarnings("UnusedVariable") // the opposite of the other one
+        @Option(names = "--no-mirror", description = "Store new files in any cluster.")
         private boolean any;
+
+        @Option(
+                names = "--replicas",
+                paramLabel = "N",
+                description =
+                        "The number of replicas, from 1 to 5 and at most the number of hosts, or `default` for that of the cluster.")
+        private @Nullable String replicas;
     }
 
     @Command(
             name = "set",
             description = {
                 "Sets the placement policy for new files in a directory.",
-                "New subdirectories inherit the policy. Existing files stay in their current clusters."
+                "New subdirectories inherit the policy. Existing files stay in their current clusters, and change their number of"
+                        + " replicas only with --recursive. Lowering the number asks for confirmation. A setting that is not given stays as it is."
             },
-            footer = "dbfs policy set /projects --mirror --recursive")
+            footer = {
+                "dbfs policy set /projects --replicas 3 --recursive",
+                "dbfs policy set /projects --mirror --recursive"
+            })
     void set(
             @Mixin SystemFlags system,
             @Parameters(
@@ -44,14 +60,66 @@ public final class PolicyCommand extends BaseCommand {
                             converter = PathArgument.class,
                             description = PathArgument.DESCRIPTION)
                     String path,
-            @ArgGroup(multiplicity = "1") Policy policy,
-            @Option(names = "--recursive", description = "Also apply the policy to all existing subdirectories.")
-                    boolean recursive) {
+            @ArgGroup(exclusive = false, multiplicity = "1") Policy policy,
+            @Option(
+                            names = "--recursive",
+                            description =
+                                    "Also apply the policy to all existing subdirectories, and the number of replicas to existing files.")
+                    boolean recursive,
+            @Mixin Confirmation confirmation)
+            throws IOException {
+        if (policy.mirror && policy.any) {
+            throw CommandFailure.usage("--mirror and --no-mirror are mutually exclusive");
+        }
+        String replicas = policy.replicas;
+        int count = replicas == null ? 0 : parseReplicas(replicas);
         PolicyAdmin policies = system.admin().policies();
-        long directory = policies.find(path).getId();
-        long count = recursive ? policies.setBelow(directory, policy.mirror) : policies.set(directory, policy.mirror);
-        out().println("new files in " + (count == 1 ? path : path + " and " + (count - 1) + " subdirectories")
-                + " are stored in " + (policy.mirror ? "a mirrored cluster" : "any cluster"));
+        ReplicaCountAdmin counts = system.admin().replicaCounts();
+        Inode directory = policies.find(path);
+        if (replicas != null) {
+            counts.requireHosts(count);
+            if (!confirmation.isGiven() && counts.lowers(directory, count, recursive, progress())) {
+                confirmation.require(
+                        ReplicasText.lowering((recursive ? "files below " : "new files in ") + path, count), err());
+            }
+        }
+        if (policy.mirror || policy.any) {
+            long id = directory.getId();
+            long directories = recursive ? policies.setBelow(id, policy.mirror) : policies.set(id, policy.mirror);
+            out().println("new files in " + tree(path, directories) + " are stored in "
+                    + (policy.mirror ? "a mirrored cluster" : "any cluster"));
+        }
+        if (replicas != null && recursive) {
+            setBelow(counts, path, directory, count);
+        } else if (replicas != null) {
+            counts.set(directory, count);
+            out().println("new files in " + path + " get " + ReplicasText.count(count)
+                    + "; --recursive also changes existing files");
+        }
+    }
+
+    private static int parseReplicas(String text) {
+        if (text.equals("default")) {
+            return 0;
+        }
+        if (!text.matches("[1-" + ReplicaLimits.MAX + "]")) {
+            throw CommandFailure.usage(
+                    "--replicas: " + text + " (expected: 1 to " + ReplicaLimits.MAX + ", or default)");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private void setBelow(ReplicaCountAdmin counts, String path, Inode directory, int replicas) {
+        out().println("visiting all files below " + path + "; if this is interrupted, run the same command again");
+        out().flush();
+        ReplicaCountAdmin.Changed changed = counts.setBelow(directory.getId(), replicas, progress());
+        out().println(changed.files() + (changed.files() == 1 ? " file" : " files") + " and all new files in "
+                + tree(path, changed.directories()) + " get " + ReplicasText.count(replicas));
+        out().println(ReplicasText.FOLLOW);
+    }
+
+    private static String tree(String path, long directories) {
+        return directories == 1 ? path : path + " and " + (directories - 1) + " subdirectories";
     }
 
     @Command(
@@ -67,13 +135,24 @@ public final class PolicyCommand extends BaseCommand {
                             converter = PathArgument.class,
                             description = PathArgument.DESCRIPTION)
                     String path) {
-        boolean isMirrored = system.admin().policies().find(path).getMirrored();
+        Inode directory = system.admin().policies().find(path);
+        boolean isMirrored = directory.getMirrored();
+        int replicas = directory.getStorageClass().getReplicas();
         List<String> homes = system.admin().mirrors().mirrored();
         JsonObject json = new JsonObject();
         json.addProperty("path", path);
         json.addProperty("mirror", isMirrored);
         json.addProperty("clusters", String.join(",", homes));
-        output.println(json, path + ": new files are stored in " + text(isMirrored, homes));
+        json.addProperty("replicas", replicas == 0 ? null : Integer.valueOf(replicas));
+        json.addProperty("unfinished", directory.getClassUnfinished());
+        output.println(
+                json,
+                path + ": new files are stored in " + text(isMirrored, homes)
+                        + (replicas == 0 ? "" : "\n" + path + ": new files get " + ReplicasText.count(replicas))
+                        + (directory.getClassUnfinished()
+                                ? "\n" + path
+                                        + ": a recursive change of replicas has not finished; if it was interrupted, run it again"
+                                : ""));
     }
 
     private static String text(boolean isMirrored, List<String> homes) {

@@ -42,7 +42,8 @@ public final class WhyCommand extends BaseCommand {
 
     private static void print(FileCopyReport report, PrintWriter out) {
         out.println(NameOutput.shown(report.path()) + ": inode " + Long.toUnsignedString(report.inode()) + ", version "
-                + report.version() + ", in cluster " + report.cluster());
+                + report.version() + ", in cluster " + report.cluster() + ", set to "
+                + ReplicasText.count(report.replicas()));
         for (CopyGroup group : report.groups()) {
             out.println("  " + group.chunks() + (group.chunks() == 1 ? " chunk, " : " chunks, ")
                     + Quantities.describeBytes(group.bytes()) + ": "

@@ -381,4 +381,10 @@ public final class AttributeService {
         OpenFile file = open.get(identity.inode());
         return file == null ? identity.parent() : file.directory();
     }
+
+    /** Returns the number of replicas in an inode's storage class, or 0 if it has none or is not cached. Sends no request. */
+    public int cachedReplicas(InodeId inode) {
+        Identity identity = cache.oldIdentity(inode);
+        return identity == null ? 0 : identity.replicas();
+    }
 }

@@ -42,7 +42,8 @@ final class RemovedInode {
                 last.hasXattrs(),
                 last.hasCapability(),
                 last.flags(),
-                last.parent());
+                last.parent(),
+                last.replicas());
     }
 
     private static long nanos(TimeChange change, long lastNanos, long nowNanos) {

@@ -14,16 +14,19 @@ import io.dbfs.common.NodeId;
 import io.dbfs.proto.AbandonChunksRequest;
 import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.ContentsGrpc;
+import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.OpenRequest;
 import io.dbfs.proto.ReportBadReplicaRequest;
 import io.dbfs.proto.RewriteExtents;
 import io.dbfs.proto.StatRequest;
+import io.dbfs.proto.StorageClass;
 import io.dbfs.rpc.capability.SignedCapability;
 import io.dbfs.rpc.leader.RemoteCall;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +38,16 @@ public final class ContentsCalls {
 
     /** {@code fence}: null when the data was not written under a lock. */
     public static RemoteCall<ContentsOutcome> execute(
-            OperationId id, ContentsCommand command, @Nullable LockFence fence, List<SignedCapability> capabilities) {
+            OperationId id,
+            ContentsCommand command,
+            int replicas,
+            @Nullable LockFence fence,
+            List<SignedCapability> capabilities) {
+        ContentsOperation.Builder operation = ContentsCodec.toProto(command, fence);
+        storageClass(replicas).ifPresent(operation::setStorageClass);
         return RemoteCall.of(
                         ContentsGrpc.getExecuteMethod(),
-                        ContentsCodec.toProto(command, fence)
+                        operation
                                 .setOp(OperationCodec.toProto(id))
                                 .addAllCapabilities(CapabilityCalls.all(capabilities))
                                 .build())
@@ -108,6 +117,7 @@ public final class ContentsCalls {
             String host,
             int count,
             int bytes,
+            int replicas,
             Collection<NodeId> avoid,
             List<SignedCapability> capabilities) {
         AllocateRequest.Builder request = AllocateRequest.newBuilder()
@@ -116,15 +126,15 @@ public final class ContentsCalls {
                 .setBytes(bytes)
                 .setNearHost(host)
                 .setCapability(CapabilityCalls.one(capabilities));
+        storageClass(replicas).ifPresent(request::setStorageClass);
         avoid.forEach(node -> request.addAvoidNodes(node.value()));
         return RemoteCall.of(ContentsGrpc.getAllocateMethod(), request.build()).map(PlacementCodec::offer);
     }
 
-    public static RemoteCall<?> rewrite(RewrittenChunks chunks, List<SignedCapability> capabilities) {
-        RewriteExtents request = ExtentCodec.toProto(chunks)
-                .setCapability(CapabilityCalls.one(capabilities))
-                .build();
-        return RemoteCall.of(MembersGrpc.getRewriteMethod(), request);
+    public static RemoteCall<?> rewrite(RewrittenChunks chunks, int replicas, List<SignedCapability> capabilities) {
+        RewriteExtents.Builder request = ExtentCodec.toProto(chunks).setCapability(CapabilityCalls.one(capabilities));
+        storageClass(replicas).ifPresent(request::setStorageClass);
+        return RemoteCall.of(MembersGrpc.getRewriteMethod(), request.build());
     }
 
     public static RemoteCall<?> abandon(List<ChunkPlacement> chunks) {
@@ -142,5 +152,11 @@ public final class ContentsCalls {
                 .setCapability(PlacementCodec.bytes(chunk.capability()))
                 .build();
         return RemoteCall.of(ContentsGrpc.getReportBadReplicaMethod(), request);
+    }
+
+    private static Optional<StorageClass> storageClass(int replicas) {
+        return replicas == 0
+                ? Optional.empty()
+                : Optional.of(StorageClass.newBuilder().setReplicas(replicas).build());
     }
 }

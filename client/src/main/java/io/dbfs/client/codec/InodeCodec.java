@@ -34,7 +34,8 @@ public final class InodeCodec {
                 inode.getHasXattrs(),
                 inode.getHasCapability(),
                 InodeFlags.knownOf(inode.getFlags()),
-                inode.getParent() == 0 ? null : new InodeId(inode.getParent()));
+                inode.getParent() == 0 ? null : new InodeId(inode.getParent()),
+                inode.getStorageClass().getReplicas());
     }
 
     /** Converts a file's attributes from its cluster. */

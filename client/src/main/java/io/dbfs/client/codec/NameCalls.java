@@ -214,6 +214,7 @@ public final class NameCalls {
                         reply.getFreeBytes(),
                         reply.getInodes(),
                         reply.getPartial(),
-                        reply.getReleasing()));
+                        reply.getReleasing(),
+                        reply.getFreeBytesByReplicasList()));
     }
 }

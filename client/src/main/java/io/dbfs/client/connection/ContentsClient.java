@@ -77,4 +77,7 @@ public interface ContentsClient {
 
     /** Client for the locks of the same cluster. */
     LocksClient locks();
+
+    /** Returns a client that places and commits data for a storage class with this number of replicas; 0 for the default. */
+    ContentsClient withReplicas(int replicas);
 }

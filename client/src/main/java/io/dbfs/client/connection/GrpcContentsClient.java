@@ -34,6 +34,7 @@ final class GrpcContentsClient implements ContentsClient {
     private final LongSupplier watcher;
     private final FileCapabilities capabilities;
     private final LocksClient locks;
+    private final int replicas;
 
     /**
      *
@@ -53,6 +54,23 @@ final class GrpcContentsClient implements ContentsClient {
         this.watcher = watcher;
         this.capabilities = capabilities;
         this.locks = new GrpcLocksClient(cluster, stamps, capabilities);
+        this.replicas = 0;
+    }
+
+    private GrpcContentsClient(GrpcContentsClient other, int replicas) {
+        this.cluster = other.cluster;
+        this.stamps = other.stamps;
+        this.session = other.session;
+        this.host = other.host;
+        this.watcher = other.watcher;
+        this.capabilities = other.capabilities;
+        this.locks = other.locks;
+        this.replicas = replicas;
+    }
+
+    @Override
+    public ContentsClient withReplicas(int newReplicas) {
+        return newReplicas == replicas ? this : new GrpcContentsClient(this, newReplicas);
     }
 
     @Override
@@ -73,12 +91,12 @@ final class GrpcContentsClient implements ContentsClient {
     }
 
     private ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence, List<SignedCapability> rights) {
-        return stamps.with(id -> cluster.call(ContentsCalls.execute(id, command, fence, rights)));
+        return stamps.with(id -> cluster.call(ContentsCalls.execute(id, command, replicas, fence, rights)));
     }
 
     @Override
     public ContentsOutcome initialize(ContentsCommand.Initialize files, Duration timeout) {
-        return stamps.with(id -> cluster.call(ContentsCalls.execute(id, files, null, List.of()), timeout));
+        return stamps.with(id -> cluster.call(ContentsCalls.execute(id, files, replicas, null, List.of()), timeout));
     }
 
     @Override
@@ -135,13 +153,14 @@ final class GrpcContentsClient implements ContentsClient {
     public PlacementOffer allocate(int count, int bytes, Collection<NodeId> avoid) {
         return capabilities.with(
                 () -> List.of(CapabilitySubject.NEW_CHUNKS),
-                rights -> cluster.call(ContentsCalls.allocate(session.getAsLong(), host, count, bytes, avoid, rights)));
+                rights -> cluster.call(
+                        ContentsCalls.allocate(session.getAsLong(), host, count, bytes, replicas, avoid, rights)));
     }
 
     @Override
     public void rewrite(RewrittenChunks chunks) {
         Object unused = capabilities.with(
-                () -> List.of(chunks.inode()), rights -> cluster.call(ContentsCalls.rewrite(chunks, rights)));
+                () -> List.of(chunks.inode()), rights -> cluster.call(ContentsCalls.rewrite(chunks, replicas, rights)));
     }
 
     @Override

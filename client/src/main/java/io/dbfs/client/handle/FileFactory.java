@@ -25,7 +25,7 @@ public final class FileFactory {
     }
 
     public HomeCluster home(Identity identity) {
-        return homes.of(identity.home());
+        return homes.of(identity.home(), identity.replicas());
     }
 
     /** Creates an open file from its identity alone. */

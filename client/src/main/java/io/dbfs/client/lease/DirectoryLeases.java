@@ -94,7 +94,7 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
     @Override
     public ContentsClient of(ClusterId cluster) {
         ContentsClient direct = connection.cluster(cluster);
-        return clusters.computeIfAbsent(cluster, id -> new LeasedContentsClient(id, direct, files, lost));
+        return clusters.computeIfAbsent(cluster, id -> new LeasedContentsClient(id, direct, files, lost, 0));
     }
 
     /** Ships the journal of a mount that ends. Gives up after 20 s, and logs what is lost. */

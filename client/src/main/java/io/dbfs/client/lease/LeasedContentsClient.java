@@ -22,13 +22,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster's contents, with those that are deferred under leases. */
-record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files, LostChanges lost)
+record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files, LostChanges lost, int replicas)
         implements ContentsClient {
     @Override
     public ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence) {
         List<InodeId> inodes = command.files();
         Optional<ContentsOutcome> deferred =
-                fence == null && inodes.size() == 1 ? files.defer(inodes.get(0), command) : Optional.empty();
+                fence == null && inodes.size() == 1 ? files.defer(inodes.get(0), command, replicas) : Optional.empty();
         return deferred.orElseGet(() -> {
             files.store(inodes);
             files.requireHome(id, inodes);
@@ -130,5 +130,10 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
     @Override
     public LocksClient locks() {
         return cluster.locks();
+    }
+
+    @Override
+    public ContentsClient withReplicas(int newReplicas) {
+        return new LeasedContentsClient(id, cluster.withReplicas(newReplicas), files, lost, newReplicas);
     }
 }

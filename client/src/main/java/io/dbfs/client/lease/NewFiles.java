@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +63,8 @@ final class NewFiles {
 
         /** Its contents may be on their way, and must not change. */
         boolean sealed;
+        /** The number in the storage class of its contents. */
+        int replicas;
 
         NewFile(ClusterId home) {
             this.home = home;
@@ -78,7 +81,7 @@ final class NewFiles {
     }
 
     /** Returns the outcome if the command can wait for the journal. */
-    synchronized Optional<ContentsOutcome> defer(InodeId inode, ContentsCommand command) {
+    synchronized Optional<ContentsOutcome> defer(InodeId inode, ContentsCommand command, int replicas) {
         NewFile file = files.get(inode.value());
         if (file == null || !takesMore(file)) {
             return Optional.empty();
@@ -87,6 +90,7 @@ final class NewFiles {
         return (before == null ? FirstContents.of(command) : before.then(command)).map(after -> {
             bytes += before == null ? after.bytes() : 0;
             file.contents = after;
+            file.replicas = replicas == 0 ? file.replicas : replicas;
             return new ContentsOutcome(after.attributes(), 0, 0, false, List.of(), true);
         });
     }
@@ -203,6 +207,18 @@ final class NewFiles {
 
     /** The command is idempotent, so a thread never waits for another one that sends the same file. */
     private void send(ClusterId home, List<FirstContents> all, Duration patience) {
+        byReplicas(all).forEach((replicas, contents) -> send(home, replicas, contents, patience));
+    }
+
+    /** A request has one storage class. Files that are no longer listed have been stored, so the cluster skips them. */
+    private synchronized Map<Integer, List<FirstContents>> byReplicas(List<FirstContents> all) {
+        return all.stream().collect(Collectors.groupingBy(contents -> {
+            NewFile file = files.get(contents.commit().inode().value());
+            return file == null ? 0 : file.replicas;
+        }));
+    }
+
+    private void send(ClusterId home, int replicas, List<FirstContents> all, Duration patience) {
         for (int from = 0, to = 0; from < all.size(); from = to) {
             for (long size = 0; to < all.size() && size < REQUEST_BYTES && to - from < REQUEST_FILES_MAX; to++) {
                 size += all.get(to).bytes();
@@ -211,6 +227,7 @@ final class NewFiles {
             observed(
                     home,
                     clusters.of(home)
+                            .withReplicas(replicas)
                             .initialize(
                                     new ContentsCommand.Initialize(part.stream()
                                             .map(FirstContents::commit)

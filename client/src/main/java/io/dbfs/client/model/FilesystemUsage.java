@@ -1,5 +1,7 @@
 package io.dbfs.client.model;
 
+import java.util.List;
+
 /**
  * Capacity and usage of the whole filesystem.
  *
@@ -7,5 +9,12 @@ package io.dbfs.client.model;
  * @param freeBytes free capacity, counted in the same way
  * @param partial not every node has reported to the supernode's leader yet: the real figures may be higher
  * @param releasing contents of deleted files are still to be freed, at the latest when the last mount that has one open closes it
+ * @param freeBytesByReplicas the free bytes for data with one replica, with two, and so on; empty from earlier releases
  */
-public record FilesystemUsage(long totalBytes, long freeBytes, long inodes, boolean partial, boolean releasing) {}
+public record FilesystemUsage(
+        long totalBytes,
+        long freeBytes,
+        long inodes,
+        boolean partial,
+        boolean releasing,
+        List<Long> freeBytesByReplicas) {}

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasCapability it has the xattr security.capability, which writes, truncation and changes of owner remove
  * @param flags changes that they forbid fail with EPERM
  * @param parent the directory that has one of its names; null if it has none, or if that is not recorded
+ * @param replicas the number in its storage class; 0 for the default of the cluster
  */
 // Not grouped: the supernode sends them together, and each changes alone.
 public record Identity(
@@ -45,7 +46,8 @@ public record Identity(
         boolean hasXattrs,
         boolean hasCapability,
         InodeFlags flags,
-        @Nullable InodeId parent) {
+        @Nullable InodeId parent,
+        int replicas) {
     private static final int PERMISSIONS = 07777;
 
     public Identity {
@@ -116,6 +118,7 @@ public record Identity(
                 hasXattrs,
                 hasCapability,
                 flags,
-                parent);
+                parent,
+                replicas);
     }
 }

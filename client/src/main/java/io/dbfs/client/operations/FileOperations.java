@@ -482,7 +482,8 @@ public final class FileOperations {
         OpenFile file = handles.get(id).file();
         dropCapability(caller, file);
         if (allocation.reserves()
-                && length - file.contents().allocatedBytes() > statistics.get().freeBytes()) {
+                && length - file.contents().allocatedBytes()
+                        > statistics.get(file.identity().replicas()).freeBytes()) {
             throw new FsException(Errno.ENOSPC, "fallocate of " + length + " bytes");
         }
         if (allocation.reserves()) {

@@ -6,6 +6,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem.Statistics;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -28,27 +29,32 @@ public final class StatfsCache {
     private final LongSupplier nanoTime;
     private volatile @Nullable CachedUsage cached;
 
-    private record CachedUsage(Statistics statistics, boolean partial, long atNanos) {}
+    private record CachedUsage(FilesystemUsage usage, boolean partial, long atNanos) {}
 
     public StatfsCache(NamesClient names, LongSupplier nanoTime) {
         this.names = names;
         this.nanoTime = nanoTime;
     }
 
-    public Statistics get() {
+    /** Returns the statistics for files with this number of replicas; 0 stands for the default of the clusters. */
+    public Statistics get(int replicas) {
+        FilesystemUsage usage = usage();
+        List<Long> byReplicas = usage.freeBytesByReplicas();
+        long free = replicas == 0 || replicas > byReplicas.size() ? usage.freeBytes() : byReplicas.get(replicas - 1);
+        return new Statistics(usage.totalBytes() - usage.freeBytes() + free, free, usage.inodes());
+    }
+
+    private FilesystemUsage usage() {
         long now = nanoTime.getAsLong();
         CachedUsage last = cached;
         if (last != null && now - last.atNanos() < VALID_NANOS) {
-            return last.statistics();
+            return last.usage();
         }
         FilesystemUsage reply = names.statFilesystem();
-        Statistics statistics = new Statistics(reply.totalBytes(), reply.freeBytes(), reply.inodes());
-        if (reply.partial() && last != null && !last.partial()) {
-            // After a change of the supernode's leader, not every node has reported its space yet.
-            statistics = last.statistics();
-        }
-        cached = new CachedUsage(statistics, reply.partial(), now);
-        return statistics;
+        // After a change of the supernode's leader, not every node has reported its space yet.
+        FilesystemUsage shown = reply.partial() && last != null && !last.partial() ? last.usage() : reply;
+        cached = new CachedUsage(shown, reply.partial(), now);
+        return shown;
     }
 
     /** Asks until the statistics cover the whole system; false on timeout. */

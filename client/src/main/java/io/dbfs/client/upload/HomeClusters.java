@@ -23,6 +23,9 @@ public final class HomeClusters {
     private final Duration timeout;
     private final TimeSource time;
     private final ConcurrentMap<ClusterId, HomeCluster> connected = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Classified, HomeCluster> classified = new ConcurrentHashMap<>();
+
+    private record Classified(ClusterId cluster, int replicas) {}
 
     /**
      * Creates clients on demand.
@@ -50,17 +53,43 @@ public final class HomeClusters {
         return connected.computeIfAbsent(id, this::connect);
     }
 
+    /** Returns the cluster for files of a storage class, which has placements of its own; 0 replicas stand for the default. */
+    public HomeCluster of(ClusterId id, int replicas) {
+        HomeCluster usual = of(id);
+        return replicas == 0
+                ? usual
+                : classified.computeIfAbsent(new Classified(id, replicas), key -> classify(usual, replicas));
+    }
+
+    private HomeCluster classify(HomeCluster usual, int replicas) {
+        ContentsClient contents = usual.contents().withReplicas(replicas);
+        UploadContext shared = usual.sender();
+        return new HomeCluster(
+                usual.id(),
+                contents,
+                new UploadContext(
+                        shared.transport(),
+                        placements(contents, shared.abandoned()),
+                        shared.stalls(),
+                        shared.abandoned(),
+                        timeout,
+                        time.monotonic()));
+    }
+
+    private PlacementPool placements(ContentsClient contents, AbandonedChunks abandoned) {
+        return new PlacementPool(contents, () -> abandoned.flush() || releasing.getAsBoolean(), time.monotonic());
+    }
+
     private HomeCluster connect(ClusterId id) {
         ContentsClient contents = clusters.of(id);
         AbandonedChunks abandoned = new AbandonedChunks(contents, later);
-        PlacementPool placements =
-                new PlacementPool(contents, () -> abandoned.flush() || releasing.getAsBoolean(), time.monotonic());
+
         return new HomeCluster(
                 id,
                 contents,
                 new UploadContext(
                         transports.apply(id),
-                        placements,
+                        placements(contents, abandoned),
                         new StallPolicy(() -> ThreadLocalRandom.current().nextLong()),
                         abandoned,
                         timeout,

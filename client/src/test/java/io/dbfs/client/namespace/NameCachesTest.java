@@ -68,7 +68,25 @@ final class NameCachesTest {
 
     private static Identity inode(long id, InodeType type) {
         return new Identity(
-                new InodeId(id), type, 0644, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, null, false, false, InodeFlags.NONE, null);
+                new InodeId(id),
+                type,
+                0644,
+                0,
+                0,
+                1,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                null,
+                false,
+                false,
+                InodeFlags.NONE,
+                null,
+                0);
     }
 
     @BeforeEach

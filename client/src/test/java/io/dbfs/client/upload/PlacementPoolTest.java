@@ -162,6 +162,11 @@ final class PlacementPoolTest {
         }
 
         @Override
+        public ContentsClient withReplicas(int replicas) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public PlacementOffer allocate(int count, int bytes, Collection<NodeId> avoid) {
             asked.add(bytes);
             return replies.removeFirst().get();

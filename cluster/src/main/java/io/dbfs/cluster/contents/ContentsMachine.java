@@ -12,6 +12,7 @@ import io.dbfs.cluster.contents.operation.RewriteFile;
 import io.dbfs.cluster.contents.operation.SetContents;
 import io.dbfs.cluster.contents.operation.Touch;
 import io.dbfs.cluster.contents.state.ContentsState;
+import io.dbfs.cluster.contents.state.Reclassification;
 import io.dbfs.cluster.contents.state.SpaceIndex;
 import io.dbfs.common.FsException;
 import io.dbfs.common.refusal.Refusals;
@@ -134,6 +135,9 @@ public final class ContentsMachine implements StateMachine {
             case REWRITE_EXTENTS -> RewriteFile.apply(state, command.getRewriteExtents());
             case COMMIT_PACK -> RewriteFile.apply(state, command.getCommitPack());
             case INDEX_SPACE -> SpaceIndex.advance(state);
+            case SET_REPLICAS -> Reclassification.setReplicas(state, command.getSetReplicas());
+            case SET_FILE_CLASSES -> Reclassification.setClasses(state, command.getSetFileClasses());
+            case RECLASSIFY -> Reclassification.advance(state, command.getReclassify());
             case ABANDON_CHUNKS -> Abandon.apply(state, command.getAbandonChunks());
             case FORGET_ABANDONED -> Abandon.forget(state);
             case SET_DUTY -> MirrorCommands.setDuty(state, command.getSetDuty());
@@ -146,6 +150,7 @@ public final class ContentsMachine implements StateMachine {
 
     private static ContentsOutcome apply(ContentsState state, ContentsOperation operation) {
         Fence.check(state, operation);
+        state.setWriterClass(operation.getStorageClass());
         return switch (operation.getOperationCase()) {
             case COMMIT -> ExtentCommit.apply(state, operation.getCommit());
             case INITIALIZE -> ExtentCommit.apply(state, operation.getInitialize());

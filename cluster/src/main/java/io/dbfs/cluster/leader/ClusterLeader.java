@@ -91,6 +91,7 @@ public final class ClusterLeader implements AutoCloseable {
     private final NodeKeeper keeper;
     private final Maintenance maintenance;
     private final SpreadKeeper spread;
+    private final ReplicaChanges replicaChanges;
     private final ContentsService contentsService;
     private final MirrorSourceService mirrorSource;
     private final CopiedChanges copied;
@@ -145,6 +146,7 @@ public final class ClusterLeader implements AutoCloseable {
         keeper = new NodeKeeper(group, nodes, returned);
         maintenance = new Maintenance(nodes, time.wallClock(), this::propose);
         spread = new SpreadKeeper(group, nodes, this::propose);
+        replicaChanges = new ReplicaChanges(group, nodes, ids);
         Replies replies = locator.replies();
         Allocator allocator = new Allocator(
                 ids,
@@ -208,6 +210,7 @@ public final class ClusterLeader implements AutoCloseable {
         }
         refreshNodes();
         spread.tick();
+        replicaChanges.tick();
         maintenance.tick();
         keeper.tick();
         releaseDropped();
@@ -253,6 +256,10 @@ public final class ClusterLeader implements AutoCloseable {
     /** The id of the cluster's system; empty if it has none yet. */
     String systemId() {
         return systemId.get();
+    }
+
+    ReplicaChanges replicaChanges() {
+        return replicaChanges;
     }
 
     /** Whether commands that grow the state are accepted. */
@@ -390,10 +397,12 @@ public final class ClusterLeader implements AutoCloseable {
         ContentsRecord cluster = group.readNow(ContentsView::cluster);
         if (cluster.getClusterUuid().isEmpty()) {
             propose(LeaderCommands.form(uuids.get().toString(), settings));
-        } else if (cluster.getReplicas() != settings.replicas() || cluster.getMinReplicas() != settings.minReplicas()) {
+        } else if (cluster.getFormedReplicas() == 0
+                && (cluster.getReplicas() != settings.replicas()
+                        || cluster.getMinReplicas() != settings.minReplicas())) {
             LOG.warn(
                     "the cluster was created with replicas {} and min_replicas {}; ignoring this node's values"
-                            + " {} and {}",
+                            + " {} and {}; to change the number of replicas, use dbfs cluster set",
                     cluster.getReplicas(),
                     cluster.getMinReplicas(),
                     settings.replicas(),

@@ -2,6 +2,7 @@ package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.cluster.leader.work.LossAssessment;
 import io.dbfs.cluster.leader.work.WholeReplicas;
@@ -64,13 +65,14 @@ final class ContentsQueries {
         }
         InodeId inode = InodeId.of(request.getInode());
         Extents found = extents(view, inode, request.getOffset(), end, request.getExtentLimit());
+        FileAttributes attributes = view.attributes(inode);
         return GetExtentsReply.newBuilder()
-                .setAttributes(view.attributes(inode))
+                .setAttributes(attributes)
                 .addAllExtents(found.extents)
                 .addAllChunks(found.chunks.values())
                 .addAllNodes(found.nodes(nodes))
                 .setCompleteTo(found.complete ? end : found.end())
-                .setMinReplicas(view.cluster().getMinReplicas())
+                .setMinReplicas(ReplicaCounts.minimum(view.cluster(), attributes.getStorageClass()))
                 .build();
     }
 

@@ -38,6 +38,9 @@ import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;
 import io.dbfs.proto.RewriteExtents;
 import io.dbfs.proto.RewriteReply;
+import io.dbfs.proto.SetFileClassesRequest;
+import io.dbfs.proto.SetReplicasReply;
+import io.dbfs.proto.SetReplicasRequest;
 import io.dbfs.proto.StoppingReply;
 import io.dbfs.proto.StoppingRequest;
 import io.dbfs.raft.reply.Replies;
@@ -132,6 +135,24 @@ final class MembersService extends MembersGrpc.MembersImplBase {
                 "maintenance of n" + request.getNodeId(),
                 whenReady(() -> admission.maintain(request)),
                 MaintainReply.getDefaultInstance(),
+                observer);
+    }
+
+    @Override
+    public void setReplicas(SetReplicasRequest request, StreamObserver<SetReplicasReply> observer) {
+        replies.send(
+                "change of replicas",
+                whenReady(() -> leader.replicaChanges().set(request)),
+                SetReplicasReply.getDefaultInstance(),
+                observer);
+    }
+
+    @Override
+    public void setFileClasses(SetFileClassesRequest request, StreamObserver<SetReplicasReply> observer) {
+        replies.send(
+                "change of storage classes",
+                whenReady(() -> leader.replicaChanges().set(request)),
+                SetReplicasReply.getDefaultInstance(),
                 observer);
     }
 

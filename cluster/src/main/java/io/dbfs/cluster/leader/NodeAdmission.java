@@ -1,6 +1,7 @@
 package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.group.LeaderCommands;
 import io.dbfs.cluster.leader.member.Maintenance;
@@ -158,7 +159,7 @@ final class NodeAdmission {
                 nodes.candidates().stream()
                         .filter(candidate -> candidate.nodeId() != id)
                         .toList(),
-                group.readNow(ContentsView::cluster).getReplicas(),
+                ReplicaCounts.most(group.readNow(ContentsView::cluster)),
                 peers.stream()
                         .filter(peer -> members.contains(new Member(peer.raftAddress(), true)))
                         .toList(),

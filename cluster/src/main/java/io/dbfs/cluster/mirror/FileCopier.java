@@ -291,7 +291,8 @@ final class FileCopier {
                 && here.getAtimeNanos() == source.getAtimeNanos()
                 && here.getMtimeNanos() == source.getMtimeNanos()
                 && here.getCtimeNanos() == source.getCtimeNanos()
-                && here.getFlags() == source.getFlags();
+                && here.getFlags() == source.getFlags()
+                && (!source.hasStorageClass() || here.getStorageClass().equals(source.getStorageClass()));
     }
 
     /** The version at the source up to which both have the same data; 0 if that is not known. */

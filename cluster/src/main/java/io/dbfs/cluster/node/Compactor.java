@@ -21,6 +21,7 @@ import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.Placement;
 import io.dbfs.proto.RewriteExtents;
+import io.dbfs.proto.StorageClass;
 import io.dbfs.rpc.leader.GroupCalls;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -75,10 +76,14 @@ final class Compactor {
         InodeId inode = new InodeId(task.getInode());
         Set<Long> sparse = new HashSet<>(task.getSparseChunksList());
         @Nullable Packing packing = null;
+        StorageClass storage = StorageClass.getDefaultInstance();
         long position = 0;
         boolean more = true;
         while (more) {
             GetExtentsReply page = extents(inode, position);
+            if (position == 0) {
+                storage = page.getAttributes().getStorageClass();
+            }
             List<Extent> scattered = page.getExtentsList().stream()
                     .filter(extent -> extent.hasInline()
                             || sparse.contains(extent.getChunk().getChunkId()))
@@ -88,7 +93,7 @@ final class Compactor {
                 for (Extent extent : scattered) {
                     ByteString bytes = reading.next(following);
                     if (packing != null && !packing.fits(bytes)) {
-                        begin(rewriting, inode, packing);
+                        begin(rewriting, inode, packing, storage);
                         packing = null;
                     }
                     if (packing == null) {
@@ -97,7 +102,8 @@ final class Compactor {
                             bandwidth.take(0);
                         }
                         packing = new Packing(
-                                allocate(bytes.size()), page.getAttributes().getVersion());
+                                allocate(bytes.size(), storage),
+                                page.getAttributes().getVersion());
                     }
                     packing.add(extent, bytes);
                 }
@@ -107,15 +113,15 @@ final class Compactor {
             position = page.getCompleteTo();
         }
         if (packing != null) {
-            begin(rewriting, inode, packing);
+            begin(rewriting, inode, packing, storage);
         }
     }
 
-    private void begin(ParallelParts<ChunkInfo> rewriting, InodeId inode, Packing packing) {
+    private void begin(ParallelParts<ChunkInfo> rewriting, InodeId inode, Packing packing, StorageClass storage) {
         if (rewriting.isFull()) {
             ChunkInfo unused = rewriting.next();
         }
-        rewriting.begin(() -> flush(inode, packing));
+        rewriting.begin(() -> flush(inode, packing, storage));
     }
 
     private Iterator<Supplier<ByteString>> reads(GetExtentsReply page, List<Extent> extents) {
@@ -167,10 +173,14 @@ final class Compactor {
         }
     }
 
-    private AllocateReply allocate(int bytes) {
+    private AllocateReply allocate(int bytes, StorageClass storage) {
         AllocateReply reply = leader.callOnce(
                 ContentsGrpc.getAllocateMethod(),
-                AllocateRequest.newBuilder().setCount(1).setBytes(bytes).build());
+                AllocateRequest.newBuilder()
+                        .setCount(1)
+                        .setBytes(bytes)
+                        .setStorageClass(storage)
+                        .build());
         if (reply.getPlacementsCount() == 0) {
             throw new FsException(Errno.ENOSPC, "not enough space to rewrite files");
         }
@@ -178,12 +188,14 @@ final class Compactor {
     }
 
     /** Stores a chunk and puts it in the place of the data that it holds. */
-    private ChunkInfo flush(InodeId inode, Packing packing) {
+    private ChunkInfo flush(InodeId inode, Packing packing, StorageClass storage) {
         ChunkInfo stored;
         RewriteExtents rewrite;
         try {
             stored = chunks.write(packing.placement(), packing.bytes());
-            rewrite = packing.rewrite(inode, stored);
+            rewrite = packing.rewrite(inode, stored).toBuilder()
+                    .setStorageClass(storage)
+                    .build();
             leader.callOnce(MembersGrpc.getRewriteMethod(), rewrite);
         } catch (FsException failure) {
             abandon(packing.placement());

@@ -6,6 +6,7 @@ import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.cluster.chunk.store.ChunkUsage;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.FailureDomain;
+import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.leader.ClusterLeader;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.work.CopyHistogram;
@@ -333,6 +334,8 @@ final class Reporter {
                         .setChunksBelowCopies(record.getChunksBelowCopies())
                         .setChunksLost(record.getChunksLost())
                         .setChunksMisplaced(record.getChunksMisplaced())
+                        .setFewestReplicas(ReplicaCounts.fewest(record))
+                        .setMostReplicas(ReplicaCounts.most(record))
                         .addAllChunksByCopies(CopyHistogram.of(view))
                         .addAllPins(view.pins()));
     }

@@ -18,6 +18,7 @@ import io.dbfs.proto.LockFence;
 import io.dbfs.proto.ReserveChunkIds;
 import io.dbfs.proto.SetContentsOperation;
 import io.dbfs.proto.SetSpread;
+import io.dbfs.proto.StorageClass;
 import io.dbfs.proto.TouchOperation;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,6 +95,9 @@ final class RandomContents {
         ContentsOperation.Builder operation = ContentsOperation.newBuilder();
         if (oneIn(10)) {
             operation.setFence(LockFence.newBuilder().setHolder(locks.holder()).setLease(locks.lease()));
+        }
+        if (oneIn(4)) {
+            operation.setStorageClass(StorageClass.newBuilder().setReplicas(random.nextInt(4)));
         }
         switch (random.nextInt(12)) {
             case 0, 1 -> operation.setAppend(append());

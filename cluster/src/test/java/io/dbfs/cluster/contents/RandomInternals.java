@@ -9,11 +9,15 @@ import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.ForgetAbandoned;
 import io.dbfs.proto.NodeState;
+import io.dbfs.proto.Reclassify;
 import io.dbfs.proto.RefreshChunks;
 import io.dbfs.proto.ReleaseExtents;
 import io.dbfs.proto.ReserveChunkIds;
 import io.dbfs.proto.RewriteExtents;
+import io.dbfs.proto.SetFileClassesRequest;
 import io.dbfs.proto.SetNodeState;
+import io.dbfs.proto.SetReplicasRequest;
+import io.dbfs.proto.StorageClass;
 import io.dbfs.proto.VoidChunks;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
@@ -27,7 +31,7 @@ import java.util.function.LongSupplier;
  */
 record RandomInternals(
         SplittableRandom random, LongSupplier file, LongSupplier chunk, IntFunction<ChunkInfo> newChunk) {
-    private static final int KINDS = 10;
+    private static final int KINDS = 13;
     private static final int REWRITE_BYTES_MAX = 100_000;
 
     ContentsCommand next() {
@@ -51,6 +55,12 @@ record RandomInternals(
             case 6 -> command.setVoidChunks(VoidChunks.newBuilder().setBelow(Math.max(0, chunk.getAsLong() - 20)));
             case 7 -> command.setForgetAbandoned(ForgetAbandoned.getDefaultInstance());
             case 8 -> command.setReserveChunkIds(ReserveChunkIds.newBuilder().setCount(random.nextInt(5)));
+            case 9 -> command.setSetReplicas(SetReplicasRequest.newBuilder().setReplicas(random.nextInt(4)));
+            case 10 ->
+                command.setSetFileClasses(SetFileClassesRequest.newBuilder()
+                        .addInodes(file.getAsLong())
+                        .setStorageClass(StorageClass.newBuilder().setReplicas(random.nextInt(4))));
+            case 11 -> command.setReclassify(Reclassify.getDefaultInstance());
             default ->
                 command.setChangeReplicas(ChangeReplicas.newBuilder()
                         .setNodeId(node())

@@ -73,7 +73,7 @@ public final class NodeSettings {
             "replicas",
             SettingType.integer(1, 5),
             Integer.toString(LeaderSettings.DEFAULTS.replicas()),
-            "The number of replicas of each chunk. It is fixed when the cluster is created.");
+            "The number of replicas of each chunk when the cluster is created. `dbfs cluster set` changes it later.");
     static final Setting<Integer> MIN_REPLICAS = Setting.of(
             "min_replicas",
             SettingType.integer(1, 5),

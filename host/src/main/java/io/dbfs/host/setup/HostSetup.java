@@ -83,7 +83,7 @@ public final class HostSetup {
         if (replicas != null && Files.exists(plan.nodeFile()) && NodeSettings.replicas(plan.nodeFile()) != replicas) {
             throw CommandFailure.usage(
                     "--replicas: " + replicas + " (expected: " + NodeSettings.replicas(plan.nodeFile()) + ", as in "
-                            + plan.nodeFile() + "; the number is fixed when the system is created)");
+                            + plan.nodeFile() + "; to change it, use dbfs cluster set)");
         }
         requireUsableData();
         boolean beginsEncryption = encrypt && mark(Role.SUPERNODE).read().isEmpty();

@@ -9,6 +9,7 @@ import io.dbfs.admin.node.NodeAdmin;
 import io.dbfs.admin.node.SupernodeAdmin;
 import io.dbfs.admin.placement.MirrorAdmin;
 import io.dbfs.admin.placement.PolicyAdmin;
+import io.dbfs.admin.placement.ReplicaCountAdmin;
 import io.dbfs.admin.quota.QuotaAdmin;
 import io.dbfs.admin.replica.ReplicaAdmin;
 import io.dbfs.admin.security.CertificateAdmin;
@@ -109,6 +110,10 @@ public record AdminClient(SystemAccess access) implements AutoCloseable {
 
     public PolicyAdmin policies() {
         return new PolicyAdmin(access);
+    }
+
+    public ReplicaCountAdmin replicaCounts() {
+        return new ReplicaCountAdmin(access);
     }
 
     public ReplicaAdmin replicas() {

@@ -24,6 +24,7 @@ import io.dbfs.names.operation.RemoveXattr;
 import io.dbfs.names.operation.Rename;
 import io.dbfs.names.operation.SetIdentity;
 import io.dbfs.names.operation.SetPolicy;
+import io.dbfs.names.operation.SetStorageClass;
 import io.dbfs.names.operation.SetXattr;
 import io.dbfs.names.operation.TouchInodes;
 import io.dbfs.names.operation.Unlink;
@@ -73,6 +74,7 @@ public final class NamesMachine implements StateMachine {
                     ENCRYPTION,
                     ASSIGN_SYSTEM_ID,
                     SKIP_INODES,
+                    SET_STORAGE_CLASS,
                     SET_POLICY -> NameOutcome.getDefaultInstance();
             case OPEN_SESSION -> OpenSessionReply.getDefaultInstance();
             case END_SESSION -> EndSessionOutcome.getDefaultInstance();
@@ -149,7 +151,8 @@ public final class NamesMachine implements StateMachine {
         NamesTransaction transaction =
                 new NamesTransaction(state, command.getOperation().getNewInode(), journal);
         MessageLite outcome = attempt(transaction, command);
-        if (transaction.conflicts().isEmpty() || !(command.hasOperation() || command.hasSetPolicy())) {
+        if (transaction.conflicts().isEmpty()
+                || !(command.hasOperation() || command.hasSetPolicy() || command.hasSetStorageClass())) {
             return outcome;
         }
         // Also after a failure, which may be due to names that the holder has changed.
@@ -213,6 +216,7 @@ public final class NamesMachine implements StateMachine {
             case MUTE_FINDINGS -> FindingMutes.mute(transaction, command.getMuteFindings());
             case EXPECT_MOUNT -> ExpectedMounts.change(transaction, command.getExpectMount());
             case ENCRYPTION -> EncryptionCommands.apply(transaction.state(), command.getEncryption());
+            case SET_STORAGE_CLASS -> new SetStorageClass(command.getSetStorageClass()).apply(transaction);
             case SET_POLICY -> new SetPolicy(command.getSetPolicy()).apply(transaction);
             case DELETE_ORPHANS ->
                 command.getDeleteOrphans()

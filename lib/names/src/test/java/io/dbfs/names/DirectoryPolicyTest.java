@@ -12,7 +12,9 @@ import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import io.dbfs.proto.NamesCommand;
 import io.dbfs.proto.SetPolicyCommand;
+import io.dbfs.proto.SetStorageClassRequest;
 import io.dbfs.proto.StampedNameOperation;
+import io.dbfs.proto.StorageClass;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,34 @@ class DirectoryPolicyTest {
         assertEquals(
                 Optional.of(Errno.EINVAL),
                 set(true, Collections.nCopies(1001, directory).toArray(Long[]::new)));
+    }
+
+    @Test
+    void theStorageClassIsInheritedAndIndependentOfMirroring() {
+        long directory = names.directory(ROOT, "d");
+        long earlier = names.file(directory, "earlier");
+        set(true, directory);
+        setReplicas(3, directory);
+        assertTrue(names.inode(directory).getMirrored());
+        set(false, directory);
+        long file = names.file(names.directory(directory, "below"), "file");
+        assertEquals(3, names.inode(file).getStorageClass().getReplicas());
+        assertFalse(names.inode(earlier).hasStorageClass());
+
+        setReplicas(0, file);
+        assertFalse(names.inode(file).hasStorageClass());
+    }
+
+    private void setReplicas(int replicas, long inode) {
+        assertEquals(
+                Optional.empty(),
+                NamesFixture.errno(names.apply(
+                        NamesCommand.newBuilder()
+                                .setSetStorageClass(SetStorageClassRequest.newBuilder()
+                                        .addInodes(inode)
+                                        .setStorageClass(
+                                                StorageClass.newBuilder().setReplicas(replicas))),
+                        NameOutcome.class)));
     }
 
     private Optional<Errno> set(boolean mirrored, Long... directories) {

@@ -26,6 +26,8 @@ import io.dbfs.proto.ReadDirectoryReply;
 import io.dbfs.proto.ReadDirectoryRequest;
 import io.dbfs.proto.ReadLinkReply;
 import io.dbfs.proto.ReadLinkRequest;
+import io.dbfs.proto.SetStorageClassReply;
+import io.dbfs.proto.SetStorageClassRequest;
 import io.dbfs.proto.StatFilesystemReply;
 import io.dbfs.proto.StatFilesystemRequest;
 import io.dbfs.raft.reply.Replies;
@@ -187,6 +189,12 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
     }
 
     // What follows is the same for everybody, or not for callers that are limited (see limited_mounts in names.proto).
+
+    @Override
+    public void setStorageClass(SetStorageClassRequest request, StreamObserver<SetStorageClassReply> client) {
+        // Only administrators may call this, and they are never limited to an export.
+        service.setStorageClass(request, client);
+    }
 
     @Override
     public void statFilesystem(StatFilesystemRequest request, StreamObserver<StatFilesystemReply> client) {

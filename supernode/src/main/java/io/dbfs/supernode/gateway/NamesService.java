@@ -30,6 +30,8 @@ import io.dbfs.proto.ReadDirectoryReply;
 import io.dbfs.proto.ReadDirectoryRequest;
 import io.dbfs.proto.ReadLinkReply;
 import io.dbfs.proto.ReadLinkRequest;
+import io.dbfs.proto.SetStorageClassReply;
+import io.dbfs.proto.SetStorageClassRequest;
 import io.dbfs.proto.StatFilesystemReply;
 import io.dbfs.proto.StatFilesystemRequest;
 import io.dbfs.rpc.invalidation.InvalidationSubscribers;
@@ -237,6 +239,21 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     }
 
     @Override
+    public void setStorageClass(SetStorageClassRequest request, StreamObserver<SetStorageClassReply> client) {
+        namespace
+                .replies()
+                .send(
+                        "set the storage class of inodes",
+                        namespace
+                                .setStorageClass(request)
+                                .thenCompose(done ->
+                                        subscribers.namesChanged(request.getInodesList(), List.of(), List.of(), 0))
+                                .thenApply(notified -> SetStorageClassReply.getDefaultInstance()),
+                        SetStorageClassReply.getDefaultInstance(),
+                        client);
+    }
+
+    @Override
     public void statFilesystem(StatFilesystemRequest request, StreamObserver<StatFilesystemReply> client) {
         namespace
                 .replies()
@@ -247,6 +264,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                             return StatFilesystemReply.newBuilder()
                                     .setTotalBytes(capacity.totalBytes())
                                     .setFreeBytes(capacity.freeBytes())
+                                    .addAllFreeBytesByReplicas(registry.freeBytesByReplicas())
                                     .setInodes(names.namespace().getInodes())
                                     .setPartial(registry.isPartial(names.clusters().stream()
                                             .map(cluster -> new ClusterId(cluster.getId()))

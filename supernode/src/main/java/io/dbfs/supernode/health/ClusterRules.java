@@ -57,15 +57,16 @@ final class ClusterRules {
         List<NodeStatus> nodes = healthy(cluster);
         long taking =
                 nodes.stream().filter(node -> node.getUsableFreeBytes() > 0).count();
+        int most = Math.max(cluster.getReplicas(), cluster.getFigures().getMostReplicas());
         // With fewer nodes than replicas, the free space counts as zero even if the disks are empty.
         boolean lacksOnlyNodes = taking == nodes.size() && taking < cluster.getReplicas();
         if (!cluster.getLeader().isEmpty() && cluster.getFreeBytes() == 0 && !lacksOnlyNodes) {
             found.accept(new Finding(HealthCode.CLUSTER_FULL, subject, "0 bytes free"));
-        } else if (taking < cluster.getReplicas()) {
+        } else if (taking < most) {
             found.accept(new Finding(
                     HealthCode.CLUSTER_SHORT_OF_NODES,
                     subject,
-                    taking + (taking == 1 ? " node for " : " nodes for ") + cluster.getReplicas() + " replicas"));
+                    taking + (taking == 1 ? " node for " : " nodes for ") + most + " replicas"));
         }
         if (nodes.size() > cluster.getReplicas()) {
             spare(nodes, subject, found);

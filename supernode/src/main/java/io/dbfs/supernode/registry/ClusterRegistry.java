@@ -2,6 +2,7 @@ package io.dbfs.supernode.registry;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.ClusterId;
+import io.dbfs.common.ReplicaLimits;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.Route;
@@ -18,6 +19,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /** Clusters and their nodes, as last reported. Thread-safe. */
 public final class ClusterRegistry {
@@ -127,6 +129,20 @@ public final class ClusterRegistry {
                 .filter(cluster -> homes.servedBy(cluster.id()).isPresent())
                 .map(cluster -> cluster.capacity(shares))
                 .reduce(ClusterCapacity.NONE, ClusterCapacity::plus);
+    }
+
+    /** Returns the free bytes of {@link #capacity} for data with one replica, with two, and so on. */
+    public synchronized List<Long> freeBytesByReplicas() {
+        ServedHomes homes = served.get();
+        FilesystemShares shares = shares();
+        List<ClusterState> serving = states().stream()
+                .filter(cluster -> homes.servedBy(cluster.id()).isPresent())
+                .toList();
+        return IntStream.rangeClosed(1, ReplicaLimits.MAX)
+                .mapToObj(replicas -> serving.stream()
+                        .mapToLong(cluster -> cluster.freeBytes(shares, replicas))
+                        .sum())
+                .toList();
     }
 
     @GuardedBy("this")

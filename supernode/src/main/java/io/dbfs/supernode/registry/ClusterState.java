@@ -2,7 +2,6 @@ package io.dbfs.supernode.registry;
 
 import io.dbfs.common.ClusterId;
 import io.dbfs.machine.FeatureLevel;
-import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.Route;
 import io.dbfs.rpc.host.FilesystemShares;
@@ -31,11 +30,14 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
         return leader().map(node -> node.report().getTerm()).orElse(0L);
     }
 
+    /** Only a node that reports figures knows the present number. The others report the one in their configuration. */
     private int replicas() {
-        return nodes.stream()
-                .mapToInt(node -> node.report().getReplicas())
-                .max()
-                .orElse(0);
+        return informed()
+                .map(node -> node.report().getReplicas())
+                .orElseGet(() -> nodes.stream()
+                        .mapToInt(node -> node.report().getReplicas())
+                        .max()
+                        .orElse(0));
     }
 
     Route route() {
@@ -62,19 +64,18 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
                 .addAllNodes(nodes.stream().map(NodeState::status).toList());
         status.setFeatureLevel(
                 leader().map(node -> node.report().getFeatureLevel()).orElse(0));
-        figures().ifPresent(status::setFigures);
+        informed().ifPresent(node -> status.setFigures(node.report().getFigures()));
         leader().filter(node -> node.report().hasLag())
                 .ifPresent(node -> status.getPairBuilder().setLag(node.report().getLag()));
         return status.build();
     }
 
-    /** The leader's figures; without a leader the latest of any node. */
-    private Optional<ClusterFigures> figures() {
+    /** The node whose figures count: the leader, or without one the node that reported them last. */
+    private Optional<NodeState> informed() {
         return leader().filter(node -> node.report().hasFigures())
                 .or(() -> nodes.stream()
                         .filter(node -> node.report().hasFigures())
-                        .min(Comparator.comparingLong(NodeState::silentNanos)))
-                .map(node -> node.report().getFigures());
+                        .min(Comparator.comparingLong(NodeState::silentNanos)));
     }
 
     /** Stored and placeable bytes of all nodes that are not dead. */
@@ -85,12 +86,18 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
                         .mapToLong(node -> node.report().getChunkBytes())
                         .sum()
                 / copies;
-        long free = PlaceableBytes.of(
-                counted.stream()
+        long free = freeBytes(shares, copies);
+        return new ClusterCapacity(stored + free, free);
+    }
+
+    /** Returns the bytes that can still be stored with this number of replicas. */
+    long freeBytes(FilesystemShares shares, int copies) {
+        return PlaceableBytes.of(
+                nodes.stream()
+                        .filter(NodeState::counts)
                         .map(node -> shares.freeBytes(key(node), filesystem(node)))
                         .toList(),
                 copies);
-        return new ClusterCapacity(stored + free, free);
     }
 
     /** Adds the free bytes of its nodes. */

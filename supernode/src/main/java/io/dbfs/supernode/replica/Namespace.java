@@ -53,6 +53,7 @@ import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.SetPolicyCommand;
 import io.dbfs.proto.SetQuotaReply;
 import io.dbfs.proto.SetQuotaRequest;
+import io.dbfs.proto.SetStorageClassRequest;
 import io.dbfs.proto.SkipInodesCommand;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotCommand;
@@ -303,6 +304,19 @@ public final class Namespace {
         return afterRecalls(
                         () -> propose(NamesCommand.newBuilder().setSetPolicy(policy), NameOutcome.getDefaultInstance()))
                 .thenAccept(outcome -> Refusals.check(outcome.getRefusal()));
+    }
+
+    /** Sets the storage class of inodes; a refusal fails the future with an {@link FsException}. */
+    public CompletableFuture<Void> setStorageClass(SetStorageClassRequest request) {
+        return read(names -> featureLevel()).thenCompose(level -> {
+            if (level < FeatureLevel.RELEASE_0_3) {
+                throw new FsException(
+                        Errno.EOPNOTSUPP, "replicas per directory require a finalized upgrade: dbfs upgrade finalize");
+            }
+            return afterRecalls(() -> propose(
+                            NamesCommand.newBuilder().setSetStorageClass(request), NameOutcome.getDefaultInstance()))
+                    .thenAccept(outcome -> Refusals.check(outcome.getRefusal()));
+        });
     }
 
     /** Applies a command on the authority; a refusal fails the future with an {@link FsException}. */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -80,6 +81,11 @@ public final class LoopbackSystem {
 
     /** Adds a cluster whose nodes are named after it and numbered from 1. All get these lines of configuration. */
     public List<Server> addCluster(String name, int count, String settings) throws IOException {
+        return addCluster(name, count, node -> settings);
+    }
+
+    /** Configures a cluster in which each node has the additional lines that {@code settings} returns for its name. */
+    public List<Server> addCluster(String name, int count, UnaryOperator<String> settings) throws IOException {
         List<Server> group = group("node", name, count);
         for (Server node : group) {
             configure(
@@ -90,7 +96,7 @@ public final class LoopbackSystem {
                     supernodesLine(),
                     members(group),
                     metricsLine(),
-                    settings);
+                    settings.apply(node.process().name()));
         }
         nodes.addAll(group);
         return group;

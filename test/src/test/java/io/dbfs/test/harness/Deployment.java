@@ -93,6 +93,13 @@ public final class Deployment implements AutoCloseable {
         return started(new Deployment(directory, supernodes, clusters, nodesPerCluster, List.of(mountOptions), true));
     }
 
+    /** Starts one supernode process and one cluster, whose nodes each claim to be on a host of their own. */
+    public static Deployment startOnSeparateHosts(Path directory, int nodes) throws IOException {
+        Deployment deployment = new Deployment(directory, 1, List.of(), nodes, List.of(), true);
+        List<Server> unused = deployment.system.addCluster("main", nodes, node -> "host: " + node);
+        return started(deployment);
+    }
+
     /** Starts a system without TLS. This is only for tests whose subject is such a system. */
     public static Deployment startWithoutTls(Path directory, int supernodes, int nodes, String... mountOptions)
             throws IOException {

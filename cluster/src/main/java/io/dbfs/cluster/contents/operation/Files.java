@@ -2,6 +2,7 @@ package io.dbfs.cluster.contents.operation;
 
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsState;
+import io.dbfs.cluster.contents.state.Reclassification;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeFlags;
@@ -18,9 +19,9 @@ import io.dbfs.proto.InodeType;
 public final class Files {
     private Files() {}
 
-    /** Returns a file's record for editing. A missing one is created with these times and counted. */
+    /** Returns a file's record for editing. A missing one is created with these times and counted. One without a class adopts the writer's. */
     static FileRecord.Builder openOrCreate(ContentsState state, InodeId inode, long atimeNanos, long mtimeNanos) {
-        return state.file(inode).map(FileRecord::toBuilder).orElseGet(() -> {
+        FileRecord.Builder file = state.file(inode).map(FileRecord::toBuilder).orElseGet(() -> {
             state.cluster().setFiles(state.cluster().getFiles() + 1);
             FileRecord.Builder created = FileRecord.newBuilder();
             created.getAttributesBuilder()
@@ -30,6 +31,11 @@ public final class Files {
                     .setMtimeNanos(mtimeNanos);
             return created;
         });
+        if (state.writerClass().getReplicas() != 0
+                && !file.getAttributesOrBuilder().hasStorageClass()) {
+            Reclassification.setClass(state, file, state.writerClass());
+        }
+        return file;
     }
 
     /** The id as an inode; EINVAL for 0. */

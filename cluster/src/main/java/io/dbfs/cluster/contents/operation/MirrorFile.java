@@ -3,6 +3,7 @@ package io.dbfs.cluster.contents.operation;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsState;
 import io.dbfs.cluster.contents.state.ExtentMap;
+import io.dbfs.cluster.contents.state.Reclassification;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -42,6 +43,9 @@ public final class MirrorFile {
                     Errno.ESTALE,
                     "the copy has version " + attributes.getVersion() + " (expected: " + command.getBaseVersion()
                             + ")");
+        }
+        if (source.hasStorageClass() && state.knowsClasses()) {
+            Reclassification.setClass(state, file, source.getStorageClass());
         }
         long version = source.getVersion() + MirrorVersions.STEP;
         ExtentMap map = new ExtentMap(state, file);

@@ -25,6 +25,7 @@ public final class RewriteFile {
     public static void apply(ContentsState state, RewriteExtents command) {
         FileRecord.Builder file = find(state, command)
                 .orElseThrow(() -> new FsException(Errno.ENOENT, "file " + command.getInode() + " is gone"));
+        state.setWriterClass(command.getStorageClass());
         rewrite(state, file, command);
     }
 
@@ -34,6 +35,7 @@ public final class RewriteFile {
         if (command.getFilesCount() == 0 || state.chunks().find(pack).isPresent()) {
             return;
         }
+        state.setWriterClass(command.getStorageClass());
         state.chunks()
                 .register(command.getPack(), InodeId.of(command.getFiles(0).getInode()));
         state.chunks().find(pack).orElseThrow().setPack(true);

@@ -9,7 +9,9 @@ import io.dbfs.common.InodeId;
 import io.dbfs.machine.table.KeySet;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkRecord;
+import io.dbfs.proto.ContentsRecord;
 import io.dbfs.proto.NodeState;
+import io.dbfs.proto.StorageClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,7 @@ public final class ChunkLedger {
     private final ContentsState state;
     private final ChunkSharers sharers;
     private final ChunkWaste waste;
+    private final ChunkTargets targets;
     /** In id order, so that all replicas write the same mutations. Empty: the chunk has no record. */
     private final TreeMap<ChunkId, Optional<ChunkRecord.Builder>> touched =
             new TreeMap<>((one, other) -> Long.compareUnsigned(one.value(), other.value()));
@@ -35,6 +38,7 @@ public final class ChunkLedger {
         this.state = state;
         this.sharers = new ChunkSharers(state.changes());
         this.waste = new ChunkWaste(state);
+        this.targets = new ChunkTargets(state);
     }
 
     /** Surplus replicas on these nodes are dropped first. */
@@ -75,11 +79,15 @@ public final class ChunkLedger {
                 .distinct()
                 .filter(node -> state.node(node).isPresent())
                 .forEach(record::addReplicas);
-        if (record.getReplicasCount() < state.cluster().getMinReplicas()) {
+        ContentsRecord.Builder cluster = state.cluster();
+        boolean placedEarlier = Long.compareUnsigned(chunk.getId(), cluster.getPlacedEarlierBelow()) < 0;
+        int minimum = placedEarlier ? 1 : ReplicaCounts.minimum(cluster, state.writerClass());
+        record.setOwedReplicas(ReplicaCounts.encode(cluster, ReplicaCounts.of(cluster, state.writerClass())));
+        if (record.getReplicasCount() < minimum) {
             throw new FsException(
                     Errno.EIO,
                     "chunk " + Long.toHexString(chunk.getId()) + " has " + record.getReplicasCount()
-                            + " replicas (expected: at least " + state.cluster().getMinReplicas() + ")");
+                            + " replicas (expected: at least " + minimum + ")");
         }
         touched.put(id, Optional.of(record));
         state.cluster().setChunks(state.cluster().getChunks() + 1);
@@ -87,8 +95,9 @@ public final class ChunkLedger {
     }
 
     /** Adds to the chunk bytes that a file's extents refer to; negative when extents go. */
-    void addLive(ChunkId chunk, InodeId inode, long bytes) {
+    void addLive(ChunkId chunk, InodeId inode, StorageClass storage, long bytes) {
         ChunkRecord.Builder record = require(chunk);
+        ChunkTargets.addBytes(record, storage, bytes);
         record.setLiveBytes(record.getLiveBytes() + bytes).clearShrunkNanos();
         if (inode.value() != record.getInode()) {
             sharers.add(chunk, inode, bytes);
@@ -101,8 +110,9 @@ public final class ChunkLedger {
     }
 
     /** Adds to the chunk bytes that the extents saved for snapshots refer to; negative when these are dropped. */
-    void addPast(ChunkId chunk, long bytes) {
+    void addPast(ChunkId chunk, StorageClass storage, long bytes) {
         ChunkRecord.Builder record = require(chunk);
+        ChunkTargets.addBytes(record, storage, bytes);
         record.setPastBytes(record.getPastBytes() + bytes);
         if (record.getPastBytes() < 0) {
             throw new IllegalStateException("chunk " + chunk + ": past bytes " + record.getPastBytes());
@@ -186,11 +196,12 @@ public final class ChunkLedger {
         if (record.getLiveBytes() > 0 && record.getLiveBytes() == record.getSharedLiveBytes()) {
             transfer(chunk, record);
         }
-        ChunkSpread spread = dropSurplus(chunk, record, spread(record));
+        int wanted = ReplicaCounts.wanted(state.cluster(), record);
+        ChunkSpread spread = dropSurplus(chunk, record, spread(record), wanted);
         int copies = spread.copies().size();
-        int waitsAt = copies < state.cluster().getReplicas() ? copies + 1 : 0;
+        int waitsAt = copies < targets.update(chunk, record, copies, wanted) ? copies + 1 : 0;
         moveQueue(chunk, record, waitsAt);
-        markMisplaced(chunk, record, spread.misplaced(state.cluster()));
+        markMisplaced(chunk, record, spread.misplaced(state.cluster(), wanted));
         waste.update(chunk, record);
         count(record, record.getLiveBytes() * record.getReplicasCount());
         countSnapshotBytes(record);
@@ -236,6 +247,7 @@ public final class ChunkLedger {
             drop(chunk, record, node);
         }
         moveQueue(chunk, record, 0);
+        targets.release(chunk, record);
         markMisplaced(chunk, record, false);
         waste.update(chunk, record);
         count(record, 0);
@@ -245,12 +257,12 @@ public final class ChunkLedger {
     }
 
     /** Drops damaged replicas and those on leaving nodes, then surplus ones by {@link SurplusPolicy}. */
-    private ChunkSpread dropSurplus(ChunkId chunk, ChunkRecord.Builder record, ChunkSpread spread) {
-        if (spread.copies().size() < state.cluster().getReplicas()) {
+    private ChunkSpread dropSurplus(ChunkId chunk, ChunkRecord.Builder record, ChunkSpread spread, int wanted) {
+        if (spread.copies().size() < wanted) {
             return spread;
         }
         if (state.cluster().getSpreadHosts() == 0) {
-            dropSurplusInOrder(chunk, record);
+            dropSurplusInOrder(chunk, record, wanted);
             return spread(record);
         }
         // A replica on a dead node stays recorded: when the node returns, nothing has to be copied back.
@@ -261,14 +273,13 @@ public final class ChunkLedger {
                                 .isEmpty())
                 .toList()
                 .forEach(node -> drop(chunk, record, node));
-        List<Integer> surplus = spread.surplus(state.cluster());
+        List<Integer> surplus = spread.surplus(wanted);
         surplus.forEach(node -> drop(chunk, record, node));
         return surplus.isEmpty() ? spread : spread(record);
     }
 
     /** The rule from before replicas were spread over hosts; log entries of that time must replay with the same result. */
-    private void dropSurplusInOrder(ChunkId chunk, ChunkRecord.Builder record) {
-        int wanted = state.cluster().getReplicas();
+    private void dropSurplusInOrder(ChunkId chunk, ChunkRecord.Builder record, int wanted) {
         int kept = 0;
         for (int node : record.getReplicasList().toArray(new Integer[0])) {
             if (counts(record, node) && kept < wanted) {

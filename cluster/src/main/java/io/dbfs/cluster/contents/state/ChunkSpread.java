@@ -34,15 +34,15 @@ record ChunkSpread(List<SurplusPolicy.Copy> copies) {
     }
 
     /** Whether it has enough replicas, but in fewer zones or on fewer hosts than possible. */
-    boolean misplaced(ContentsRecordOrBuilder cluster) {
+    boolean misplaced(ContentsRecordOrBuilder cluster, int wanted) {
         DomainCount possible = new DomainCount(cluster.getSpreadZones(), cluster.getSpreadHosts());
         DomainCount used =
                 DomainCount.of(copies.stream().map(SurplusPolicy.Copy::domain).toList());
-        return copies.size() >= cluster.getReplicas() && !used.covers(possible.atMost(cluster.getReplicas()));
+        return copies.size() >= wanted && !used.covers(possible.atMost(wanted));
     }
 
     /** Nodes with surplus replicas. */
-    List<Integer> surplus(ContentsRecordOrBuilder cluster) {
-        return SurplusPolicy.surplus(copies, cluster.getReplicas());
+    List<Integer> surplus(int wanted) {
+        return SurplusPolicy.surplus(copies, wanted);
     }
 }

@@ -3,15 +3,15 @@ package io.dbfs.cluster.contents.state;
 import io.dbfs.cluster.contents.state.ContentsTables.NodeChunk;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.ReplicaLimits;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.Transaction;
 import io.dbfs.machine.history.HistorySweep;
 import io.dbfs.proto.ContentsRecord;
-import io.dbfs.proto.Extent;
-import io.dbfs.proto.ExtentRecord;
 import io.dbfs.proto.FileRecord;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;
+import io.dbfs.proto.StorageClass;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +25,8 @@ public final class ContentsState {
     private ContentsRecord before = ContentsRecord.getDefaultInstance();
     /** Loaded on demand: most commands on a file do not need it. */
     private ContentsRecord.@Nullable Builder cluster;
+
+    private StorageClass writerClass = StorageClass.getDefaultInstance();
 
     public ContentsState(Transaction changes) {
         this.changes = changes;
@@ -53,6 +55,25 @@ public final class ContentsState {
 
     public Optional<FileRecord> file(InodeId inode) {
         return ContentsTables.FILES.get(changes, inode);
+    }
+
+    /** Whether storage classes are in effect. */
+    public boolean knowsClasses() {
+        return changes.at().level() >= FeatureLevel.RELEASE_0_3;
+    }
+
+    /** Returns the class for which the command's new chunks were placed. */
+    public StorageClass writerClass() {
+        return writerClass;
+    }
+
+    /** Sets {@link #writerClass}; EINVAL if it is out of range. Below feature level 2 it is ignored, as earlier releases do. */
+    public void setWriterClass(StorageClass storage) {
+        if (knowsClasses()) {
+            ReplicaLimits.requireValid(storage.getReplicas());
+            writerClass =
+                    StorageClass.newBuilder().setReplicas(storage.getReplicas()).build();
+        }
     }
 
     /** Whether the lists of files to pack and of wasteful chunks are maintained. */
@@ -135,11 +156,11 @@ public final class ContentsState {
     private void countPastBytes(byte[] key, byte[] value, int change) {
         ContentsTables.EXTENTS
                 .valueOf(key, value)
-                .map(ExtentRecord::getExtent)
-                .filter(Extent::hasChunk)
-                .ifPresent(extent -> chunks.addPast(
-                        new ChunkId(extent.getChunk().getChunkId()),
-                        change * Integer.toUnsignedLong(extent.getLength())));
+                .filter(piece -> piece.getExtent().hasChunk())
+                .ifPresent(piece -> chunks.addPast(
+                        new ChunkId(piece.getExtent().getChunk().getChunkId()),
+                        piece.getStorageClass(),
+                        change * Integer.toUnsignedLong(piece.getExtent().getLength())));
     }
 
     /** Writes the changed records to the transaction. */

@@ -86,6 +86,11 @@ public final class ContentsTables {
     /** Packs that are worth rewriting, the sparsest first. */
     public static final KeySet<RankedChunk> WASTEFUL_PACKS = new KeySet<>(25, RANKED_CHUNK);
 
+    /** Chunks that need more replicas because their target was raised. */
+    public static final KeySet<ChunkId> GROWING = new KeySet<>(45, CHUNK);
+    /** Files with a new storage class, each with the offset up to which its extents have it. */
+    public static final Table<InodeId, Long> RECLASSIFYING = new Table<>(46, INODE, Codec.LONG);
+
     public static final Table<InodeId, FileLocksRecord> LOCKS =
             new Table<>(30, INODE, Codec.of(FileLocksRecord.parser()));
     /** Leases of the mounts with locks, by holder. */

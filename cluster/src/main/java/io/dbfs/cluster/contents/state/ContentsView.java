@@ -168,8 +168,9 @@ public final class ContentsView implements AutoCloseable {
         nodes().forEach(node -> nodes.put(node.getNodeId(), node));
         ContentsTables.CHUNKS.scan(view, new ChunkId(after + 1), 0, (chunk, record) -> {
             ChunkSpread spread = ChunkSpread.of(record, id -> Optional.ofNullable(nodes.get(id)), Set.of());
-            boolean stale = spread.misplaced(cluster) != record.getMisplaced()
-                    || !spread.surplus(cluster).isEmpty();
+            int wanted = ReplicaCounts.wanted(cluster, record);
+            boolean stale = spread.misplaced(cluster, wanted) != record.getMisplaced()
+                    || !spread.surplus(wanted).isEmpty();
             return visitor.test(chunk, stale);
         });
     }
@@ -182,6 +183,16 @@ public final class ContentsView implements AutoCloseable {
             ContentsTables.BELOW_COPIES.scan(
                     view, new BelowCopies(copies, new ChunkId(after + 1)), 1, waiting -> visitor.test(waiting.chunk()));
         }
+    }
+
+    /** Visits chunks whose target was raised, with ids above {@code after}, until {@code visitor} returns false. */
+    public void growing(long after, Predicate<ChunkId> visitor) {
+        ContentsTables.GROWING.scan(view, new ChunkId(after + 1), 0, visitor);
+    }
+
+    /** Visits files whose new storage class is still being applied, until {@code visitor} returns false. */
+    public void reclassifying(Predicate<InodeId> visitor) {
+        ContentsTables.RECLASSIFYING.scan(view, (inode, position) -> visitor.test(inode));
     }
 
     /** Visits files that refer to a chunk without owning it, until {@code visitor} returns false. */

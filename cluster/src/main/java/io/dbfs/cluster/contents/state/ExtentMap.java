@@ -9,6 +9,7 @@ import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.ExtentRecord;
 import io.dbfs.proto.FileRecord;
+import io.dbfs.proto.StorageClass;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -60,6 +61,23 @@ public final class ExtentMap {
         });
         first.forEach(this::remove);
         return file.getExtents() == 0;
+    }
+
+    /** Applies the file's class to at most {@code limit} extents beyond a position, and returns them. Totals do not change. */
+    List<ExtentRecord> reclassify(long from, int limit) {
+        List<ExtentRecord> visited = new ArrayList<>();
+        ContentsTables.EXTENTS.scan(
+                state.changes(),
+                ExtentKey.beyond(inode, from),
+                1,
+                (key, piece) -> visited.add(piece) && visited.size() < limit);
+        for (ExtentRecord piece : visited) {
+            if (piece.getExtent().hasChunk() && !classified(piece).equals(piece)) {
+                remove(piece);
+                store(piece);
+            }
+        }
+        return visited;
     }
 
     /** The parts of [from, to) that hold data written at or before a version. */
@@ -224,15 +242,26 @@ public final class ExtentMap {
         return new ExtentKey(inode.value(), end);
     }
 
+    /** Returns an extent with the file's present class. */
+    private ExtentRecord classified(ExtentRecord piece) {
+        StorageClass storage = file.getAttributesOrBuilder().getStorageClass();
+        if (storage.equals(piece.getStorageClass())) {
+            return piece;
+        }
+        return storage.getReplicas() == 0
+                ? piece.toBuilder().clearStorageClass().build()
+                : piece.toBuilder().setStorageClass(storage).build();
+    }
+
     private void store(ExtentRecord piece) {
         Extent extent = piece.getExtent();
-        ExtentRecord stored = piece;
+        ExtentRecord stored = extent.hasChunk() ? classified(piece) : piece;
         if (InlineBytes.belongApart(extent, file.getExtents())) {
             ContentsTables.INLINE_BYTES.put(state.changes(), key(end(extent)), extent.getInline());
             stored = InlineBytes.without(piece);
         }
         ContentsTables.EXTENTS.put(state.changes(), key(end(extent)), stored);
-        account(extent, 1);
+        account(extent, stored.getStorageClass(), 1);
     }
 
     private void remove(ExtentRecord piece) {
@@ -241,10 +270,10 @@ public final class ExtentMap {
             ContentsTables.INLINE_BYTES.delete(state.changes(), key(end(extent)));
         }
         ContentsTables.EXTENTS.delete(state.changes(), key(end(extent)));
-        account(extent, -1);
+        account(extent, piece.getStorageClass(), -1);
     }
 
-    private void account(Extent extent, int sign) {
+    private void account(Extent extent, StorageClass storage, int sign) {
         long bytes = sign * Integer.toUnsignedLong(extent.getLength());
         file.setExtents(file.getExtents() + sign);
         file.getAttributesBuilder()
@@ -252,7 +281,7 @@ public final class ExtentMap {
         if (extent.getSourceCase() == Extent.SourceCase.INLINE) {
             file.setInlineExtents(file.getInlineExtents() + sign).setInlineBytes(file.getInlineBytes() + bytes);
         } else {
-            state.chunks().addLive(new ChunkId(extent.getChunk().getChunkId()), inode, bytes);
+            state.chunks().addLive(new ChunkId(extent.getChunk().getChunkId()), inode, storage, bytes);
         }
     }
 }

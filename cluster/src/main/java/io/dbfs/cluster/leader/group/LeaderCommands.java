@@ -26,6 +26,7 @@ import io.dbfs.proto.SetMaintenance;
 import io.dbfs.proto.SetNodeState;
 import io.dbfs.proto.SetSpread;
 import io.dbfs.proto.SetZone;
+import io.dbfs.proto.StorageClass;
 import io.dbfs.proto.VoidChunks;
 import java.util.List;
 
@@ -185,9 +186,10 @@ public final class LeaderCommands {
     }
 
     /** See {@link CommitPack}. */
-    public static ContentsCommand pack(ChunkInfo pack, List<RewriteExtents> files) {
+    public static ContentsCommand pack(ChunkInfo pack, List<RewriteExtents> files, StorageClass storage) {
         return ContentsCommand.newBuilder()
-                .setCommitPack(CommitPack.newBuilder().setPack(pack).addAllFiles(files))
+                .setCommitPack(
+                        CommitPack.newBuilder().setPack(pack).addAllFiles(files).setStorageClass(storage))
                 .build();
     }
 

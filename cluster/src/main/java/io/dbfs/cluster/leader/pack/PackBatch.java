@@ -5,6 +5,7 @@ import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.RewriteExtents;
+import io.dbfs.proto.StorageClass;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -28,9 +29,10 @@ final class PackBatch {
      * The extents of one file that move.
      *
      * @param version of the file when they were read
+     * @param replicas the number that the file needs
      * @param sources the packs that some of them are in now
      */
-    record Pieces(long inode, long version, List<Extent> extents, Collection<ChunkInfo> sources) {
+    record Pieces(long inode, long version, int replicas, List<Extent> extents, Collection<ChunkInfo> sources) {
         long bytes() {
             return extents.stream().mapToLong(Extent::getLength).sum();
         }
@@ -53,6 +55,14 @@ final class PackBatch {
 
     long bytes() {
         return bytes;
+    }
+
+    /** Returns the class of the file that needs the most replicas. */
+    StorageClass storageClass() {
+        return StorageClass.newBuilder()
+                .setReplicas(
+                        files.values().stream().mapToInt(Pieces::replicas).max().orElse(0))
+                .build();
     }
 
     /** The first file always fits. */

@@ -1,7 +1,6 @@
 package io.dbfs.cluster.leader.pack;
 
 import io.dbfs.cluster.chunk.ReplicaIo;
-import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.group.LeaderCommands;
 import io.dbfs.common.Errno;
@@ -12,6 +11,7 @@ import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.Placement;
+import io.dbfs.proto.StorageClass;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -44,34 +44,38 @@ public final class PackWriter {
 
     /** @throws FsException if the pack was not stored, or its commit has an unknown outcome */
     void store(PackBatch batch) {
-        Placement placement = place((int) batch.bytes());
+        StorageClass storage = batch.storageClass();
+        Placement placement = place((int) batch.bytes(), storage);
         PackBatch.Layout layout = batch.layOut(placement.getChunkId(), packs);
         if (layout.files().isEmpty()) {
             return;
         }
         try {
             ChunkInfo stored = io.write(placement, layout.bytes().toByteArray());
-            requireAllReplicas(stored.getReplicasCount());
-            commit(LeaderCommands.pack(stored, layout.files()));
+            requireAllReplicas(stored.getReplicasCount(), storage);
+            commit(LeaderCommands.pack(stored, layout.files(), storage));
         } catch (FsException failure) {
             abandon(placement, failure);
             throw failure;
         }
     }
 
-    private Placement place(int bytes) {
-        AllocateReply reply = await(allocator.apply(
-                AllocateRequest.newBuilder().setCount(1).setBytes(bytes).build()));
+    private Placement place(int bytes, StorageClass storage) {
+        AllocateReply reply = await(allocator.apply(AllocateRequest.newBuilder()
+                .setCount(1)
+                .setBytes(bytes)
+                .setStorageClass(storage)
+                .build()));
         if (reply.getPlacementsCount() == 0) {
             throw new FsException(Errno.ENOSPC, "not enough space for a pack");
         }
-        requireAllReplicas(reply.getPlacements(0).getChainCount());
+        requireAllReplicas(reply.getPlacements(0).getChainCount(), storage);
         return reply.getPlacements(0);
     }
 
     /** Inline data is on every member. It does not move to a chunk that is under-replicated from the start. */
-    private void requireAllReplicas(int replicas) {
-        int wanted = group.readNow(ContentsView::cluster).getReplicas();
+    private static void requireAllReplicas(int replicas, StorageClass storage) {
+        int wanted = storage.getReplicas();
         if (replicas < wanted) {
             throw new FsException(Errno.EAGAIN, "nodes for a pack: " + replicas + " (expected: " + wanted + ")");
         }

@@ -2,6 +2,7 @@ package io.dbfs.cluster.leader.pack;
 
 import io.dbfs.cluster.contents.state.ContentsTables.RankedChunk;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.group.LeaderCommands;
 import io.dbfs.cluster.leader.member.NodeWatch;
@@ -193,6 +194,7 @@ public final class Packer {
         return new PackBatch.Pieces(
                 file.value(),
                 attributes.getVersion(),
+                ReplicaCounts.of(view.cluster(), attributes.getStorageClass()),
                 extents,
                 sources.values().stream().flatMap(Optional::stream).toList());
     }

@@ -1,15 +1,18 @@
 package io.dbfs.cluster.leader.placement;
 
+import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.cluster.leader.member.Candidate;
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.ReplicaLimits;
 import io.dbfs.machine.ReservedIds;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.ContentsRecord;
 import io.dbfs.proto.Placement;
+import io.dbfs.proto.StorageClass;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +32,9 @@ public final class Allocator {
     private final LeaderSettings settings;
     private final Supplier<ContentsRecord> cluster;
     private final BooleanSupplier reclaim;
+
+    /** The number of nodes that a chain should have, and must have. */
+    private record Copies(int wanted, int minimum) {}
 
     /**
      * @param cluster the cluster's record, which has the numbers of replicas
@@ -56,20 +62,23 @@ public final class Allocator {
     public CompletableFuture<AllocateReply> allocate(AllocateRequest request) {
         int count = Math.max(1, Math.min(COUNT_MAX, request.getCount()));
         return ids.take(count).thenApply(first -> {
-            ContentsRecord copies = cluster.get();
-            if (copies.getClusterUuid().isEmpty()) {
+            ContentsRecord record = cluster.get();
+            if (record.getClusterUuid().isEmpty()) {
                 throw new FsException(Errno.EAGAIN, "the cluster is still being formed");
             }
+            StorageClass storage = request.getStorageClass();
+            ReplicaLimits.requireValid(storage.getReplicas());
+            Copies copies = new Copies(ReplicaCounts.of(record, storage), ReplicaCounts.minimum(record, storage));
             PlacementSize size = size(nodes.candidates(), copies, request);
             AllocateReply.Builder reply = AllocateReply.newBuilder()
                     .setChunkSizeBytes(size.chunkBytes())
-                    .setMinReplicas(copies.getMinReplicas())
+                    .setMinReplicas(copies.minimum())
                     .setValidMillis((int) settings.placementValid().toMillis());
             Set<Integer> avoid = new HashSet<>(request.getAvoidNodesList());
             for (int i = 0; i < Math.min(count, size.countMax()); i++) {
                 List<Candidate> chain =
                         chain(nodes.candidates(), copies, size.placedBytes(), avoid, request.getNearHost());
-                if (chain.size() < copies.getMinReplicas()) {
+                if (chain.size() < copies.minimum()) {
                     break;
                 }
                 reply.addPlacements(place(first + i, chain, size.placedBytes()));
@@ -78,13 +87,13 @@ public final class Allocator {
         });
     }
 
-    private PlacementSize size(List<Candidate> candidates, ContentsRecord copies, AllocateRequest request) {
-        return PlacementSize.of(candidates, copies.getMinReplicas(), settings.chunkSizeBytes(), request.getBytes());
+    private PlacementSize size(List<Candidate> candidates, Copies copies, AllocateRequest request) {
+        return PlacementSize.of(candidates, copies.minimum(), settings.chunkSizeBytes(), request.getBytes());
     }
 
     private List<Candidate> chain(
-            List<Candidate> candidates, ContentsRecord copies, int bytes, Set<Integer> avoid, String nearHost) {
-        return policy.choose(candidates, copies.getReplicas(), copies.getMinReplicas(), bytes, avoid, nearHost);
+            List<Candidate> candidates, Copies copies, int bytes, Set<Integer> avoid, String nearHost) {
+        return policy.choose(candidates, copies.wanted(), copies.minimum(), bytes, avoid, nearHost);
     }
 
     private Placement place(long chunk, List<Candidate> chain, int bytes) {
@@ -100,9 +109,9 @@ public final class Allocator {
      * No placement fits. Space charged for earlier placements may never be used and is released after a moment, so the client
      * retries if that would be enough.
      */
-    private AllocateReply noRoom(AllocateReply.Builder reply, ContentsRecord copies, AllocateRequest request) {
+    private AllocateReply noRoom(AllocateReply.Builder reply, Copies copies, AllocateRequest request) {
         List<Candidate> reported = nodes.candidatesAsReported();
-        int least = copies.getMinReplicas();
+        int least = copies.minimum();
         if (reported.size() < least) {
             throw new FsException(
                     Errno.EAGAIN, "live nodes: " + reported.size() + " (expected: at least " + least + ")");

@@ -1,9 +1,14 @@
 package io.dbfs.cluster.leader.work;
 
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.ReplicaCounts;
+import io.dbfs.common.ChunkId;
+import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ContentsRecord;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Counts a cluster's chunks by their number of copies. */
 public final class CopyHistogram {
@@ -18,6 +23,9 @@ public final class CopyHistogram {
      */
     public static List<Long> of(ContentsView view) {
         ContentsRecord cluster = view.cluster();
+        if (ReplicaCounts.fewest(cluster) != ReplicaCounts.most(cluster) || cluster.getChunksGrowing() > 0) {
+            return ofMixed(view, cluster);
+        }
         List<Long> counts = new ArrayList<>(List.of(cluster.getChunksLost()));
         long left = cluster.getChunksBelowCopies() - cluster.getChunksLost();
         for (int copies = 1; copies < cluster.getReplicas(); copies++) {
@@ -31,6 +39,24 @@ public final class CopyHistogram {
         }
         counts.add(cluster.getChunks() - cluster.getChunksBelowCopies());
         return List.copyOf(counts);
+    }
+
+    /** Counts every chunk under its target, and then moves those that have not reached it. */
+    private static List<Long> ofMixed(ContentsView view, ContentsRecord cluster) {
+        if (cluster.getChunksBelowCopies() + cluster.getChunksGrowing() > SCAN_MAX) {
+            return List.of();
+        }
+        long[] counts = new long[ReplicaCounts.most(cluster) + 1];
+        ReplicaCounts.chunksByTarget(cluster).forEach((target, chunks) -> counts[target] = chunks);
+        Predicate<ChunkId> move = chunk -> {
+            ChunkRecord record = view.chunk(chunk).orElseThrow();
+            counts[ReplicaCounts.target(cluster, record)]--;
+            counts[record.getGrowing() ? ReplicaCounts.owed(cluster, record) : record.getWaitsAt() - 1]++;
+            return true;
+        };
+        view.belowCopies(move);
+        view.growing(0, move);
+        return Arrays.stream(counts).boxed().toList();
     }
 
     private static long scan(ContentsView view, int copies) {

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -45,6 +47,8 @@ public final class CopyPlanner {
 
     /** Where the next scan of misplaced chunks starts. */
     private long misplacedAfter;
+    /** Where the next scan of growing chunks starts. */
+    private long growingAfter;
 
     /**
      * A copy in progress.
@@ -81,7 +85,27 @@ public final class CopyPlanner {
                                         || !idle.take(other -> takesMissing(targets, other, record))));
                 return tasks.size() < limit && !idle.haveEnough();
             });
-            planMisplaced(view, node, limit, targets, idle, tasks);
+            if (tasks.size() < limit) {
+                misplacedAfter = planListed(
+                        view,
+                        node,
+                        limit,
+                        idle,
+                        tasks,
+                        visitor -> view.misplaced(misplacedAfter, visitor),
+                        (taker, record) -> takesMisplaced(targets, taker, record));
+            }
+            if (tasks.size() < limit) {
+                growingAfter = planListed(
+                        view,
+                        node,
+                        limit,
+                        idle,
+                        tasks,
+                        visitor -> view.growing(growingAfter, visitor),
+                        (taker, record) ->
+                                targets.hasRoom(taker, length(record)) && takesMissing(targets, taker, record));
+            }
             FillLevels levels = nodes.fillLevels();
             if (tasks.isEmpty() && !idle.take(other -> RebalancePlanner.hasMovesTo(levels, other))) {
                 planMoves(view, levels, node, limit - WORKERS_RESERVED, targets, tasks);
@@ -100,30 +124,36 @@ public final class CopyPlanner {
         }
     }
 
-    /** Misplaced chunks come after under-replicated ones. */
-    private void planMisplaced(
-            ContentsView view, int node, int limit, CopyTargets targets, IdleNodes idle, List<CopyTask> tasks) {
-        if (tasks.size() >= limit) {
-            return;
-        }
+    /**
+     * Plans copies of misplaced or growing chunks, which come after under-replicated ones.
+     *
+     * @return the chunk after which the next request continues, in case none of these suits any node; 0 at the end of the list
+     */
+    private long planListed(
+            ContentsView view,
+            int node,
+            int limit,
+            IdleNodes idle,
+            List<CopyTask> tasks,
+            Consumer<Predicate<ChunkId>> list,
+            BiPredicate<Integer, ChunkRecord> takes) {
         int[] seen = new int[1];
-        long from = misplacedAfter;
-        misplacedAfter = 0;
-        view.misplaced(from, chunk -> {
+        long[] last = new long[1];
+        list.accept(chunk -> {
             planRepair(
                     view,
                     node,
                     chunk,
                     tasks,
-                    record -> takesMisplaced(targets, node, record)
-                            && (hasFailed(chunk) || !idle.take(other -> takesMisplaced(targets, other, record))));
+                    record -> takes.test(node, record)
+                            && (hasFailed(chunk) || !idle.take(other -> takes.test(other, record))));
             if (tasks.size() < limit && !idle.haveEnough() && ++seen[0] < RepairScan.SCAN_MAX) {
                 return true;
             }
-            // The next request continues from here, in case none of these suits any node.
-            misplacedAfter = chunk.value();
+            last[0] = chunk.value();
             return false;
         });
+        return last[0];
     }
 
     /** Moves from fuller nodes come last: none while a node has to repair anything. */
@@ -147,7 +177,10 @@ public final class CopyPlanner {
 
     /** Whether a chunk has all of its replicas, and is in as many zones and on as many hosts after the move as before. */
     private boolean mayMove(ChunkRecord record, int from, int to) {
-        if (record.getWaitsAt() != 0 || record.getMisplaced() || !WholeReplicas.isWholeOn(record, from)) {
+        if (record.getWaitsAt() != 0
+                || record.getMisplaced()
+                || record.getGrowing()
+                || !WholeReplicas.isWholeOn(record, from)) {
             return false;
         }
         List<Integer> after = new ArrayList<>(record.getReplicasList());
@@ -234,6 +267,7 @@ public final class CopyPlanner {
 
     public synchronized void clear() {
         inProgress.clear();
+        growingAfter = 0;
         misplacedAfter = 0;
         waiting.clear();
         rebalance.clear();

@@ -1,6 +1,7 @@
 package io.dbfs.cluster.leader.work;
 
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.common.ChunkId;
 import java.util.function.Predicate;
 
@@ -27,7 +28,7 @@ final class RepairScan {
     /** Visits under-replicated chunks until {@code visitor} returns false. */
     void visit(ContentsView view, Predicate<ChunkId> visitor) {
         if (scan(view, lost, 0, 0, LOST_MAX, visitor)) {
-            int most = Math.max(1, view.cluster().getReplicas() - 1);
+            int most = Math.max(1, ReplicaCounts.most(view.cluster()) - 1);
             boolean unused = scan(view, waiting, 1, most, SCAN_MAX, visitor);
         }
     }

@@ -65,7 +65,8 @@ public final class SpreadKeeper {
             passDomains = domains;
             restart();
         }
-        if (!done) {
+        // A change of the number of replicas drops surplus ones itself, when that is safe.
+        if (!done && !cluster.hasReview()) {
             refresh();
         }
     }

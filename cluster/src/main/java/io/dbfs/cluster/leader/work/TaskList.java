@@ -2,6 +2,8 @@ package io.dbfs.cluster.leader.work;
 
 import io.dbfs.cluster.contents.state.ContentsTables.RankedChunk;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.Reclassification;
+import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
@@ -49,6 +51,8 @@ final class TaskList {
         // Chunks without a replica wait for a node to return, not for work.
         chunks(TaskKind.TASK_REPAIR, cluster.getChunksBelowCopies() - cluster.getChunksLost(), this::underReplicated);
         chunks(TaskKind.TASK_SPREAD, cluster.getChunksMisplaced(), this::misplaced);
+        chunks(TaskKind.TASK_REPLICATE, cluster.getChunksGrowing(), this::growing);
+        reclassifications(cluster);
         if (rebalances) {
             long bytes = nodes.fillLevels().surplusBytes();
             reply.addWaiting(
@@ -67,6 +71,8 @@ final class TaskList {
             named.setInode(record.getInode());
             if (task.getKind() == TaskKind.TASK_REPAIR && record.getWaitsAt() == 0 && record.getMisplaced()) {
                 named.setKind(TaskKind.TASK_SPREAD);
+            } else if (task.getKind() == TaskKind.TASK_REPAIR && record.getGrowing()) {
+                named.setKind(TaskKind.TASK_REPLICATE);
             }
         });
         return named;
@@ -87,7 +93,8 @@ final class TaskList {
     }
 
     private void underReplicated(Set<Long> files) {
-        for (int copies = 1; copies < view.cluster().getReplicas() && files.size() < FILES_MAX; copies++) {
+        int most = ReplicaCounts.most(view.cluster());
+        for (int copies = 1; copies < most && files.size() < FILES_MAX; copies++) {
             int[] left = {RepairScan.SCAN_MAX};
             view.belowCopies(copies, 0, chunk -> add(files, chunk) && --left[0] > 0);
         }
@@ -96,6 +103,25 @@ final class TaskList {
     private void misplaced(Set<Long> files) {
         int[] left = {RepairScan.SCAN_MAX};
         view.misplaced(0, chunk -> add(files, chunk) && --left[0] > 0);
+    }
+
+    private void growing(Set<Long> files) {
+        int[] left = {RepairScan.SCAN_MAX};
+        view.growing(0, chunk -> add(files, chunk) && --left[0] > 0);
+    }
+
+    /** Counts the files and chunks that a change of the number of replicas has not reached yet. */
+    private void reclassifications(ContentsRecord cluster) {
+        if (Reclassification.isPending(cluster)) {
+            long chunks = cluster.hasReview()
+                    ? Math.max(1, cluster.getChunks() - cluster.getReview().getVisited())
+                    : 0;
+            WaitingTasks.Builder waiting = WaitingTasks.newBuilder()
+                    .setKind(TaskKind.TASK_RECLASSIFY)
+                    .setCount(chunks + cluster.getFilesReclassifying());
+            view.reclassifying(inode -> waiting.addInodes(inode.value()).getInodesCount() < FILES_MAX);
+            reply.addWaiting(waiting);
+        }
     }
 
     /** Whether there is room for more. */

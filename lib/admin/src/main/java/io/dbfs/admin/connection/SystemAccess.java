@@ -268,7 +268,8 @@ public final class SystemAccess implements AutoCloseable {
                         .build();
     }
 
-    private static ClusterStatus named(GetStatusReply status, String name) {
+    /** Returns a cluster by its name, or fails with the names that exist. */
+    public static ClusterStatus named(GetStatusReply status, String name) {
         return status.getClustersList().stream()
                 .filter(candidate -> candidate.getName().equals(name))
                 .findFirst()

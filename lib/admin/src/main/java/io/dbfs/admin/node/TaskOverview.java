@@ -101,6 +101,8 @@ public record TaskOverview(String cluster, List<Running> running, List<Waiting> 
             case TASK_COMPACTION -> "compaction";
             case TASK_MIRROR -> "mirror";
             case TASK_SCRUB -> "scrub";
+            case TASK_REPLICATE -> "replicate";
+            case TASK_RECLASSIFY -> "reclassify";
             case TASK_UNKNOWN, UNRECOGNIZED -> "other";
         };
     }

@@ -17,7 +17,7 @@ import java.util.List;
 /** Reads and sets the policy of directories at the supernode. */
 public record PolicyAdmin(SystemAccess access) {
     /** Directories in one request; the supernode's limit. */
-    private static final int BATCH = 1000;
+    static final int BATCH = 1000;
 
     /**
      * Finds a directory.
@@ -53,10 +53,16 @@ public record PolicyAdmin(SystemAccess access) {
     }
 
     private ReadDirectoryReply read(long directory, long afterCookie) {
+        return read(directory, afterCookie, false);
+    }
+
+    /** Returns a page of a directory; a directory that is gone is empty. */
+    ReadDirectoryReply read(long directory, long afterCookie, boolean withInodes) {
         ReadDirectoryRequest request = ReadDirectoryRequest.newBuilder()
                 .setDirectory(directory)
                 .setAfterCookie(afterCookie)
                 .setLimit(BATCH)
+                .setWithInodes(withInodes)
                 .build();
         try {
             return access.supernode(NamesGrpc.getReadDirectoryMethod(), request);

@@ -28,12 +28,14 @@ import java.util.Optional;
  * @param inlineBytes small pieces that are in the cluster's metadata
  * @param chunks each once, in the order of the file, with the nodes that have a copy
  */
+// Not grouped: each is read separately by the reports on a file.
 public record FileChunks(
         long inode,
         long version,
         Instant written,
         ClusterStatus cluster,
         Optional<ClusterStatus> mirror,
+        int replicas,
         long inlineBytes,
         List<ChunkInfo> chunks) {
     /**
@@ -96,12 +98,15 @@ public record FileChunks(
         FileAttributes file = page.getAttributes();
         // Programs can set any modification time, but the write happened between the creation and the last change.
         long written = Math.max(inode.getBirthNanos(), Math.min(file.getMtimeNanos(), file.getCtimeNanos()));
+        // A file without contents gets the class of its inode with its first write.
+        int replicas = (file.getExists() ? file.getStorageClass() : inode.getStorageClass()).getReplicas();
         return new FileChunks(
                 inode.getId(),
                 file.getVersion(),
                 Instant.EPOCH.plusNanos(written),
                 cluster,
                 mirror,
+                replicas == 0 ? cluster.getReplicas() : replicas,
                 inlineBytes,
                 List.copyOf(chunks.values()));
     }

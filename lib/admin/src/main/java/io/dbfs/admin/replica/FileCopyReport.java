@@ -24,6 +24,7 @@ public record FileCopyReport(
         long inode,
         long version,
         String cluster,
+        int replicas,
         long inlineBytes,
         List<String> voters,
         Map<String, String> nodes,
@@ -39,7 +40,8 @@ public record FileCopyReport(
     }
 
     FileCopyReport with(MirroredCopy copy) {
-        return new FileCopyReport(path, inode, version, cluster, inlineBytes, voters, nodes, zones, groups, copy);
+        return new FileCopyReport(
+                path, inode, version, cluster, replicas, inlineBytes, voters, nodes, zones, groups, copy);
     }
 
     /** A node with its host, and the zone if that has a name. */

@@ -46,7 +46,7 @@ public record FileDescription(
                     usage.allocatedBytes(),
                     file.chunks().size(),
                     file.inlineBytes(),
-                    file.cluster().getReplicas());
+                    file.replicas());
         }
     }
 

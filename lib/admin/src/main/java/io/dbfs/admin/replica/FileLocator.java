@@ -42,6 +42,7 @@ public record FileLocator(SystemAccess system) {
                 file.inode(),
                 file.version(),
                 file.cluster().getName(),
+                file.replicas(),
                 file.inlineBytes(),
                 nodes.values().stream()
                         .map(NodeScrub::node)

@@ -17,8 +17,13 @@ import java.util.Set;
  * @param nodeHosts the hosts of these nodes
  * @param replicas the number of replicas in that cluster
  */
-public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int replicas) {
+public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int replicas, int fewestReplicas) {
     private static final int VOTERS_MAX = 5;
+
+    /** For a cluster in which no storage class has fewer replicas than the default. */
+    public Resilience(int supernodeVoters, int nodes, int nodeHosts, int replicas) {
+        this(supernodeVoters, nodes, nodeHosts, replicas, replicas);
+    }
 
     public static Resilience of(GetStatusReply status) {
         int voters = (int) status.getSupernodesList().stream()
@@ -36,13 +41,19 @@ public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int repl
                 .filter(node -> node.getHealth() == Health.HEALTHY)
                 .map(node -> HostPort.parse(node.getAddress()).host())
                 .toList();
-        return new Resilience(voters, hosts.size(), Set.copyOf(hosts).size(), cluster.getReplicas());
+        int fewest = cluster.getFigures().getFewestReplicas();
+        return new Resilience(
+                voters,
+                hosts.size(),
+                Set.copyOf(hosts).size(),
+                cluster.getReplicas(),
+                fewest == 0 ? cluster.getReplicas() : fewest);
     }
 
     /** Returns how many hosts can fail at once, whichever they are, without an outage or a loss of data. */
     public int toleratedHosts() {
         int quorum = (Math.min(supernodeVoters, Math.min(nodeHosts, VOTERS_MAX)) - 1) / 2;
-        return Math.max(0, Math.min(quorum, Math.min(replicas, nodeHosts) - 1));
+        return Math.max(0, Math.min(quorum, Math.min(fewestReplicas, nodeHosts) - 1));
     }
 
     /** Returns a summary for the administrator. */
@@ -57,6 +68,9 @@ public record Resilience(int supernodeVoters, int nodes, int nodeHosts, int repl
         }
         if (replicas == 1) {
             return "The system keeps one replica of all data, so files are lost with their disk.";
+        }
+        if (fewestReplicas == 1) {
+            return "The system keeps one replica of some files, so these are lost with their disk.";
         }
         return "The system does not survive the loss of a host yet.\nThat requires three voting supernode processes (now "
                 + supernodeVoters + (supernodeVoters == 1 ? "; a second one votes only when there is a third" : "")

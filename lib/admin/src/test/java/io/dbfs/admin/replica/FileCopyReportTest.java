@@ -19,6 +19,7 @@ class FileCopyReportTest {
                 5,
                 1,
                 "c",
+                2,
                 0,
                 List.of(voters.split("")),
                 Map.of("n1", "a", "n5", "e"),

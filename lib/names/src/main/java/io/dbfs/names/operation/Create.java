@@ -92,6 +92,7 @@ public record Create(CreateOperation request, Caller caller, HomeChoice home) im
             case FIFO, SOCKET -> {}
             case INODE_TYPE_UNSPECIFIED, UNRECOGNIZED -> throw new IllegalStateException("validated before");
         }
+        SetStorageClass.inherit(parent, inode);
         if (request.getType() != InodeType.SYMLINK) {
             AccessLists.inherit(transaction, parent, inode, request.getUmask());
         }

@@ -28,6 +28,7 @@ public record CreateUnnamed(StampedNameOperation stamped, HomeChoice home) imple
                 .setMode(request.getMode() & PERMISSIONS)
                 .setHomeCluster(home.in(parent).value())
                 .setLinkCount(0);
+        SetStorageClass.inherit(parent, inode);
         AccessLists.inherit(transaction, parent, inode, request.getUmask());
         Orphans.begin(
                 transaction,

@@ -1,0 +1,43 @@
+package io.dbfs.cli.storage;
+
+import io.dbfs.cli.output.Terminal;
+import io.dbfs.common.CommandFailure;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import picocli.CommandLine.Option;
+
+/** The option {@code --yes}, and the question that it answers. */
+final class Confirmation {
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Lower the number of replicas without asking.")
+    private boolean yes;
+
+    /** Whether no question is needed. */
+    boolean isGiven() {
+        return yes;
+    }
+
+    /**
+     * Asks whether to go on despite a consequence.
+     *
+     * @throws CommandFailure if the answer is not yes, or there is no terminal to ask on
+     */
+    void require(String consequence, PrintWriter err) throws IOException {
+        if (yes) {
+            return;
+        }
+        if (!Terminal.isInteractive()) {
+            throw CommandFailure.failed(consequence + "; there is no terminal to ask on, so confirm with --yes");
+        }
+        err.print(consequence + ". Continue? [y/N] ");
+        err.flush();
+        String answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+        if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+            throw CommandFailure.failed("not confirmed; nothing was changed");
+        }
+    }
+}
