@@ -3,7 +3,6 @@ package io.dbfs.daemon.csi;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.proto.ListQuotasRequest;
 import io.dbfs.proto.QuotaSubject;
 import io.dbfs.proto.QuotasGrpc;
 import io.dbfs.proto.SetQuotaReply;
@@ -63,14 +62,11 @@ final class VolumeQuotas implements AutoCloseable {
                         .build());
     }
 
-    /** Returns the limit on bytes, or 0. */
+    /** Returns the limit on bytes, or 0. A change without limits reads it; a listing would fail until an upgrade has indexed all names. */
     long limitBytes(Directory volume) {
         return call(
-                        QuotasGrpc.getListQuotasMethod(),
-                        ListQuotasRequest.newBuilder()
-                                .setSubject(subject(volume))
-                                .build())
-                .getQuotas(0)
+                        QuotasGrpc.getSetQuotaMethod(),
+                        SetQuotaRequest.newBuilder().setSubject(subject(volume)).build())
                 .getQuota()
                 .getBytes();
     }

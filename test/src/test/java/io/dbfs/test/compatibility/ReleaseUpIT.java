@@ -4,17 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.DataDirectory;
+import io.dbfs.daemon.csi.CsiDriver;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Shell;
+import io.dbfs.test.services.VolumeCaller;
+import io.grpc.Status;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,6 +85,38 @@ final class ReleaseUpIT {
         assertEquals(0, DbfsCommand.run("down", mount.toString()).status());
         up();
         Shell.run(mount, "test \"$(ls many | wc -l)\" = 38 && test \"$(cat many/f1)\" = 'file 1'");
+    }
+
+    @Test
+    void aVolumeIsCreatedBeforeTheUpgradeIsFinalizedAndLimitedAfterwards() throws IOException {
+        up();
+        Path socket = scratch.resolve("csi.sock");
+        CsiDriver.SystemContact system = new CsiDriver.SystemContact(List.of("127.0.0.1:19901"), Optional.empty());
+        CsiDriver driver =
+                CsiDriver.start(new CsiDriver.Config(socket, "/volumes", Optional.of(system), Optional.empty()));
+        try (driver;
+                VolumeCaller caller = new VolumeCaller(socket)) {
+            assertEquals(4096, caller.create("v", 4096).getCapacityBytes());
+            VolumeCaller.refused(Status.Code.UNAVAILABLE, () -> caller.expand("v", 8192, 0));
+            Await.until(
+                    "the upgrade is finalized",
+                    Duration.ofMinutes(1),
+                    () -> DbfsCommand.run("upgrade", "finalize", mount.toString())
+                                    .status()
+                            == 0);
+            assertEquals(8192, caller.expand("v", 8192, 0));
+        }
+        String file = Files.write(scratch.resolve("large"), new byte[20 << 20]).toString();
+        Supplier<DbfsCommand.Result> put =
+                () -> DbfsCommand.run("put", "--at", "127.0.0.1:19903", file, "/volumes/v/large");
+        Await.until("the gateway enforces the quota", Duration.ofMinutes(1), () -> {
+            Files.deleteIfExists(mount.resolve("volumes/v/large"));
+            return put.get().err().contains("EDQUOT");
+        });
+        DbfsCommand.Result refused = put.get();
+        assertEquals(1, refused.status());
+        assertEquals(1, refused.err().lines().count(), refused.err());
+        assertTrue(refused.err().contains("/volumes/v/large: the quota of"), refused.err());
     }
 
     /** By walks until the old names are indexed, and then by the index. */

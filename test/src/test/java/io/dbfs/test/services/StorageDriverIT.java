@@ -17,8 +17,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.proto.csi.CapacityRange;
-import io.dbfs.proto.csi.ExpandVolumeReply;
-import io.dbfs.proto.csi.ExpandVolumeRequest;
 import io.dbfs.proto.csi.GetCapacityRequest;
 import io.dbfs.proto.csi.InfoRequest;
 import io.dbfs.proto.csi.ListVolumesReply;
@@ -171,15 +169,15 @@ final class StorageDriverIT {
         String stopped = Shell.run(pod, "{ " + write + "; } || true");
         assertTrue(stopped.endsWith("Disk quota exceeded\n" + 4 * MIB + "\n"), stopped);
 
-        assertEquals(10 * MIB, expand(id, 10 * MIB, 0));
+        assertEquals(10 * MIB, caller.expand(id, 10 * MIB, 0));
         assertEquals(10 * MIB + "\n", Shell.run(pod, write));
-        assertEquals(10 * MIB, expand(id, 10 * MIB, 0));
-        assertEquals(10 * MIB, expand(id, MIB, 0), "it never shrinks");
+        assertEquals(10 * MIB, caller.expand(id, 10 * MIB, 0));
+        assertEquals(10 * MIB, caller.expand(id, MIB, 0), "it never shrinks");
         assertEquals(10 * MIB, caller.create(id, 4 * MIB).getCapacityBytes());
-        refused(OUT_OF_RANGE, () -> expand(id, MIB, 2 * MIB));
-        refused(INVALID_ARGUMENT, () -> expand(id, 0, 0));
-        refused(INVALID_ARGUMENT, () -> expand("", MIB, 0));
-        refused(NOT_FOUND, () -> expand("none", MIB, 0));
+        refused(OUT_OF_RANGE, () -> caller.expand(id, MIB, 2 * MIB));
+        refused(INVALID_ARGUMENT, () -> caller.expand(id, 0, 0));
+        refused(INVALID_ARGUMENT, () -> caller.expand("", MIB, 0));
+        refused(NOT_FOUND, () -> caller.expand("none", MIB, 0));
         remove(id, pod);
     }
 
@@ -190,7 +188,7 @@ final class StorageDriverIT {
         Shell.run(volume, "setfattr -n trusted.dbfs.volume -v 4096 .");
         assertEquals(4096, caller.create("earlier", 4096).getCapacityBytes());
         Shell.run(volume, "head -c 1048576 /dev/urandom >f");
-        assertEquals(2 * MIB, expand("earlier", 2 * MIB, 0));
+        assertEquals(2 * MIB, caller.expand("earlier", 2 * MIB, 0));
         remove("earlier", published("earlier", 2 * MIB));
     }
 
@@ -207,18 +205,6 @@ final class StorageDriverIT {
     private static void remove(String id, Path pod) {
         caller.unpublish(id, pod);
         caller.delete(id);
-    }
-
-    private static long expand(String id, long required, long limit) {
-        ExpandVolumeReply reply = caller.controller()
-                .controllerExpandVolume(ExpandVolumeRequest.newBuilder()
-                        .setVolumeId(id)
-                        .setCapacityRange(CapacityRange.newBuilder()
-                                .setRequiredBytes(required)
-                                .setLimitBytes(limit))
-                        .build());
-        assertFalse(reply.getNodeExpansionRequired());
-        return reply.getCapacityBytes();
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.dbfs.proto.csi.CapacityRange;
 import io.dbfs.proto.csi.ControllerGrpc;
 import io.dbfs.proto.csi.CreateVolumeRequest;
 import io.dbfs.proto.csi.DeleteVolumeRequest;
+import io.dbfs.proto.csi.ExpandVolumeReply;
+import io.dbfs.proto.csi.ExpandVolumeRequest;
 import io.dbfs.proto.csi.IdentityGrpc;
 import io.dbfs.proto.csi.NodeGrpc;
 import io.dbfs.proto.csi.PublishVolumeRequest;
@@ -78,6 +80,18 @@ public final class VolumeCaller implements AutoCloseable {
         return controller().createVolume(request.build()).getVolume();
     }
 
+    public long expand(String volume, long required, long limit) {
+        ExpandVolumeReply reply = controller()
+                .controllerExpandVolume(ExpandVolumeRequest.newBuilder()
+                        .setVolumeId(volume)
+                        .setCapacityRange(CapacityRange.newBuilder()
+                                .setRequiredBytes(required)
+                                .setLimitBytes(limit))
+                        .build());
+        assertFalse(reply.getNodeExpansionRequired());
+        return reply.getCapacityBytes();
+    }
+
     public void delete(String volume) {
         var unused = controller()
                 .deleteVolume(
@@ -119,7 +133,7 @@ public final class VolumeCaller implements AutoCloseable {
     }
 
     /** Checks that a call is refused with a code, and with a reason. */
-    static void refused(Status.Code code, Executable call) {
+    public static void refused(Status.Code code, Executable call) {
         Status status = assertThrows(StatusRuntimeException.class, call).getStatus();
         assertEquals(code, status.getCode(), status::toString);
         assertFalse(String.valueOf(status.getDescription()).isBlank(), status::toString);
