@@ -37,6 +37,7 @@ final class JsonFacts {
         JsonFacts json = new JsonFacts(system);
         json.addFileCommands();
         json.addSecurityCommands();
+        json.addSpaceCommands();
         json.addStatusCommands();
         json.addInspectionCommands();
         json.addHostCommands();
@@ -85,6 +86,22 @@ final class JsonFacts {
         shape.addDeclared("console ", load("admin.security.ConsoleAdmin$Link"));
         add("encryption status", "", "admin.node.EncryptionView");
         add("security status", "", "cli.security.SecurityCommand$View");
+    }
+
+    private void addSpaceCommands() {
+        add("snapshot schedule", "--daily 1", "cli.storage.SnapshotScheduleCommand$Schedule");
+        add("snapshot create", "sample", "admin.snapshot.SnapshotViews$Created");
+        add("snapshot list", "", "admin.snapshot.SnapshotViews$Listing");
+        add("versions", "/docs/file", null);
+        add("snapshot restore", "sample /docs --to /restored", null);
+        system.output("mv /moved /renamed");
+        add("undelete", "/moved", null);
+        add("snapshot diff", "sample", null);
+        add("snapshot delete", "sample --dry-run", "admin.snapshot.SnapshotViews$Deleted");
+        add("quota set", "/docs --bytes 1G --inodes 1000", "admin.quota.QuotaAdmin$Changed");
+        add("quota get", "/docs", "admin.quota.QuotaView");
+        add("quota list", "", "admin.quota.QuotaView");
+        add("quota remove", "/docs", "admin.quota.QuotaAdmin$Changed");
     }
 
     private void addStatusCommands() {

@@ -27,6 +27,10 @@ public final class MetricNames {
     private static final Set<String> RARE = Set.of(
             "dbfs_health",
             "dbfs_mirror_lag_seconds",
+            "dbfs_quota_limit_bytes",
+            "dbfs_quota_limit_inodes",
+            "dbfs_quota_used_bytes",
+            "dbfs_quota_used_inodes",
             "dbfs_rpc_client_errors_total",
             "dbfs_rpc_server_errors_total",
             "dbfs_scrub_last_begin_timestamp_seconds");

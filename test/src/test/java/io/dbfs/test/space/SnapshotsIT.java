@@ -1,4 +1,4 @@
-package io.dbfs.test.snapshot;
+package io.dbfs.test.space;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
