@@ -84,7 +84,7 @@ public final class FileQuotas {
 
     /** A deleted file was closed, and will soon no longer be charged. */
     public void closedOrphan() {
-        ledger.deleted();
+        ledger.released();
     }
 
     /** Returns an upper bound that needs no extents. */

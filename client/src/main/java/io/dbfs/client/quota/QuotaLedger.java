@@ -50,6 +50,10 @@ public final class QuotaLedger {
     private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long SETTLE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** After a wait for deleted files was in vain, they are taken to be open, and deletions cause no wait for this long. */
+    private static final long STILL_OPEN_NANOS = TimeUnit.MINUTES.toNanos(5);
+
     private static final int CACHED_MAX = 10_000;
 
     /** What the ledger needs from its mount. */
@@ -89,12 +93,14 @@ public final class QuotaLedger {
 
     private volatile long pausedUntilNanos;
     private volatile long deletedNanos;
+    private volatile long stillOpenUntilNanos;
 
     public QuotaLedger(Mount mount, LongSupplier nanoTime) {
         this.mount = mount;
         this.nanoTime = nanoTime;
         revisionNanos = nanoTime.getAsLong();
         pausedUntilNanos = revisionNanos;
+        stillOpenUntilNanos = revisionNanos;
         deletedNanos = revisionNanos - SETTLE_NANOS;
     }
 
@@ -152,8 +158,16 @@ public final class QuotaLedger {
         places.invalidateAll();
     }
 
-    /** This mount has deleted a file, or closed a deleted one. */
+    /** This mount may have deleted a file. */
     void deleted() {
+        long now = nanoTime.getAsLong();
+        if (now - stillOpenUntilNanos >= 0) {
+            deletedNanos = now;
+        }
+    }
+
+    /** This mount has closed a deleted file. */
+    void released() {
         deletedNanos = nanoTime.getAsLong();
     }
 
@@ -181,11 +195,14 @@ public final class QuotaLedger {
             Optional<Headroom> reply = settle(subjects, Optional.empty());
             full = chargeIfAllowed(subjects, growth, charges);
             long now = nanoTime.getAsLong();
-            boolean mayImprove = reply.isPresent()
-                    && (!reply.get().fresh()
-                            || (now - deletedNanos < SETTLE_NANOS
-                                    && reply.get().quotas().values().stream().anyMatch(Standing::hasOrphans)));
+            boolean hasOrphans =
+                    reply.isPresent() && reply.get().quotas().values().stream().anyMatch(Standing::hasOrphans);
+            boolean mayImprove =
+                    reply.isPresent() && (!reply.get().fresh() || (hasOrphans && now - deletedNanos < SETTLE_NANOS));
             if (full.isPresent() && (!mayImprove || now - beganNanos >= SETTLE_NANOS)) {
+                if (hasOrphans && deletedNanos - (beganNanos - SETTLE_NANOS) > 0) {
+                    stillOpenUntilNanos = now + STILL_OPEN_NANOS;
+                }
                 throw new FsException(
                         Errno.EDQUOT, "the quota of " + full.get() + " would be exceeded; see: dbfs quota list");
             }

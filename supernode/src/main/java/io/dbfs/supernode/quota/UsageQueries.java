@@ -38,7 +38,15 @@ record UsageQueries(NamesReader names, Optional<UsageReader> usage) {
         ListQuotasReply.Builder reply = ListQuotasReply.newBuilder();
         if (request.hasSubject()) {
             Quota quota = names.quotas().of(request.getSubject());
-            return reply.addQuotas(described(quota).orElseThrow(() -> new FsException(Errno.ENOENT)))
+            // After an upgrade, a directory has no path until its name is indexed.
+            return reply.addQuotas(described(quota).orElseGet(() -> {
+                        if (names.inode(InodeId.of(quota.getSubject().getId()))
+                                .filter(directory -> directory.getLinkCount() > 0)
+                                .isEmpty()) {
+                            throw new FsException(Errno.ENOENT);
+                        }
+                        return Usage.of(quota, usage);
+                    }))
                     .build();
         }
         names.quotas().after(request.getAfter(), quota -> {

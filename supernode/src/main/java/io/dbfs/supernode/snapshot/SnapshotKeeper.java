@@ -20,7 +20,9 @@ import io.dbfs.raft.history.HistorySweeper;
 import io.dbfs.rpc.Channels;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.snapshot.EarlyExpiry.Shortage;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -153,15 +155,25 @@ public final class SnapshotKeeper implements AutoCloseable {
         SnapshotSummary summary = namespace.readHere(names -> names.snapshots().summary());
         delete(new SnapshotSchedule(summary.getScheduleList()).expired(visible(), time.epochNanos()), false);
 
+        List<Snapshot> early = earlyExpiry.choose(visible(), shortage(summary), time.monotonicNanos());
+        early.forEach(snapshot -> LOG.warn("snapshot {} expires early because space is short", snapshot.getName()));
+        delete(early, true);
+    }
+
+    private Shortage shortage(SnapshotSummary summary) {
+        if (summary.getMetadataBytes() > METADATA_BYTES_MIN && diskLow.getAsBoolean()) {
+            return Shortage.CRITICAL;
+        }
         List<ClusterId> clusters = namespace.readHere(NamesReader::clusters).stream()
                 .map(cluster -> new ClusterId(cluster.getId()))
                 .toList();
-        boolean shortage = (summary.getMetadataBytes() > METADATA_BYTES_MIN && diskLow.getAsBoolean())
-                || (!registry.isPartial(clusters)
-                        && clusters.stream().anyMatch(cluster -> EarlyExpiry.isShort(registry.status(cluster, ""))));
-        List<Snapshot> early = earlyExpiry.choose(visible(), shortage, time.monotonicNanos());
-        early.forEach(snapshot -> LOG.warn("snapshot {} expires early because space is short", snapshot.getName()));
-        delete(early, true);
+        if (registry.isPartial(clusters)) {
+            return Shortage.NONE;
+        }
+        return clusters.stream()
+                .map(cluster -> EarlyExpiry.shortage(registry.status(cluster, "")))
+                .max(Comparator.naturalOrder())
+                .orElse(Shortage.NONE);
     }
 
     private List<Snapshot> visible() {

@@ -1,8 +1,6 @@
 package io.dbfs.supernode.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
@@ -10,6 +8,7 @@ import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotKind;
+import io.dbfs.supernode.snapshot.EarlyExpiry.Shortage;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,9 +27,9 @@ final class EarlyExpiryTest {
 
     @Test
     void spaceIsShortOnlyIfLittleIsFreeAndSnapshotsHoldSome() {
-        assertTrue(EarlyExpiry.isShort(cluster(99, 11).build()));
-        assertFalse(EarlyExpiry.isShort(cluster(100, 500).build()));
-        assertFalse(EarlyExpiry.isShort(cluster(0, 10).build()));
+        assertEquals(Shortage.SHORT, EarlyExpiry.shortage(cluster(99, 11).build()));
+        assertEquals(Shortage.NONE, EarlyExpiry.shortage(cluster(100, 500).build()));
+        assertEquals(Shortage.NONE, EarlyExpiry.shortage(cluster(0, 10).build()));
     }
 
     @Test
@@ -41,9 +40,24 @@ final class EarlyExpiryTest {
                         .setHealth(Health.HEALTHY)
                         .setChunkBytes(500)
                         .setUsableFreeBytes(500));
-        assertFalse(EarlyExpiry.isShort(cluster.build()));
+        assertEquals(Shortage.NONE, EarlyExpiry.shortage(cluster.build()));
         cluster.getNodesBuilder(1).setUsableFreeBytes(10);
-        assertTrue(EarlyExpiry.isShort(cluster.build()));
+        assertEquals(Shortage.SHORT, EarlyExpiry.shortage(cluster.build()));
+    }
+
+    @Test
+    void theNewestStaysUntilTheShortageIsCriticalAndThatOfARestoredBackupAlways() {
+        Snapshot restored =
+                Snapshot.newBuilder().setKind(SnapshotKind.SNAPSHOT_BACKUP).build();
+        Snapshot backup = restored.toBuilder().setExpiresNanos(1).build();
+        Snapshot newest =
+                Snapshot.newBuilder().setKind(SnapshotKind.SNAPSHOT_SCHEDULED).build();
+        Shortage critical = EarlyExpiry.shortage(cluster(19, 11).build());
+        EarlyExpiry expiry = new EarlyExpiry(0);
+        assertEquals(List.of(backup), expiry.choose(List.of(restored, backup, newest), critical, 0));
+        assertEquals(List.of(), expiry.choose(List.of(restored, newest), Shortage.SHORT, 5 * SECOND));
+        assertEquals(List.of(newest), expiry.choose(List.of(restored, newest), critical, 10 * SECOND));
+        assertEquals(List.of(), expiry.choose(List.of(restored), critical, 15 * SECOND));
     }
 
     @Test
@@ -58,7 +72,8 @@ final class EarlyExpiryTest {
         EarlyExpiry expiry = new EarlyExpiry(0);
         List<List<Long>> batches = new ArrayList<>();
         for (int second : List.of(0, 1, 5, 10, 11, 15)) {
-            List<Snapshot> chosen = expiry.choose(snapshots, second != 11, second * SECOND);
+            List<Snapshot> chosen =
+                    expiry.choose(snapshots, second == 11 ? Shortage.NONE : Shortage.SHORT, second * SECOND);
             snapshots.removeAll(chosen);
             batches.add(chosen.stream().map(Snapshot::getEpoch).toList());
         }

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /** Reads a state as it was at an epoch. Scans are limited to one table. */
 record HistoryReader(StateReader live, long epoch, Predicate<byte[]> versioned) implements StateReader {
-    /** Saved keys that a scan loads at a time. It starts small because most scans end early. */
+    /** Keys whose records a scan examines at a time. It starts small because most scans end early. */
     private static final int PAGE_KEYS_FIRST = 16;
 
     private static final int PAGE_KEYS_MAX = 1024;
@@ -38,9 +38,10 @@ record HistoryReader(StateReader live, long epoch, Predicate<byte[]> versioned) 
         }
         byte[] start = from;
         for (int limit = PAGE_KEYS_FIRST; ; limit = Math.min(2 * limit, PAGE_KEYS_MAX)) {
-            Deque<Saved> page = saved(prefix, start, limit);
-            Optional<byte[]> last = page.size() < limit ? Optional.empty() : Optional.of(page.getLast().key);
-            Merge merge = new Merge(page, last, visitor);
+            Page page = new Page(start, epoch, limit);
+            page.load(live, prefix);
+            Optional<byte[]> last = page.last;
+            Merge merge = new Merge(page.saved, last, visitor);
             live.scan(prefix, start, merge);
             if (!merge.finish() || last.isEmpty()) {
                 return;
@@ -49,22 +50,62 @@ record HistoryReader(StateReader live, long epoch, Predicate<byte[]> versioned) 
         }
     }
 
-    /** Returns the first keys that have changed since the epoch, with their values at that time. */
-    private Deque<Saved> saved(byte[] prefix, byte[] from, int limit) {
-        Deque<Saved> page = new ArrayDeque<>();
-        live.scan(PastRecords.prefix(prefix), PastRecords.prefix(from), (record, saved) -> {
-            if (PastRecords.epochOf(record) >= epoch) {
-                byte[] key = PastRecords.keyOf(record);
-                boolean isNew = page.isEmpty()
-                        ? Arrays.compareUnsigned(key, from) >= 0
-                        : !Arrays.equals(key, page.getLast().key);
-                if (isNew) {
-                    page.add(new Saved(key, PastRecords.decode(saved)));
-                }
+    /** The values at an epoch of those among the next keys with records that have changed since. Its cost is bounded by its limit. */
+    private static final class Page implements Visitor {
+        /** More records of one key than this are skipped with a seek. */
+        private static final int STEPS_MAX = 8;
+
+        final Deque<Saved> saved = new ArrayDeque<>();
+
+        /** The end of the page, if another one follows. */
+        Optional<byte[]> last = Optional.empty();
+
+        private final byte[] from;
+        private final long epoch;
+        private int keysLeft;
+        private byte[] current = {};
+        private boolean currentDone;
+        private int steps;
+        private Optional<byte[]> seek;
+
+        Page(byte[] from, long epoch, int limit) {
+            this.from = from;
+            this.epoch = epoch;
+            keysLeft = limit;
+            seek = Optional.of(PastRecords.prefix(from));
+        }
+
+        void load(StateReader live, byte[] prefix) {
+            while (seek.isPresent()) {
+                byte[] position = seek.get();
+                seek = Optional.empty();
+                steps = 0;
+                live.scan(PastRecords.prefix(prefix), position, this);
             }
-            return page.size() < limit;
-        });
-        return page;
+        }
+
+        @Override
+        public boolean visit(byte[] record, byte[] value) {
+            byte[] key = PastRecords.keyOf(record);
+            if (!Arrays.equals(key, current)) {
+                if (keysLeft == 0) {
+                    last = Optional.of(current);
+                    return false;
+                }
+                current = key;
+                steps = 0;
+                currentDone = Arrays.compareUnsigned(key, from) < 0;
+                keysLeft -= currentDone ? 0 : 1;
+            }
+            if (!currentDone && PastRecords.epochOf(record) >= epoch) {
+                saved.add(new Saved(key, PastRecords.decode(value)));
+                currentDone = true;
+            }
+            if (++steps > STEPS_MAX) {
+                seek = Optional.of(PastRecords.key(key, currentDone ? Long.MAX_VALUE : epoch));
+            }
+            return seek.isEmpty();
+        }
     }
 
     private static final class Saved {

@@ -2,6 +2,7 @@ package io.dbfs.machine.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
@@ -9,6 +10,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.machine.Command;
 import io.dbfs.machine.Proposal;
 import io.dbfs.machine.StateMachine;
+import io.dbfs.machine.StateReader;
 import io.dbfs.machine.Transaction;
 import io.dbfs.machine.memory.BytesMachine;
 import io.dbfs.machine.memory.LocalGroup;
@@ -24,9 +26,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -88,6 +92,37 @@ final class HistoryTest {
         }
         model.deleteAll();
         assertEquals(Map.of(), saved);
+    }
+
+    @Test
+    void aShortScanReadsNeitherTheOtherEpochsOfAKeyNorTheRestOfTheHistory() {
+        List<Long> epochs = new ArrayList<>();
+        for (int round = 0; round < 60; round++) {
+            run("fill 200 " + round);
+            epochs.add(model.take());
+        }
+        for (int round : List.of(0, 30, 59)) {
+            int[] visited = {0};
+            StateReader counting = new StateReader() {
+                @Override
+                public Optional<byte[]> get(byte[] key) {
+                    return store.live().get(key);
+                }
+
+                @Override
+                public void scan(byte[] prefix, byte[] from, Visitor visitor) {
+                    store.live().scan(prefix, from, (key, value) -> {
+                        visited[0]++;
+                        return visitor.visit(key, value);
+                    });
+                }
+            };
+            StateReader past = HISTORY.at(counting, epochs.get(round));
+            List<String> values = new ArrayList<>();
+            past.scan(bytes("a"), bytes("a"), (key, value) -> values.add(text(value)) && values.size() < 3);
+            assertEquals(Collections.nCopies(3, Integer.toString(round)), values);
+            assertTrue(visited[0] < 400, () -> visited[0] + " records were read");
+        }
     }
 
     @Test

@@ -97,7 +97,7 @@ public final class UsageIndex implements InodeIndex {
                     Optional<OrphanRecord> orphan =
                             inode.get().getLinkCount() == 0 ? reader.orphan(new InodeId(id)) : Optional.empty();
                     orphan.ifPresent(record -> orphans.put(id, record));
-                    long parent = orphan.map(OrphanRecord::getDirectory)
+                    long parent = orphan.map(record -> survivor(reader, record.getDirectory()))
                             .orElse(inode.get().getParent());
                     // An open file may outlive its directory. It then stays where it was charged.
                     files.add(inode.get().toBuilder()
@@ -125,6 +125,19 @@ public final class UsageIndex implements InodeIndex {
         }
         batch.finish();
         commit(changes);
+    }
+
+    /** Returns the nearest directory at or above this one that was not removed, as far as the removed ones are still known. */
+    private static long survivor(NamesReader reader, long directory) {
+        long at = directory;
+        while (at != 0) {
+            Optional<Inode> removed = reader.inode(new InodeId(at)).filter(found -> found.getLinkCount() == 0);
+            if (removed.isEmpty()) {
+                break;
+            }
+            at = removed.get().getParent();
+        }
+        return at;
     }
 
     /**

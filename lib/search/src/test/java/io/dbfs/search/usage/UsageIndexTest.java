@@ -152,6 +152,21 @@ final class UsageIndexTest {
     }
 
     @Test
+    void anOpenFileIsChargedAlthoughItsDirectoryWasRemovedBeforeEitherWasIndexed() {
+        long directory = create(1, "d", InodeType.DIRECTORY).getInode().getId();
+        long file = create(directory, "f", InodeType.REGULAR).getInode().getId();
+        run(NameOperation.newBuilder()
+                .setUnlink(UnlinkOperation.newBuilder().setParent(directory).setName(ByteString.copyFromUtf8("f"))));
+        run(NameOperation.newBuilder()
+                .setRemoveDirectory(
+                        RemoveDirectoryOperation.newBuilder().setParent(1).setName(ByteString.copyFromUtf8("d"))));
+        sizes.put(file, 100L);
+        nowNanos += TimeUnit.MINUTES.toNanos(1);
+        index.index(List.of(directory, file));
+        assertEquals(100, usedBytes());
+    }
+
+    @Test
     void aVeryDeepTreeIsCounted() {
         long parent = 1;
         for (int level = 0; level < 20_000; level++) {
