@@ -1,8 +1,8 @@
-# Runs benchmarks that are written in Java among the tests. Sourced by their scripts, not run.
+# Runs benchmarks that are written in Java among the tests. Sourced, not run; needs $root.
 # shellcheck shell=bash
 
-. "$(dirname "${BASH_SOURCE[0]}")/packages.sh"
-. "$(dirname "${BASH_SOURCE[0]}")/build.sh"
+. "${root:?}/scripts/lib/packages.sh"
+. "${root:?}/scripts/lib/build.sh"
 
 # run_experiments CLASS "KNOWN..." [EXPERIMENT...]: runs the given experiments of a class below io.dbfs.test, or all known ones.
 run_experiments() {
