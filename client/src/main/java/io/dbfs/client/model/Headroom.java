@@ -31,7 +31,7 @@ public record Headroom(List<Subject> above, Map<Subject, Standing> quotas, boole
         @Override
         public String toString() {
             return kind == Kind.DIRECTORY
-                    ? "the directory with inode " + id
+                    ? "an enclosing directory (inode " + id + ")"
                     : kind.name().toLowerCase(Locale.ROOT) + " " + id;
         }
     }

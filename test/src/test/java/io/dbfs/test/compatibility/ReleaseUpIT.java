@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,8 @@ final class ReleaseUpIT {
         assertEquals(expected, describe());
         assertTrue(identity().startsWith("format 2\n"), "the previous release can still open it");
         assertTrue(list().err().contains("dbfs upgrade finalize"), list().err());
+        assertNeedsFinalizing("snapshot", "create", "early", "--supernodes", "127.0.0.1:19901");
+        assertNeedsFinalizing("quota", "set", mount.toString(), "--bytes", "1G");
 
         Await.until(
                 "the upgrade is finalized",
@@ -75,6 +78,13 @@ final class ReleaseUpIT {
 
         assertEquals(0, list().status(), list().err());
         assertOwnersAreFound();
+        Await.until(
+                "the totals of the old files equal a traversal",
+                Duration.ofMinutes(1),
+                () -> DbfsCommand.run("quota", "get", mount.toString(), "--json")
+                                .out()
+                                .matches("(?s).*\"used_bytes\": ?[1-9].*")
+                        && totals().equals(totals("--scan")));
 
         // Names in a directory of the previous release, and one that it still had to release.
         Shell.run(
@@ -117,6 +127,21 @@ final class ReleaseUpIT {
         assertEquals(1, refused.status());
         assertEquals(1, refused.err().lines().count(), refused.err());
         assertTrue(refused.err().contains("/volumes/v/large: the quota of"), refused.err());
+    }
+
+    private static void assertNeedsFinalizing(String... command) {
+        DbfsCommand.Result refused = DbfsCommand.run(command);
+        assertEquals(1, refused.status(), refused.err());
+        assertEquals(1, refused.err().lines().count(), refused.err());
+        assertTrue(refused.err().contains("dbfs upgrade finalize"), refused.err());
+    }
+
+    private String totals(String... options) {
+        DbfsCommand.Result du = DbfsCommand.run(
+                Stream.concat(Stream.of("du", mount.toString(), "--depth", "0", "--json"), Stream.of(options))
+                        .toArray(String[]::new));
+        assertEquals(0, du.status(), du.err());
+        return du.out();
     }
 
     /** By walks until the old names are indexed, and then by the index. */

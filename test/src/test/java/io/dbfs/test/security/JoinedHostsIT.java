@@ -64,6 +64,14 @@ final class JoinedHostsIT {
     }
 
     @Test
+    void aNewSystemTakesSnapshotsOnItsOwn() {
+        Await.until(
+                "a scheduled snapshot exists",
+                Duration.ofMinutes(1),
+                () -> members.get(1).dbfs("snapshot", "list").contains("scheduled"));
+    }
+
+    @Test
     void aFileWrittenOnOneHostIsReadOnEveryOther() {
         for (NetworkHost host : members) {
             // Processes that run take the new certificates.

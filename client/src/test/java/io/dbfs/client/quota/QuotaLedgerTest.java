@@ -1,0 +1,70 @@
+package io.dbfs.client.quota;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.client.model.Headroom;
+import io.dbfs.client.model.Headroom.Amount;
+import io.dbfs.client.model.Headroom.Standing;
+import io.dbfs.client.model.Headroom.Subject;
+import io.dbfs.client.model.QuotaKinds;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.rpc.leader.RemoteCall;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A ledger whose only quota is filled by a deleted file that stays open. Each exact count takes four simulated seconds. */
+final class QuotaLedgerTest implements QuotaLedger.Mount {
+    private static final Subject USER = Subject.user(1000);
+
+    private long nowNanos;
+    private int exactCounts;
+    private final QuotaLedger ledger = new QuotaLedger(this, () -> nowNanos);
+
+    @Test
+    void deletionsStopCausingWaitsOnceAWaitWasInVain() {
+        assertEquals(1, countsBeforeRefusal());
+
+        ledger.deleted();
+        assertTrue(countsBeforeRefusal() > 1);
+        ledger.deleted();
+        assertEquals(1, countsBeforeRefusal());
+
+        ledger.released();
+        assertTrue(countsBeforeRefusal() > 1);
+    }
+
+    private int countsBeforeRefusal() {
+        exactCounts = 0;
+        FsException refusal =
+                assertThrows(FsException.class, () -> ledger.require(List.of(USER), Amount.ofBytes(1), true));
+        assertEquals(Errno.EDQUOT, refusal.errno());
+        return exactCounts;
+    }
+
+    @Override
+    public QuotaKinds kinds() {
+        return new QuotaKinds(1, false, true, false);
+    }
+
+    @Override
+    public Headroom ask(RemoteCall<Headroom> request, Duration timeout) {
+        Standing full = new Standing(Amount.ofBytes(100), Amount.ofBytes(100), true);
+        return new Headroom(List.of(), Map.of(USER, full), true, Amount.NONE);
+    }
+
+    @Override
+    public void flushNames() {
+        // There are no buffered names.
+    }
+
+    @Override
+    public void flushContents() {
+        exactCounts++;
+        nowNanos += Duration.ofSeconds(4).toNanos();
+    }
+}
