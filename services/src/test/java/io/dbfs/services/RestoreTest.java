@@ -221,6 +221,10 @@ final class RestoreTest extends RestoreSystem {
         assertRefused("ENOENT", "/x is in no snapshot", () -> undelete(ROOT, "/x"));
         assertRefused(
                 "ENOENT",
+                "give the live path",
+                () -> restore(ROOT, from("s", "/t/.snapshots/s/f").setTarget(bytes("/g"))));
+        assertRefused(
+                "ENOENT",
                 "/a does not exist",
                 () -> restore(ROOT, from("s", "/t").setTarget(bytes("/a/b"))));
         assertRefused("EROFS", "read-only", () -> restore(ROOT, from("s", "/t").setTarget(bytes("/.snapshots/s/u"))));

@@ -20,8 +20,7 @@ public final class ClusterOptions extends SystemChoice {
     }
 
     @Override
-    @Nullable
-    Path directory() {
+    protected @Nullable Path directory() {
         return directory;
     }
 }

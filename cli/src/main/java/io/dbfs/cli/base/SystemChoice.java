@@ -30,8 +30,7 @@ public abstract class SystemChoice implements AutoCloseable {
     private @Nullable AdminClient admin;
 
     /** Returns the mount point that selects the system, if one was given. */
-    @Nullable
-    Path directory() {
+    protected @Nullable Path directory() {
         return null;
     }
 

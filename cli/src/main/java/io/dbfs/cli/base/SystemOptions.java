@@ -13,8 +13,7 @@ public final class SystemOptions extends SystemFlags {
     private @Nullable Path directory;
 
     @Override
-    @Nullable
-    Path directory() {
+    protected @Nullable Path directory() {
         return directory;
     }
 }

@@ -48,7 +48,7 @@ public final class DuCommand extends BaseCommand {
     @Option(
             names = "--scan",
             description =
-                    "Traverse the tree instead, which also counts the files whose hard links are charged elsewhere.")
+                    "Traverse the tree instead. Without this option, a file with several hard links counts under only one of its names, which may be outside PATH.")
     private boolean scan;
 
     @Mixin

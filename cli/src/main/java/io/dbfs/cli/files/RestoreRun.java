@@ -2,6 +2,7 @@ package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.admin.json.JsonText;
+import io.dbfs.cli.output.SnapshotTime;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.Progress;
@@ -120,14 +121,14 @@ record RestoreRun(FilesClient client, FilePrinter printer, Progress progress, St
         ZonedDateTime now = TimeSource.SYSTEM.wallClock().instant().atZone(ZoneId.systemDefault());
         Instant end = SnapshotNames.endOf(reference, now)
                 .orElseThrow(() -> CommandFailure.usage(Quoting.name(reference)
-                        + " is not a valid time (expected: such as @14:02, @2026-12-25 or @2026-12-25T14:02)"));
+                        + " is not a valid time; use a form such as @14:02, @2026-12-25 or @2026-12-25T14:02"));
         return "@"
                 + DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssXXX", Locale.ROOT)
                         .format(end.minusSeconds(1).atZone(now.getZone()));
     }
 
     private static String describe(SnapshotReference snapshot) {
-        return "the snapshot " + snapshot.getName() + " (" + FileText.time(snapshot.getTimeNanos()) + ")";
+        return "the snapshot " + snapshot.getName() + " (" + SnapshotTime.of(snapshot.getTimeNanos()) + ")";
     }
 
     private static String count(long count, String singular, String plural) {

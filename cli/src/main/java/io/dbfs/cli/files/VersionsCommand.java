@@ -4,6 +4,7 @@ import io.dbfs.admin.json.JsonText;
 import io.dbfs.cli.base.PathArgument;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.cli.output.NameOutput;
+import io.dbfs.cli.output.SnapshotTime;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileVersion;
 import io.dbfs.files.SnapshotReference;
@@ -47,9 +48,9 @@ public final class VersionsCommand extends FilesCommand {
             SnapshotReference snapshot = version.getSnapshot();
             table.row(
                     (snapshot.getName() + (version.getCurrent() ? " (current)" : "")).strip(),
-                    saved ? FileText.time(snapshot.getTimeNanos()) : "-",
+                    saved ? SnapshotTime.of(snapshot.getTimeNanos()) : "-",
                     file.getSize(),
-                    FileText.time(file.getMtimeNanos()),
+                    SnapshotTime.of(file.getMtimeNanos()),
                     NameOutput.shown(file.getPath()));
             printer.object(new VersionView(
                     saved ? snapshot.getName() : null,

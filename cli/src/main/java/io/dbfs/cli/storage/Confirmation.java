@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 final class Confirmation {
     @Option(
             names = {"-y", "--yes"},
-            description = "Lower the number of replicas without asking.")
+            description = "Do not ask for confirmation.")
     private boolean yes;
 
     /** Whether no question is needed. */

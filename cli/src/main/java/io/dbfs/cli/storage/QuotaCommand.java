@@ -1,5 +1,7 @@
 package io.dbfs.cli.storage;
 
+import com.google.gson.JsonObject;
+import io.dbfs.admin.json.JsonText;
 import io.dbfs.admin.quota.QuotaAdmin;
 import io.dbfs.admin.quota.QuotaView;
 import io.dbfs.cli.base.ArgumentChecks;
@@ -13,16 +15,23 @@ import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.Quoting;
+import io.dbfs.host.access.Running;
 import io.dbfs.host.access.UserIds;
+import io.dbfs.host.path.LocalPaths;
+import io.dbfs.host.path.SystemPath;
 import io.dbfs.proto.QuotaSubject;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,44 +43,54 @@ import picocli.CommandLine.Parameters;
         name = "quota",
         description = {
             "Limits the space and the number of files of directories, users and groups.",
-            "Operations that would exceed a quota fail with EDQUOT. Deleting, truncating and overwriting always work. Space is counted once, without replicas, holes and snapshots."
+            "Operations that would exceed a quota fail with EDQUOT. Deleting, truncating and overwriting in place always work, but a program that truncates a file and writes it again needs room for the new data.",
+            "Space is counted once, without replicas, holes and snapshots. A file with several hard links counts under only one of its names."
         },
         footer = {"dbfs quota set /projects --bytes 100G", "dbfs quota list"})
 public final class QuotaCommand extends BaseCommand {
     private static final String UNLIMITED = "unlimited";
     private static final int OWNERS_MAX = 10_000;
 
-    /** Whose quota is meant. */
-    static final class Subject {
+    /** Whose quota is meant, and in which system. */
+    static final class Subject extends SystemFlags {
         @Parameters(
                 index = "0",
                 arity = "0..1",
                 paramLabel = "DIR",
-                converter = PathArgument.class,
-                description = PathArgument.DESCRIPTION)
+                description =
+                        PathArgument.DESCRIPTION + " With --user or --group, a mount point that selects the system.")
         private @Nullable String path;
 
         @Option(
                 names = "--user",
                 paramLabel = "USER",
-                description = "A user of this host or a user ID, instead of DIR.")
+                description = "A user of this host or a user ID, instead of a directory.")
         private @Nullable String user;
 
         @Option(
                 names = "--group",
                 paramLabel = "GROUP",
-                description = "A group of this host or a group ID, instead of DIR.")
+                description = "A group of this host or a group ID, instead of a directory.")
         private @Nullable String group;
 
-        QuotaSubject find(SystemFlags system) throws IOException {
+        @Override
+        protected @Nullable Path directory() {
+            if (path == null) {
+                return null;
+            }
+            Path local = LocalPaths.of(path).normalize();
+            return user != null || group != null || Running.isInMount(local) ? local : null;
+        }
+
+        QuotaSubject find() throws IOException {
             if (path != null && user == null && group == null) {
-                return system.admin().quotas().directory(path);
-            } else if (path == null && user != null && group == null) {
+                return admin().quotas().directory(SystemPath.fromRoot(path));
+            } else if (user != null && group == null) {
                 return QuotaAdmin.owner(QuotaSubject.Kind.USER, UserIds.of("--user", user));
-            } else if (path == null && user == null && group != null) {
+            } else if (user == null && group != null) {
                 return QuotaAdmin.owner(QuotaSubject.Kind.GROUP, UserIds.ofGroup("--group", group));
             }
-            throw CommandFailure.usage("give exactly one of DIR, --user and --group");
+            throw CommandFailure.usage("give a directory, or one of --user and --group");
         }
     }
 
@@ -84,7 +103,6 @@ public final class QuotaCommand extends BaseCommand {
             footer = {"dbfs quota set /projects --bytes 100G --inodes 1000000", "dbfs quota set --user 1000 --bytes 10G"
             })
     void set(
-            @Mixin SystemFlags system,
             @Mixin Output.Document output,
             @Mixin Subject subject,
             @Option(
@@ -105,7 +123,8 @@ public final class QuotaCommand extends BaseCommand {
         }
         OptionalLong byteLimit = limit("--bytes", bytes, Quantities::bytes, "a size above 0, such as 100G");
         OptionalLong inodeLimit = limit("--inodes", inodes, QuotaCommand::number, "a number above 0");
-        QuotaAdmin.Changed changed = system.admin().quotas().set(subject.find(system), byteLimit, inodeLimit);
+        QuotaSubject found = subject.find();
+        QuotaAdmin.Changed changed = subject.admin().quotas().set(found, byteLimit, inodeLimit);
         output.print(changed, table(List.of(changed.quota())));
         if (changed.quota().fullness().orElse(0) > 1) {
             err().println(
@@ -141,11 +160,19 @@ public final class QuotaCommand extends BaseCommand {
 
     @Command(
             name = "get",
-            description = "Shows the usage and the limits of a directory, a user or a group.",
+            description = {
+                "Shows the usage and the limits of a directory, a user or a group.",
+                "A directory is followed by the quotas of the directories above it, which limit it too."
+            },
             footer = "dbfs quota get /projects")
-    void get(@Mixin SystemFlags system, @Mixin Output.Document output, @Mixin Subject subject) throws IOException {
-        QuotaView quota = system.admin().quotas().get(subject.find(system));
-        output.print(quota, table(List.of(quota)));
+    void get(@Mixin Output.Document output, @Mixin Subject subject) throws IOException {
+        QuotaSubject found = subject.find();
+        QuotaAdmin admin = subject.admin().quotas();
+        QuotaView quota = admin.get(found);
+        List<QuotaView> above = admin.above(quota);
+        JsonObject json = JsonText.tree(quota).getAsJsonObject();
+        json.add("above", JsonText.tree(above));
+        output.print(json, table(Stream.concat(Stream.of(quota), above.stream()).toList()));
     }
 
     @Command(
@@ -181,13 +208,18 @@ public final class QuotaCommand extends BaseCommand {
             name = "remove",
             description = "Removes the quota of a directory, a user or a group.",
             footer = "dbfs quota remove /projects")
-    void remove(@Mixin SystemFlags system, @Mixin Output.Document output, @Mixin Subject subject) throws IOException {
-        QuotaAdmin.Changed changed = system.admin().quotas().remove(subject.find(system));
+    void remove(@Mixin Output.Document output, @Mixin Subject subject) throws IOException {
+        QuotaSubject found = subject.find();
+        QuotaAdmin.Changed changed = subject.admin().quotas().remove(found);
         output.println(changed, "removed the quota of " + shown(changed.quota()));
     }
 
     private static AlignedTable table(List<QuotaView> quotas) {
-        AlignedTable table = new AlignedTable("QUOTA", "USED", "LIMIT", "INODES", "INODE LIMIT", "FULL");
+        String heading = quotas.stream()
+                .map(quota -> quota.kind().toUpperCase(Locale.ROOT))
+                .distinct()
+                .collect(Collectors.joining("/"));
+        AlignedTable table = new AlignedTable(heading, "USED", "LIMIT", "INODES", "INODE LIMIT", "FULL");
         for (QuotaView quota : quotas) {
             OptionalDouble fullness = quota.fullness();
             table.row(

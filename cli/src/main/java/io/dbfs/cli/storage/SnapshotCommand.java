@@ -12,13 +12,11 @@ import io.dbfs.cli.base.SystemFlags;
 import io.dbfs.cli.base.SystemOptions;
 import io.dbfs.cli.files.SnapshotRestoreCommand;
 import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.cli.output.SnapshotTime;
 import io.dbfs.common.text.Quoting;
 import java.io.PrintWriter;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,9 +35,6 @@ import picocli.CommandLine.Parameters;
         footer = {"dbfs snapshot create before-upgrade", "dbfs snapshot list"},
         subcommands = {SnapshotDiffCommand.class, SnapshotRestoreCommand.class, SnapshotScheduleCommand.class})
 public final class SnapshotCommand extends BaseCommand {
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
-
     @Command(
             name = "create",
             description = {
@@ -54,7 +49,8 @@ public final class SnapshotCommand extends BaseCommand {
                             index = "0",
                             arity = "0..1",
                             paramLabel = "NAME",
-                            description = "Letters, digits and _ . : + - (default: snap- and the time).")
+                            description =
+                                    "Letters, digits and _ . : + -, beginning with a letter, a digit or _ (default: snap- and the time).")
                     @Nullable
                     String name) {
         Created created = system.admin().snapshots().create(Optional.ofNullable(name));
@@ -98,7 +94,7 @@ public final class SnapshotCommand extends BaseCommand {
     }
 
     private static String local(String time) {
-        return TIME.format(Instant.parse(time));
+        return SnapshotTime.of(Instant.parse(time));
     }
 
     @Command(

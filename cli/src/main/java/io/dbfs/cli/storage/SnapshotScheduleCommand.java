@@ -7,6 +7,7 @@ import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemFlags;
 import io.dbfs.common.config.Quantities;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,8 @@ import picocli.CommandLine.Option;
         name = "schedule",
         description = {
             "Shows or replaces the schedule of automatic snapshots.",
-            "Each rule keeps the first snapshot of each of the last N intervals, counted in UTC. Scheduled snapshots that no rule keeps are deleted, also after a change of the rules. They expire early if a cluster runs short of space."
+            "Each rule keeps the first snapshot of each of the last N intervals, counted in UTC. Scheduled snapshots that no rule keeps are deleted. They expire early if a cluster runs short of space.",
+            "The given rules replace all current ones. If that would delete existing snapshots, the command asks first."
         },
         footer = {
             "dbfs snapshot schedule --minutely 60 --hourly 24 --daily 30",
@@ -36,6 +38,9 @@ public final class SnapshotScheduleCommand extends BaseCommand {
 
     @Mixin
     private Output.Document output;
+
+    @Mixin
+    private Confirmation confirmation;
 
     @Option(names = "--minutely", paramLabel = "N", description = "Take a snapshot every minute, and keep N of them.")
     private @Nullable Integer minutely;
@@ -61,7 +66,7 @@ public final class SnapshotScheduleCommand extends BaseCommand {
     private record Schedule(List<Rule> schedule) {}
 
     @Override
-    protected void run() {
+    protected void run() throws IOException {
         List<Rule> rules = new ArrayList<>();
         add(rules, "--minutely", Duration.ofMinutes(1), minutely);
         add(rules, "--hourly", Duration.ofHours(1), hourly);
@@ -72,8 +77,21 @@ public final class SnapshotScheduleCommand extends BaseCommand {
             throw invalid("--off cannot be combined with rules");
         }
         SnapshotAdmin snapshots = system.admin().snapshots();
+        if (!rules.isEmpty()) {
+            confirmDeletion(snapshots.deletedBy(rules));
+        }
         List<Rule> current = off || !rules.isEmpty() ? snapshots.setSchedule(rules) : snapshots.schedule();
         output.println(new Schedule(current), "Schedule: " + Rule.describe(current));
+    }
+
+    private void confirmDeletion(List<String> names) throws IOException {
+        if (!names.isEmpty()) {
+            String deleted = names.size() == 1
+                    ? "the scheduled snapshot " + names.get(0)
+                    : names.size() + " scheduled snapshots between " + names.get(0) + " and "
+                            + names.get(names.size() - 1);
+            confirmation.require("these rules replace the whole schedule and would delete " + deleted, err());
+        }
     }
 
     private static void addCustom(List<Rule> rules, String text) {

@@ -8,6 +8,7 @@ import io.dbfs.host.service.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,23 @@ public final class Running {
         }
     }
 
+    /** Returns whether a path is at or below a mount of this user. */
+    public static boolean isInMount(Path path) {
+        try {
+            return containing(RunDirectory.ofThisUser(), path).isPresent();
+        } catch (IOException e) {
+            throw CommandFailure.failed("cannot list the running mounts: " + e.getMessage());
+        }
+    }
+
+    private static Optional<Run> containing(RunDirectory runs, Path path) throws IOException {
+        Optional<Run> exact = runs.find(path);
+        Optional<Path> mountPoint = MountPoints.ofDbfs(path);
+        return exact.isPresent() || mountPoint.isEmpty() ? exact : runs.find(mountPoint.get());
+    }
+
     /**
-     * The daemon of a mount point; without one, the only daemon.
+     * The daemon of the mount that contains a directory; without one, the only daemon.
      *
      * @throws CommandFailure if it is not running, or there are several
      */
@@ -41,7 +57,7 @@ public final class Running {
         RunDirectory runs = RunDirectory.ofThisUser();
         if (directory != null) {
             Path located = MountPoints.locate(directory);
-            return runs.find(located)
+            return containing(runs, located)
                     .orElseThrow(() -> CommandFailure.unavailable(
                             located + ": this user has no dbfs mount there; use --supernodes HOST:PORT"));
         }

@@ -49,6 +49,6 @@ public final class UserIds {
 
     private static CommandFailure unknown(String option, String kind, String name) {
         return CommandFailure.usage(
-                option + ": " + name + " (expected: a " + kind + " of this host, or a number up to 4294967295)");
+                option + ": " + name + " (expected: a " + kind + " of this host, or a number up to 4294967294)");
     }
 }

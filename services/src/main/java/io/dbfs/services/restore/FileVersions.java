@@ -78,7 +78,8 @@ public final class FileVersions {
             throw otherType || live.isPresent()
                     ? new FsException(
                             Errno.EINVAL,
-                            path + " is not a regular file; list a directory's snapshots in its entry .snapshots")
+                            path
+                                    + " is not a regular file; to list the snapshots of a directory, run `ls DIR/.snapshots`")
                     : sources.inNone(path);
         }
         return versions.stream().map(FileVersion.Builder::build).toList();

@@ -68,7 +68,7 @@ final class SnapshotSources {
         if (isTime && SnapshotNames.endOf(reference, now).isEmpty()) {
             throw new FsException(
                     Errno.EINVAL,
-                    Quoting.name(reference) + " is not a valid time (expected: such as @2026-12-25T14:02)");
+                    Quoting.name(reference) + " is not a valid time; use a form such as @2026-12-25T14:02");
         }
         if (snapshots.isEmpty()) {
             throw noSnapshots();
@@ -87,10 +87,11 @@ final class SnapshotSources {
     /** Returns what a path led to in a snapshot; fails if there was nothing. */
     Source require(Listed snapshot, FilePath path) {
         return find(snapshot, path, false)
-                .orElseThrow(() -> denial.orElseGet(() -> new FsException(
-                        Errno.ENOENT,
-                        path + " is not in the snapshot " + snapshot.name()
-                                + "; `dbfs versions` lists the snapshots that have a file")));
+                .orElseThrow(() -> denial.or(() -> notLive(path))
+                        .orElseGet(() -> new FsException(
+                                Errno.ENOENT,
+                                path + " is not in the snapshot " + snapshot.name()
+                                        + "; `dbfs versions` lists the snapshots that have a file")));
     }
 
     /** Returns what a path led to in a snapshot; empty if there was nothing, or if the user could not reach it. */
@@ -120,11 +121,20 @@ final class SnapshotSources {
     FsException inNone(FilePath path) {
         return snapshots.isEmpty()
                 ? noSnapshots()
-                : denial.orElseGet(
-                        () -> new FsException(
-                                Errno.ENOENT,
-                                path
-                                        + " is in no snapshot; check the path, and look for it below /.snapshots if its directory was renamed"));
+                : denial.or(() -> notLive(path))
+                        .orElseGet(
+                                () -> new FsException(
+                                        Errno.ENOENT,
+                                        path
+                                                + " is in no snapshot; check the path, and look for it below /.snapshots if its directory was renamed"));
+    }
+
+    /** Explains the absence of a path that itself leads into a snapshot. */
+    private static Optional<FsException> notLive(FilePath path) {
+        return (path + "/").contains("/" + SnapshotNames.DIRECTORY + "/")
+                ? Optional.of(new FsException(
+                        Errno.ENOENT, path + " goes through .snapshots; give the live path, without .snapshots/NAME"))
+                : Optional.empty();
     }
 
     private static FsException noSnapshots() {

@@ -1,53 +1,17 @@
 package io.dbfs.supernode.snapshot;
 
-import io.dbfs.common.Errno;
-import io.dbfs.common.FsException;
+import static io.dbfs.rpc.snapshot.SnapshotRetention.interval;
+
 import io.dbfs.machine.ApplyContext;
-import io.dbfs.names.snapshot.SnapshotCommands;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotKind;
 import io.dbfs.proto.SnapshotRule;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
+import io.dbfs.rpc.snapshot.SnapshotRetention;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
-/**
- * Decides when a scheduled snapshot is due and which ones expire. Intervals are counted from 1970 in UTC.
- *
- * <p>A rule keeps the first snapshot of each of the most recent intervals that have one. Snapshots are counted rather than aged, so
- * neither an outage nor a wrong clock expires them.
- */
+/** Decides when a scheduled snapshot is due and which snapshots expire. */
 record SnapshotSchedule(List<SnapshotRule> rules) {
-    private static final long INTERVAL_SECONDS_MIN = 10;
-    private static final long INTERVAL_SECONDS_MAX = Duration.ofDays(366).toSeconds();
-
-    /** Leaves room for manual snapshots. */
-    private static final int KEPT_MAX = SnapshotCommands.SNAPSHOTS_MAX / 2;
-
-    /** Fails with EINVAL if the rules cannot be followed. */
-    void requireValid() {
-        for (SnapshotRule rule : rules) {
-            if (rule.getIntervalSeconds() < INTERVAL_SECONDS_MIN || rule.getIntervalSeconds() > INTERVAL_SECONDS_MAX) {
-                throw new FsException(Errno.EINVAL, "the interval of a schedule must be between 10s and 366d");
-            }
-            if (rule.getKeep() == 0) {
-                throw new FsException(Errno.EINVAL, "each rule of a schedule must keep at least one snapshot");
-            }
-        }
-        long kept = rules.stream()
-                .mapToLong(rule -> Integer.toUnsignedLong(rule.getKeep()))
-                .sum();
-        if (kept > KEPT_MAX) {
-            throw new FsException(
-                    Errno.EINVAL, "the schedule keeps " + kept + " snapshots; at most " + KEPT_MAX + " are allowed");
-        }
-        if (rules.stream().map(SnapshotRule::getIntervalSeconds).distinct().count() < rules.size()) {
-            throw new FsException(Errno.EINVAL, "the schedule has two rules for the same interval; remove one");
-        }
-    }
 
     /** Whether an interval has begun since the last scheduled snapshot, or the clock has been set back into another one. */
     boolean isDue(long lastNanos, long nowNanos) {
@@ -59,31 +23,11 @@ record SnapshotSchedule(List<SnapshotRule> rules) {
 
     /** Returns the snapshots that have reached the end of their lifetime, or that no rule keeps. */
     List<Snapshot> expired(List<Snapshot> oldestFirst, long nowNanos) {
-        List<Snapshot> scheduled = oldestFirst.stream()
-                .filter(snapshot -> snapshot.getKind() == SnapshotKind.SNAPSHOT_SCHEDULED)
-                .toList();
-        Set<Snapshot> kept = new HashSet<>();
-        rules.forEach(rule -> kept.addAll(keptBy(rule, scheduled)));
+        Set<Snapshot> surplus = Set.copyOf(new SnapshotRetention(rules).surplus(oldestFirst));
         return oldestFirst.stream()
                 .filter(snapshot -> snapshot.getKind() == SnapshotKind.SNAPSHOT_SCHEDULED
-                        ? !rules.isEmpty() && !kept.contains(snapshot)
+                        ? surplus.contains(snapshot)
                         : snapshot.getExpiresNanos() != 0 && snapshot.getExpiresNanos() <= nowNanos)
                 .toList();
-    }
-
-    private static List<Snapshot> keptBy(SnapshotRule rule, List<Snapshot> scheduled) {
-        List<Snapshot> firsts = new ArrayList<>();
-        long previous = Long.MIN_VALUE;
-        for (Snapshot snapshot : scheduled) {
-            if (interval(rule, snapshot.getTimeNanos()) != previous) {
-                firsts.add(snapshot);
-            }
-            previous = interval(rule, snapshot.getTimeNanos());
-        }
-        return firsts.subList(Math.max(0, firsts.size() - rule.getKeep()), firsts.size());
-    }
-
-    private static long interval(SnapshotRule rule, long nanos) {
-        return TimeUnit.NANOSECONDS.toSeconds(nanos) / rule.getIntervalSeconds();
     }
 }

@@ -22,6 +22,7 @@ import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotCommand;
 import io.dbfs.proto.SnapshotKind;
 import io.dbfs.proto.SnapshotsGrpc;
+import io.dbfs.rpc.snapshot.SnapshotRetention;
 import io.dbfs.supernode.export.ExportScope;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;
@@ -140,7 +141,7 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
     public void setSnapshotSchedule(
             SetSnapshotScheduleRequest request, StreamObserver<SetSnapshotScheduleReply> client) {
         change("set snapshot schedule", SetSnapshotScheduleReply.getDefaultInstance(), client, () -> {
-            new SnapshotSchedule(request.getRulesList()).requireValid();
+            new SnapshotRetention(request.getRulesList()).requireValid();
             return namespace
                     .changeSnapshots(SnapshotCommand.newBuilder().setSchedule(request))
                     .thenApply(nothing -> SetSnapshotScheduleReply.getDefaultInstance());

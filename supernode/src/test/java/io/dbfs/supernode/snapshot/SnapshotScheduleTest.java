@@ -9,6 +9,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotKind;
 import io.dbfs.proto.SnapshotRule;
+import io.dbfs.rpc.snapshot.SnapshotRetention;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,7 @@ final class SnapshotScheduleTest {
                 List.of(rule(60, 1), rule(60, 2)))) {
             assertEquals(
                     Errno.EINVAL,
-                    assertThrows(FsException.class, new SnapshotSchedule(rules)::requireValid)
+                    assertThrows(FsException.class, new SnapshotRetention(rules)::requireValid)
                             .errno());
         }
     }

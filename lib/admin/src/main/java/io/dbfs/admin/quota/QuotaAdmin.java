@@ -87,7 +87,7 @@ public record QuotaAdmin(SystemAccess access) {
     /** Removes a quota, and fails if there is none. */
     public Changed remove(QuotaSubject subject) {
         QuotaView before = get(subject);
-        if (before.limitBytes() == null && before.limitInodes() == null) {
+        if (!before.hasLimit()) {
             throw CommandFailure.failed(Quoting.line(before.subject()) + " has no quota; see: dbfs quota list");
         }
         return set(subject, OptionalLong.of(0), OptionalLong.of(0));
@@ -114,6 +114,20 @@ public record QuotaAdmin(SystemAccess access) {
                                 .setFresh(fresh)
                                 .build())
                 .getQuotas(0));
+    }
+
+    /** Returns the quotas of the directories above a directory, the nearest first. A user or group has none. */
+    public List<QuotaView> above(QuotaView subject) {
+        List<QuotaView> quotas = new ArrayList<>();
+        String path = Objects.requireNonNullElse(subject.path(), "/");
+        while (path.startsWith("/") && path.length() > 1) {
+            path = path.substring(0, Math.max(1, path.lastIndexOf('/')));
+            QuotaView ancestor = get(directory(path), false);
+            if (ancestor.hasLimit()) {
+                quotas.add(ancestor);
+            }
+        }
+        return quotas;
     }
 
     /**

@@ -42,6 +42,10 @@ public record QuotaView(
         return used.getFiles() + used.getDirectories() + used.getOthers() + used.getOrphans();
     }
 
+    boolean hasLimit() {
+        return limitBytes != null || limitInodes != null;
+    }
+
     /** Returns "/path", "user 1000" or "group 100". */
     public String subject() {
         return path != null ? path : kind + " " + id;

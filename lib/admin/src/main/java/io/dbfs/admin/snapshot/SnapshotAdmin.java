@@ -24,8 +24,10 @@ import io.dbfs.proto.SetSnapshotScheduleRequest;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotDifference;
 import io.dbfs.proto.SnapshotKind;
+import io.dbfs.proto.SnapshotRule;
 import io.dbfs.proto.SnapshotsGrpc;
 import io.dbfs.rpc.leader.RemoteCall;
+import io.dbfs.rpc.snapshot.SnapshotRetention;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +38,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -108,7 +111,7 @@ public record SnapshotAdmin(SystemAccess access) {
         ZonedDateTime now = InstantSource.system().instant().atZone(ZoneId.systemDefault());
         if (reference.startsWith("@") && SnapshotNames.endOf(reference, now).isEmpty()) {
             throw CommandFailure.usage(
-                    Quoting.name(reference) + ": invalid time (expected: such as @14:02 or @2026-12-25T14:02)");
+                    Quoting.name(reference) + ": invalid time (expected: a time such as @14:02 or @2026-12-25T14:02)");
         }
         return SnapshotNames.find(
                         candidates,
@@ -162,12 +165,38 @@ public record SnapshotAdmin(SystemAccess access) {
         List<Rule> sorted = rules.stream()
                 .sorted(Comparator.comparingLong(Rule::intervalSeconds))
                 .toList();
-        SetSnapshotScheduleRequest.Builder request = SetSnapshotScheduleRequest.newBuilder();
-        sorted.forEach(rule -> request.addRulesBuilder()
-                .setIntervalSeconds(rule.intervalSeconds())
-                .setKeep(rule.keep()));
-        call(SnapshotsGrpc.getSetSnapshotScheduleMethod(), request.build());
+        call(
+                SnapshotsGrpc.getSetSnapshotScheduleMethod(),
+                SetSnapshotScheduleRequest.newBuilder()
+                        .addAllRules(messages(sorted))
+                        .build());
         return sorted;
+    }
+
+    /** Returns the names of the snapshots that the current schedule keeps and these rules would delete, oldest first. */
+    public List<String> deletedBy(List<Rule> rules) {
+        SnapshotRetention proposed = new SnapshotRetention(messages(rules));
+        try {
+            proposed.requireValid();
+        } catch (FsException invalid) {
+            throw CommandFailure.usage(invalid.explanation());
+        }
+        ListSnapshotsReply current = listed();
+        Set<Snapshot> expiring =
+                Set.copyOf(new SnapshotRetention(current.getScheduleList()).surplus(current.getSnapshotsList()));
+        return proposed.surplus(current.getSnapshotsList()).stream()
+                .filter(snapshot -> !expiring.contains(snapshot))
+                .map(Snapshot::getName)
+                .toList();
+    }
+
+    private static List<SnapshotRule> messages(List<Rule> rules) {
+        return rules.stream()
+                .map(rule -> SnapshotRule.newBuilder()
+                        .setIntervalSeconds(rule.intervalSeconds())
+                        .setKeep(rule.keep())
+                        .build())
+                .toList();
     }
 
     /**

@@ -9,6 +9,7 @@ import io.dbfs.proto.SnapshotSummary;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,20 +36,34 @@ public final class SnapshotViews {
 
     /** Takes a snapshot in every interval, and keeps those of the last {@code keep} intervals. */
     public record Rule(long intervalSeconds, int keep) {
+        private static final Map<Duration, String> NAMED_INTERVALS = Map.of(
+                Duration.ofMinutes(1),
+                "minutely",
+                Duration.ofHours(1),
+                "hourly",
+                Duration.ofDays(1),
+                "daily",
+                Duration.ofDays(7),
+                "weekly");
+
         static List<Rule> of(List<SnapshotRule> rules) {
             return rules.stream()
                     .map(rule -> new Rule(rule.getIntervalSeconds(), rule.getKeep()))
                     .toList();
         }
 
-        /** Returns a schedule in words, such as "every 1h, keep 24; every 1d, keep 7". */
+        /** Returns a schedule in words, such as "every 15m, keep 8; daily, keep 7". */
         public static String describe(List<Rule> rules) {
             return rules.isEmpty()
                     ? "none"
                     : rules.stream()
-                            .map(rule -> "every " + Quantities.text(Duration.ofSeconds(rule.intervalSeconds))
-                                    + ", keep " + rule.keep)
+                            .map(rule -> rule.frequency() + ", keep " + rule.keep)
                             .collect(Collectors.joining("; "));
+        }
+
+        private String frequency() {
+            Duration interval = Duration.ofSeconds(intervalSeconds);
+            return NAMED_INTERVALS.getOrDefault(interval, "every " + Quantities.text(interval));
         }
     }
 
