@@ -50,6 +50,7 @@ final class ManualTest {
             "node maintenance",
             "node remove",
             "cluster mirror",
+            "cluster set",
             "cluster unmirror",
             "cluster fail",
             "cluster recover",
