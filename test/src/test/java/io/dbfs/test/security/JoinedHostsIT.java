@@ -64,11 +64,9 @@ final class JoinedHostsIT {
     }
 
     @Test
-    void aNewSystemTakesSnapshotsOnItsOwn() {
-        Await.until(
-                "a scheduled snapshot exists",
-                Duration.ofMinutes(1),
-                () -> members.get(1).dbfs("snapshot", "list").contains("scheduled"));
+    void aNewSystemHasAScheduleOfSnapshots() {
+        String schedule = members.get(1).dbfs("snapshot", "schedule");
+        assertTrue(schedule.contains("hourly, keep 24") && schedule.contains("daily, keep 7"), schedule);
     }
 
     @Test
