@@ -3,7 +3,7 @@
 
 . "$(dirname "${BASH_SOURCE[0]}")/status.sh"
 
-processes_home='' processes_supernode=''
+processes_home='' processes_supernode='' processes_gateway=''
 declare -A process
 
 # start_processes HOME: starts a system with all files below HOME; the mount is HOME/mount.
@@ -13,6 +13,8 @@ start_processes() {
   mkdir -p "$1/mount"
   port=$(free_ports)
   processes_supernode=127.0.0.1:$port
+  # shellcheck disable=SC2034  # The scenarios read it.
+  processes_gateway=127.0.0.1:$((port + 2))
   printf 'role: supernode\naddress: 127.0.0.1:%s\ndata: %s\n' "$port/$((port + 1))" "$1/supernode.data" >"$1/supernode.yaml"
   for i in 1 2 3; do members+=("127.0.0.1:$((port + 2 * i))/$((port + 2 * i + 1))"); done
   for i in 1 2 3; do

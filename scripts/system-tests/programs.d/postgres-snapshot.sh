@@ -31,7 +31,7 @@ postgres_stop
 wait "$bench" "$inserts" || true
 
 for round in 1 2 3; do
-  "$DBFS" snapshot restore "round$round" /pg --to "/pg$round" --supernodes "$processes_supernode"
+  "$DBFS" snapshot restore "round$round" /pg --to "/pg$round" --at "$processes_gateway"
   postgres_at "$SCRATCH/system/mount/pg$round"
   rm -f "$PGDATA/postmaster.pid" "$pg_home"/.s.PGSQL.*
   echo "unix_socket_directories = '$pg_home'" >>"$PGDATA/postgresql.conf"

@@ -12,7 +12,7 @@ cp -a "$SCRATCH/tree" "$live"
 "$DBFS" snapshot create before --supernodes "$processes_supernode"
 rm -r "$live"
 
-"$DBFS" snapshot restore before /tree --supernodes "$processes_supernode"
+"$DBFS" snapshot restore before /tree --at "$processes_gateway"
 same_tree "$SCRATCH/tree" "$live"
 
 # A mount shows the programs in a snapshot without their set-ID bits.

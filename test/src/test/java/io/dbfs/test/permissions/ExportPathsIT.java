@@ -24,6 +24,8 @@ final class ExportPathsIT {
 
     @Test
     void fileCommandsRefuseSuchAPathAndLeaveTheOtherFileAlone() throws IOException {
+        // The mount is checked by a user other than root.
+        Shell.run(scratch, "chmod 755 .");
         Path outside = Files.writeString(DefaultSystem.newDirectory().resolve("file"), "outside");
         Path relative = DefaultSystem.get().mount().relativize(outside);
         String local = Files.writeString(scratch.resolve("local"), "local").toString();
