@@ -7,18 +7,20 @@ import static io.dbfs.test.space.MeasuredSystem.print;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
 import io.dbfs.common.Progress;
+import io.dbfs.common.security.Credentials;
+import io.dbfs.common.security.Role;
+import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.MetricsClient;
 import io.dbfs.test.harness.Shell;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -132,15 +134,17 @@ final class SnapshotBenchmark {
         }
     }
 
-    private void commits() throws IOException {
+    private void commits() throws IOException, GeneralSecurityException {
+        MetricsClient client =
+                new MetricsClient(Credentials.load(new SecurityDirectory(measured.security).of(Role.ADMIN)));
         for (int count : List.of(1000, 1_000_000)) {
             measured.fill(count);
             long[] commits = new long[9];
             long[] times = new long[commits.length];
             for (int round = 0; round < commits.length; round++) {
-                long before = proposals();
+                long before = proposals(client);
                 times[round] = nanos(this::snapshot);
-                commits[round] = proposals() - before;
+                commits[round] = proposals(client) - before;
             }
             Arrays.sort(commits);
             Arrays.sort(times);
@@ -150,17 +154,14 @@ final class SnapshotBenchmark {
         }
     }
 
-    private long proposals() throws IOException {
+    private long proposals(MetricsClient client) throws IOException {
         long sum = 0;
         for (String address : measured.system.metrics()) {
-            try (InputStream page =
-                    URI.create("http://" + address + "/metrics").toURL().openStream()) {
-                sum += new String(page.readAllBytes(), StandardCharsets.UTF_8)
-                        .lines()
-                        .filter(line -> line.startsWith("dbfs_raft_commit_seconds_count"))
-                        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                        .sum();
-            }
+            sum += client.fetch(address)
+                    .lines()
+                    .filter(line -> line.startsWith("dbfs_raft_commit_seconds_count"))
+                    .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                    .sum();
         }
         return sum;
     }
