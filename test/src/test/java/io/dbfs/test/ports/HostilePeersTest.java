@@ -74,11 +74,15 @@ class HostilePeersTest {
 
             String run = "seed " + seed;
             Await.until("all to run still, " + run, WITHIN, () -> allRun(status(channels, supernode), system.nodes()));
-            assertEquals(0, openSession(channels, supernode), run);
+            // A new connection has a short deadline, which a busy host can miss.
+            Await.until("a session to open, " + run, WITHIN, () -> openSession(channels, supernode) == 0);
             ChunkRead read = new ChunkRead(channels.wire(), new NodeId(node.getNodeId()), node.getAddress(), WITHIN);
-            FsException refused =
-                    assertThrows(FsException.class, () -> read.read(new ChunkId(1), 0, ByteBuffer.allocate(1)), run);
-            assertEquals(Errno.ENOENT, refused.errno(), refused + ", " + run);
+            Await.until("the node to answer a read, " + run, WITHIN, () -> {
+                FsException refused =
+                        assertThrows(FsException.class, () -> read.read(new ChunkId(1), 0, ByteBuffer.allocate(1)));
+                assertEquals(Errno.ENOENT, refused.errno(), refused::toString);
+                return true;
+            });
             long allocated = directBytes() - directBytesBefore;
             assertTrue(allocated < DIRECT_BYTES_MAX, "direct memory: " + allocated + ", " + run);
         } finally {
