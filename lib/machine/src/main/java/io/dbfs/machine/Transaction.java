@@ -3,17 +3,13 @@ package io.dbfs.machine;
 import io.dbfs.proto.Change;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The changes of a command, as an overlay on the state before it. Reads see them. They take effect together, or not at all. Used by
@@ -114,8 +110,8 @@ public final class Transaction implements StateReader {
 
     @Override
     public void scan(byte[] prefix, byte[] from, Visitor visitor) {
-        Merge merge = new Merge(changedFrom(prefix, from).entrySet().iterator(), visitor);
-        base.scan(prefix, from, merge);
+        OverlayScan merge = new OverlayScan(changedFrom(prefix, from).entrySet().iterator(), visitor);
+        base.scan(prefix, from, (key, value) -> isDeleted(key) || merge.visit(key, value));
         merge.finish();
     }
 
@@ -147,53 +143,5 @@ public final class Transaction implements StateReader {
     private NavigableMap<byte[], Optional<byte[]>> changedFrom(byte[] prefix, byte[] from) {
         byte[] end = KeyPrefix.end(prefix);
         return end == null ? changed.tailMap(from, true) : changed.subMap(from, true, end, false);
-    }
-
-    /** Merges the changed keys into a scan of the base. */
-    private final class Merge implements Visitor {
-        private final Iterator<Map.Entry<byte[], Optional<byte[]>>> own;
-        private final Visitor visitor;
-        private Map.@Nullable Entry<byte[], Optional<byte[]>> next;
-        private boolean wantsMore = true;
-
-        Merge(Iterator<Map.Entry<byte[], Optional<byte[]>>> own, Visitor visitor) {
-            this.own = own;
-            this.visitor = visitor;
-            advance();
-        }
-
-        @Override
-        public boolean visit(byte[] key, byte[] value) {
-            while (wantsMore && next != null) {
-                int order = Arrays.compareUnsigned(next.getKey(), key);
-                if (order > 0) {
-                    break;
-                }
-                visitOwn();
-                if (order == 0) {
-                    return wantsMore;
-                }
-            }
-            wantsMore = wantsMore && (isDeleted(key) || visitor.visit(key, value));
-            return wantsMore;
-        }
-
-        void finish() {
-            while (wantsMore && next != null) {
-                visitOwn();
-            }
-        }
-
-        private void visitOwn() {
-            Map.Entry<byte[], Optional<byte[]>> entry = Objects.requireNonNull(next);
-            advance();
-            if (entry.getValue().isPresent()) {
-                wantsMore = visitor.visit(entry.getKey(), entry.getValue().get());
-            }
-        }
-
-        private void advance() {
-            next = own.hasNext() ? own.next() : null;
-        }
     }
 }

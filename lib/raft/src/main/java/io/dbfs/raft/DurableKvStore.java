@@ -9,11 +9,6 @@ import java.nio.file.Path;
  * commit.
  */
 public interface DurableKvStore extends KvStore {
-    /**
-     * Writes the commits that this store has deferred, if it defers any; called between a commit and the next use of {@link #live}.
-     * Thread-safe.
-     */
-    default void flush() {}
 
     /**
      * Reads all files of the state and verifies their checksums; does nothing if there are none. Blocks, for minutes if the state is

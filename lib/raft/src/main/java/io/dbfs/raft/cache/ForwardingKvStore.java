@@ -36,11 +36,6 @@ public abstract class ForwardingKvStore implements DurableKvStore {
     }
 
     @Override
-    public void flush() {
-        store.flush();
-    }
-
-    @Override
     public void verify() {
         store.verify();
     }

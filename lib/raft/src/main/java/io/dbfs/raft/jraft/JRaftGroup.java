@@ -30,6 +30,8 @@ import io.dbfs.proto.HistoryOutcome;
 import io.dbfs.raft.DamagedStorageException;
 import io.dbfs.raft.DurableKvStore;
 import io.dbfs.raft.jraft.peer.Peers;
+import io.dbfs.raft.jraft.peer.ProtectedNodeOptions;
+import io.dbfs.raft.jraft.peer.ReplicationPace;
 import io.dbfs.raft.jraft.storage.StorageFactory;
 import io.dbfs.rpc.request.RequestWait;
 import io.dbfs.rpc.request.ServedRequest;
@@ -72,6 +74,7 @@ final class JRaftGroup implements ReplicatedGroup {
     private final ReadBarrier readBarrier;
     private final ReplicaTimes times;
     private final RequestWait quorum;
+    private final ReplicationPace pace;
     private final ProposalGate gate =
             new ProposalGate(millis -> CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run));
     private final AtomicInteger inFlight = new AtomicInteger();
@@ -97,6 +100,7 @@ final class JRaftGroup implements ReplicatedGroup {
         this.quorum = new QuorumWait(node, (StorageFactory) node.getServiceFactory());
         this.readBarrier = new ReadBarrier(node, config, leadership, quorum, times.nanoTime(), clock);
         this.times = times;
+        this.pace = ((ProtectedNodeOptions) node.getOptions()).pace();
     }
 
     @Override
@@ -149,10 +153,13 @@ final class JRaftGroup implements ReplicatedGroup {
         }
         long began = times.now();
         times.pending().increment();
+        pace.proposed();
         PendingEntry<R> pending = new PendingEntry<>(entry, leadership, quorum, () -> {
             inFlight.decrementAndGet();
             times.pending().decrement();
-            times.commits().record(times.now() - began);
+            long took = times.now() - began;
+            times.commits().record(took);
+            pace.completed(took);
         });
         ServedRequest.waitFor(pending);
         Task task = new Task(entry.encode(), pending);

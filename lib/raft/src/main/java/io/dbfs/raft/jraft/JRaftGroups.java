@@ -11,9 +11,11 @@ import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.raft.DamagedStorageException;
 import io.dbfs.raft.DurableKvStore;
 import io.dbfs.raft.cache.WriteBehindKvStore;
+import io.dbfs.raft.jraft.peer.ElectionTimer;
 import io.dbfs.raft.jraft.peer.Peers;
 import io.dbfs.raft.jraft.peer.ProtectedNodeOptions;
 import io.dbfs.raft.jraft.peer.RaftServers;
+import io.dbfs.raft.jraft.peer.ReplicationPace;
 import io.dbfs.raft.jraft.peer.VoteGate;
 import io.dbfs.raft.jraft.storage.ReplicaFiles;
 import io.dbfs.raft.jraft.storage.StorageCheck;
@@ -40,9 +42,9 @@ public final class JRaftGroups implements AutoCloseable {
 
     /**
      * Per peer, each with up to half a MiB of entries. JRaft's default of 256 exceeds a node's memory: a leader ran out of it
-     * when a replica returned with a long backlog.
+     * when a replica returned with a long backlog. {@link ReplicationPace} takes effect only once this many are unanswered.
      */
-    private static final int REQUESTS_IN_FLIGHT_MAX = 16;
+    private static final int REQUESTS_IN_FLIGHT_MAX = 4;
 
     private static final int ELECTION_SPREAD_DIVISOR = 4;
     /**
@@ -132,6 +134,10 @@ public final class JRaftGroups implements AutoCloseable {
                         .count());
     }
 
+    ReplicaTimes times() {
+        return times;
+    }
+
     private long count(Predicate<ReplicatedGroup> condition) {
         return groups.stream().filter(condition).count();
     }
@@ -170,7 +176,7 @@ public final class JRaftGroups implements AutoCloseable {
         });
         DurableKvStore state =
                 spec.opener().open(spec.state(), found -> leadership.fail("the state cannot be read", found));
-        DurableKvStore store = new WriteBehindKvStore(state);
+        WriteBehindKvStore store = new WriteBehindKvStore(state, nanoTime);
         try {
             StorageCheck.requireLog(spec.config().directory(), state.appliedIndex());
             return open(spec, initialMembers, store, leadership);
@@ -185,18 +191,19 @@ public final class JRaftGroups implements AutoCloseable {
     }
 
     private JRaftGroup open(
-            ReplicaSpec spec, List<Member> initialMembers, DurableKvStore store, LeadershipPublisher leadership)
+            ReplicaSpec spec, List<Member> initialMembers, WriteBehindKvStore store, LeadershipPublisher leadership)
             throws IOException {
         GroupConfig config = spec.config();
         String name = config.groupId() + "@" + config.raftAddress();
         ReplicaFiles files = new ReplicaFiles(config.directory(), spec.state(), clock);
         ProtectedNodeOptions options = nodeOptions(config, initialMembers);
+        DirectSends.enable(config.groupId());
         ReplicaSnapshots snapshots = new ReplicaSnapshots(name, spec, options, background, times);
         StorageFactory storages = snapshots.storages();
         options.setServiceFactory(storages);
         Replica replica = new Replica(name, spec, store, leadership, background, snapshots, times, members -> {
             files.storeMembers(members);
-            options.learners().membersChanged(members);
+            options.pace().membersChanged(members);
         });
         options.setFsm(replica);
         NodeImpl node = new NodeImpl(config.groupId(), Peers.peer(config.raftAddress()));
@@ -213,6 +220,8 @@ public final class JRaftGroups implements AutoCloseable {
             throw new IOException("replica " + name + " cannot be started; see the log");
         }
         ElectionTimer.start(node);
+        // JRaft reports changes of the members, but not the first ones.
+        options.pace().membersChanged(Peers.members(node.getCurrentConf()));
         return new JRaftGroup(config, node, replica, snapshots, store, leadership, clock, times);
     }
 
@@ -222,8 +231,9 @@ public final class JRaftGroups implements AutoCloseable {
         background.shutdown();
     }
 
-    private static ProtectedNodeOptions nodeOptions(GroupConfig config, List<Member> initialMembers) {
-        ProtectedNodeOptions options = new ProtectedNodeOptions(config.security());
+    private ProtectedNodeOptions nodeOptions(GroupConfig config, List<Member> initialMembers) {
+        ProtectedNodeOptions options =
+                new ProtectedNodeOptions(config.security(), new ReplicationPace(config.raftAddress(), nanoTime));
         options.setInitialConf(Peers.configuration(initialMembers));
         options.setLogUri(ReplicaFiles.log(config.directory()).toString());
         options.setRaftMetaUri(ReplicaFiles.vote(config.directory()).toString());

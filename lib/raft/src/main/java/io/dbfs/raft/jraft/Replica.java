@@ -15,7 +15,7 @@ import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.machine.StateMachine;
 import io.dbfs.machine.runtime.Applier;
 import io.dbfs.machine.runtime.LogEntry;
-import io.dbfs.raft.DurableKvStore;
+import io.dbfs.raft.cache.WriteBehindKvStore;
 import io.dbfs.raft.jraft.peer.Peers;
 import io.dbfs.raft.jraft.storage.SnapshotFiles;
 import java.io.IOException;
@@ -33,7 +33,7 @@ final class Replica extends StateMachineAdapter {
 
     private final String name;
     private final StateMachine machine;
-    private final DurableKvStore store;
+    private final WriteBehindKvStore store;
     private final Applier applier;
     private final LeadershipPublisher leadership;
     private final Executor background;
@@ -53,7 +53,7 @@ final class Replica extends StateMachineAdapter {
     Replica(
             String name,
             ReplicaSpec spec,
-            DurableKvStore store,
+            WriteBehindKvStore store,
             LeadershipPublisher leadership,
             Executor background,
             ReplicaSnapshots snapshots,
@@ -189,8 +189,8 @@ final class Replica extends StateMachineAdapter {
             LOG.info("raise the feature level of {} from {} to {}", name, level, applier.featureLevel());
             featureLevelRaised.accept(applier.featureLevel());
         }
-        // After the reply: the entry is in the log, and readers flush first.
-        store.flush();
+        // After the reply, because the entry is already durable in the log.
+        store.writeIfDue();
     }
 
     /** Skips an entry that JRaft replays since the last snapshot, but that the store already contains. */

@@ -6,6 +6,7 @@ import io.dbfs.raft.DamagedStorageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -19,6 +20,7 @@ import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.TablePropertiesCollectorFactory;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
@@ -39,6 +41,12 @@ final class Database {
     private static final int CACHE_SHARD_BITS = 2;
     /** Share of the block cache reserved for indexes and filters. */
     private static final double CACHE_INDEX_SHARE = 0.5;
+
+    /**
+     * A file with a run of this many deletions is compacted without waiting for further writes. Work queues are scanned every second,
+     * and each scan would step over the deletions of all finished work.
+     */
+    private static final int DELETION_WINDOW_KEYS = 1024;
 
     private static final int BACKGROUND_JOBS = 2;
     private static final long LOG_FILE_BYTES = 1 << 20;
@@ -201,8 +209,11 @@ final class Database {
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinTopLevelIndexAndFilter(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
-        return handles.own(new Options())
-                .setCreateIfMissing(true)
+        Options options = handles.own(new Options());
+        options.setTablePropertiesCollectorFactory(
+                List.of(handles.own(TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
+                        DELETION_WINDOW_KEYS, DELETION_WINDOW_KEYS - 1, 0))));
+        return options.setCreateIfMissing(true)
                 .setTableFormatConfig(table)
                 .setWriteBufferSize(limits.memtableBytes())
                 .setMemtableWholeKeyFiltering(true)

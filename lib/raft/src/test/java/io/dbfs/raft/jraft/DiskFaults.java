@@ -5,6 +5,7 @@ import io.dbfs.raft.DurableKvStore;
 import io.dbfs.raft.cache.ForwardingKvStore;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -12,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class DiskFaults {
     private final Set<String> full = ConcurrentHashMap.newKeySet();
     private final Set<String> broken = ConcurrentHashMap.newKeySet();
+    private final Map<String, Integer> writes = new ConcurrentHashMap<>();
 
     /** Makes writes to a replica's state fail, with a full disk. */
     void fill(String address) {
@@ -31,6 +33,11 @@ final class DiskFaults {
         broken.remove(address);
     }
 
+    /** The writes to a replica's state so far. */
+    int writes(String address) {
+        return writes.getOrDefault(address, 0);
+    }
+
     long usableBytes(String address, Path directory) {
         return full.contains(address) ? 0 : directory.toFile().getUsableSpace();
     }
@@ -42,6 +49,7 @@ final class DiskFaults {
                 if (full.contains(address) || broken.contains(address)) {
                     throw new IllegalStateException("cannot write: No space left on device");
                 }
+                writes.merge(address, 1, Integer::sum);
                 super.commit(index, mutations);
             }
         };

@@ -356,7 +356,7 @@ final class JRaftGroupTest {
 
     /** The replica's digest without its index, which an election moves on. */
     private static String stateOf(TestReplicas replicas, String address) {
-        String digest = TestReplicas.digest(replicas.store(address));
+        String digest = replicas.digest(address);
         return digest.substring(digest.indexOf(':'));
     }
 

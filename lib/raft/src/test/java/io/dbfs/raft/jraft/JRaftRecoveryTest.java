@@ -64,7 +64,7 @@ final class JRaftRecoveryTest {
             replicas.start(away);
         }
         replicas.awaitSameDigest();
-        try (StateView view = replicas.store(replicas.awaitLeader()).view(KvStore.NEWEST)) {
+        try (StateView view = replicas.group(replicas.awaitLeader()).view(KvStore.NEWEST)) {
             assertEquals(counted, RegisterMachine.number(view, "c"));
         }
     }

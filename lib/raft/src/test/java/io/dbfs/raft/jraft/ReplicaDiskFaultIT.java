@@ -293,11 +293,11 @@ final class ReplicaDiskFaultIT {
         String leader = replicas.awaitLeader();
         flipIn(leader, "bytes-of-a-small-file");
 
-        long last = replicas.store(leader).appliedIndex();
+        long last = replicas.appliedIndex(leader);
         // It needs the damaged entry, which the leader has to read.
         replicas.start(behind);
         TestReplicas.await("the damage found, or another leader whose log is intact", () -> {
-            boolean caughtUp = replicas.store(behind).appliedIndex() >= last;
+            boolean caughtUp = replicas.appliedIndex(behind) >= last;
             return caughtUp || setAside(leader, "log.damaged-") == 1 ? "done" : "";
         });
         if (setAside(leader, "log.damaged-") == 0) {

@@ -103,7 +103,7 @@ final class RestoredReplicaTest {
         replicas.propose(Proposal.idempotent(BytesMachine.command("append k after")));
         replicas.start(all.get(2));
         replicas.awaitSameDigest();
-        try (StateView view = replicas.store(all.get(2)).view(KvStore.NEWEST)) {
+        try (StateView view = replicas.group(all.get(2)).view(KvStore.NEWEST)) {
             String value = new String(view.get(RegisterMachine.key("k")).orElseThrow(), UTF_8);
             assertTrue(value.matches("before@.*;after@.*;"), value);
             assertTrue(view.index() > StateMachine.RESTORE_GAP, "index: " + view.index());

@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /** Replicas of one group in this process, on loopback, which can be stopped and started individually. */
 public final class TestReplicas implements AutoCloseable {
@@ -46,7 +47,10 @@ public final class TestReplicas implements AutoCloseable {
     /** The policy of the replicas that start from now on. */
     SnapshotPolicy snapshots = SnapshotPolicy.DEFAULT;
 
-    private final JRaftGroups groups = new JRaftGroups(() -> Instant.now().plus(suspended), System::nanoTime);
+    /** The monotonic clock of the replicas. JRaft's timers do not use it. */
+    volatile LongSupplier nanoTime = System::nanoTime;
+
+    private final JRaftGroups groups = new JRaftGroups(() -> Instant.now().plus(suspended), () -> nanoTime.getAsLong());
     private final Path root;
     private final StateMachine machine;
     private final ReadMode reads;
@@ -170,6 +174,17 @@ public final class TestReplicas implements AutoCloseable {
     }
 
     /** The disk faults of the replicas. */
+    long appliedIndex(String address) {
+        try (StateView view = group(address).view(KvStore.NEWEST)) {
+            return view.index();
+        }
+    }
+
+    /** The synced writes to the logs of all replicas. */
+    long logWrites() {
+        return groups.times().logWrites().count();
+    }
+
     DiskFaults faults() {
         return faults;
     }
@@ -210,25 +225,22 @@ public final class TestReplicas implements AutoCloseable {
 
     /** Waits until every running replica has applied the same entries, and returns the digest of their common state. */
     String awaitSameDigest() {
-        // A replica's last commit may be pending; reading the state flushes it.
-        running.values().forEach(replica -> replica.view(KvStore.NEWEST).close());
         await("the same applied index everywhere", () -> {
-            long[] indexes = stores.values().stream()
-                    .mapToLong(DurableKvStore::appliedIndex)
+            long[] indexes = addresses().stream()
+                    .mapToLong(this::appliedIndex)
                     .distinct()
                     .toArray();
             return indexes.length == 1 ? "same" : "";
         });
-        List<String> digests =
-                stores.values().stream().map(TestReplicas::digest).distinct().toList();
+        List<String> digests = addresses().stream().map(this::digest).distinct().toList();
         if (digests.size() != 1) {
             throw new AssertionError("the replicas' states differ: " + digests);
         }
         return digests.get(0);
     }
 
-    static String digest(DurableKvStore store) {
-        try (StateView view = store.view(KvStore.NEWEST)) {
+    String digest(String address) {
+        try (StateView view = group(address).view(KvStore.NEWEST)) {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             view.scan(new byte[0], new byte[0], (key, value) -> {
                 digest.update((byte) key.length);

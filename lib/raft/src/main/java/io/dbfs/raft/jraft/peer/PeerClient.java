@@ -27,6 +27,8 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,17 +53,19 @@ public final class PeerClient implements RpcClient {
 
     private final Set<Endpoint> unreachable = ConcurrentHashMap.newKeySet();
     private final TransportSecurity security;
-    private final LearnerPace learners;
+    private final BiFunction<Endpoint, Object, Consumer<Message>> pace;
     private final Replicators replicators;
     private volatile boolean closed;
 
     public PeerClient(TransportSecurity security) {
-        this(security, new LearnerPace(), new Replicators());
+        this(security, (peer, request) -> reply -> {}, new Replicators());
     }
 
-    PeerClient(TransportSecurity security, LearnerPace learners, Replicators replicators) {
+    /** @param pace as {@link ReplicationPace#afterReply} */
+    PeerClient(
+            TransportSecurity security, BiFunction<Endpoint, Object, Consumer<Message>> pace, Replicators replicators) {
         this.security = security;
-        this.learners = learners;
+        this.pace = pace;
         this.replicators = replicators;
     }
 
@@ -139,7 +143,7 @@ public final class PeerClient implements RpcClient {
             callback.complete(null, new RemotingException("this replica is being refilled, and requests no votes"));
             return;
         }
-        PeerReply reply = new PeerReply(call, callback, learners.pauseAfter(endpoint, request));
+        PeerReply reply = new PeerReply(call, callback, pace.apply(endpoint, request));
         if (replicators.isSuspended(endpoint)) {
             reply.fail(new RemotingException("the leader has stopped waiting for this new voter"));
             return;

@@ -2,23 +2,22 @@ package io.dbfs.raft.jraft.peer;
 
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.google.protobuf.Message;
-import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Passes a peer's reply to JRaft. */
 final class PeerReply {
     private final PeerCall call;
     private final InvokeCallback callback;
-    private final Duration pause;
+    private final Consumer<Message> afterwards;
 
-    /** @param pause of the receiving thread after this reply; see {@link LearnerPace} */
-    PeerReply(PeerCall call, InvokeCallback callback, Duration pause) {
+    /** @param afterwards may pause the receiving thread; see {@link ReplicationPace} */
+    PeerReply(PeerCall call, InvokeCallback callback, Consumer<Message> afterwards) {
         this.call = call;
         this.callback = callback;
-        this.pause = pause;
+        this.afterwards = afterwards;
     }
 
     PeerCall call() {
@@ -32,7 +31,7 @@ final class PeerReply {
     void complete(Message reply) {
         if (call == PeerCall.APPEND_ENTRIES) {
             run(reply, null);
-            LockSupport.parkNanos(this, pause.toNanos());
+            afterwards.accept(reply);
         } else {
             execute(reply, null);
         }

@@ -30,7 +30,7 @@ public final class PeerRpcFactory implements RaftRpcFactory {
     @Override
     public RpcClient createRpcClient(ConfigHelper<RpcClient> options) {
         ProtectedNodeOptions node = ((Options) options).node();
-        return new PeerClient(node.security(), node.learners(), node.replicators());
+        return new PeerClient(node.security(), node.pace()::afterReply, node.replicators());
     }
 
     /** Not supported: JRaft's server would need a port of its own. */

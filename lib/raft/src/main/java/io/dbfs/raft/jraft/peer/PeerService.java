@@ -7,7 +7,6 @@ import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
-import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import com.google.protobuf.Message;
@@ -31,7 +30,7 @@ final class PeerService implements WireService {
     /** @param handlers runs slow requests */
     PeerService(Executor handlers) {
         processors.put(PeerCall.APPEND_ENTRIES, new EntriesProcessor());
-        processors.put(PeerCall.REQUEST_VOTE, new RequestVoteRequestProcessor(handlers));
+        processors.put(PeerCall.REQUEST_VOTE, new VoteProcessor(handlers));
         processors.put(PeerCall.TIMEOUT_NOW, new TimeoutNowRequestProcessor(handlers));
         processors.put(PeerCall.READ_INDEX, new ReadIndexRequestProcessor(handlers));
         processors.put(PeerCall.INSTALL_SNAPSHOT, new InstallSnapshotRequestProcessor(handlers));

@@ -6,12 +6,13 @@ import io.dbfs.common.security.TransportSecurity;
 /** A replica's options, which JRaft passes on to {@link PeerRpcFactory} when it creates the replica's client. */
 public final class ProtectedNodeOptions extends NodeOptions {
     private final TransportSecurity security;
-    private final LearnerPace learners = new LearnerPace();
+    private final ReplicationPace pace;
     private final Replicators replicators = new Replicators();
     private volatile long leaderCommit;
 
     /** @param security protects the connections to other replicas */
-    public ProtectedNodeOptions(TransportSecurity security) {
+    public ProtectedNodeOptions(TransportSecurity security, ReplicationPace pace) {
+        this.pace = pace;
         this.security = security;
     }
 
@@ -19,9 +20,9 @@ public final class ProtectedNodeOptions extends NodeOptions {
         return security;
     }
 
-    /** Is to be told the members of the group. */
-    public LearnerPace learners() {
-        return learners;
+    /** Is to be told the members of the group, and its proposals. */
+    public ReplicationPace pace() {
+        return pace;
     }
 
     public Replicators replicators() {

@@ -22,7 +22,6 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.raft.jraft.TestReplicas;
 import java.io.IOException;
 import java.time.Duration;
@@ -297,20 +296,5 @@ final class PeerClientTest {
                 .setOffset(offset)
                 .setCount(bytes)
                 .build();
-    }
-
-    @Test
-    void onlySmallBatchesForLearnersBesideThreeVotersArePaced() {
-        LearnerPace pace = new LearnerPace();
-        List<Member> members = List.of(
-                new Member(address, false), new Member("a:1", true), new Member("b:1", true), new Member("c:1", true));
-        pace.membersChanged(members);
-        assertEquals(LearnerPace.PAUSE, pace.pauseAfter(endpoint(), entries(1, 100)));
-        assertEquals(Duration.ZERO, pace.pauseAfter(endpoint(), entries(1, 1 << 20)));
-        assertEquals(Duration.ZERO, pace.pauseAfter(endpoint(), heartbeat()));
-        assertEquals(Duration.ZERO, pace.pauseAfter(new Endpoint("a", 1), entries(1, 100)));
-
-        pace.membersChanged(members.subList(0, 2));
-        assertEquals(Duration.ZERO, pace.pauseAfter(endpoint(), entries(1, 100)));
     }
 }
