@@ -91,20 +91,22 @@ public final class ChangeLogService extends ChangeLogGrpc.ChangeLogImplBase impl
         }
     }
 
-    private void schedule(long delayMillis) {
+    private void schedule(int rounds) {
         if (!closed) {
-            Future<?> unused = reader.schedule(this::round, delayMillis, TimeUnit.MILLISECONDS);
+            Future<?> unused = reader.schedule(() -> round(rounds), rounds * ROUND_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
     /** Sends to each follower what is new. A view is taken once for all. */
-    private void round() {
-        int rounds = quietRounds < QUIET_ROUNDS ? 1 : ROUNDS_WHEN_QUIET;
+    private void round(int rounds) {
         quietRounds = read(rounds) ? 0 : quietRounds + rounds;
+        long untilDue =
+                followers.stream().mapToLong(Follower::roundsUntilDue).min().orElse(1);
+        int next = quietRounds < QUIET_ROUNDS ? (int) Math.min(untilDue, ROUNDS_WHEN_QUIET) : ROUNDS_WHEN_QUIET;
         synchronized (this) {
             // Without followers nothing runs here.
             if (!followers.isEmpty()) {
-                schedule(ROUND_MILLIS * (quietRounds < QUIET_ROUNDS ? 1 : ROUNDS_WHEN_QUIET));
+                schedule(next);
             }
         }
     }

@@ -84,6 +84,12 @@ final class Follower {
                         >= Integer.toUnsignedLong(request.getIntervalMillis());
     }
 
+    /** Returns the number of rounds until the client may get something, which is at least one. */
+    synchronized long roundsUntilDue() {
+        long interval = Integer.toUnsignedLong(request.getIntervalMillis()) / ChangeLogService.ROUND_MILLIS;
+        return position.isEmpty() ? 1 : Math.max(1, interval - quietRounds - rounds);
+    }
+
     /** Sends what is new, as much as the client takes. Returns whether something was sent. */
     synchronized boolean send(ChangeLogReader log) {
         quietRounds += rounds;

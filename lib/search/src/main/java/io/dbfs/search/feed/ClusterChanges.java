@@ -3,7 +3,6 @@ package io.dbfs.search.feed;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.proto.Change;
 import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.FollowReply;
 import io.dbfs.proto.FollowRequest;
@@ -11,23 +10,37 @@ import io.dbfs.rpc.changes.GroupLogs;
 import io.dbfs.rpc.changes.LogFollower;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the change logs of all clusters, and collects which files have changed. Thread-safe. */
 final class ClusterChanges implements AutoCloseable {
-    /** The index takes one reply at a time: with one for each change it would fall behind a busy cluster. */
+    /** A reply for each change would cost a busy cluster more than the change. */
     private static final int INTERVAL_MILLIS = 200;
+
+    /** Once this many files are collected, each cluster adds at most one more reply. */
+    private static final int FILES_MAX = 10_000;
 
     private final GroupLogs groups;
 
     @GuardedBy("this")
     private final Map<Integer, LogFollower> followers = new HashMap<>();
 
-    /** One of each cluster at most: the next one is asked for when this is taken. */
     @GuardedBy("this")
-    private final Map<Integer, FollowReply> replies = new HashMap<>();
+    private final Set<Long> files = new LinkedHashSet<>();
+
+    /** Where the logs are with {@link #files}. */
+    @GuardedBy("this")
+    private final Map<Integer, ChangePosition> positions = new HashMap<>();
+
+    /** The followers that wait until the files are taken. */
+    @GuardedBy("this")
+    private final Set<LogFollower> paused = new HashSet<>();
+
+    @GuardedBy("this")
+    private long replies;
 
     @GuardedBy("this")
     private @Nullable FsException gap;
@@ -74,9 +87,21 @@ final class ClusterChanges implements AutoCloseable {
 
         @Override
         public void onReply(FollowReply reply) {
+            LogFollower follower;
             synchronized (ClusterChanges.this) {
-                replies.put(cluster, reply);
+                reply.getChangesList().forEach(change -> files.add(change.getInode()));
+                positions.put(cluster, reply.getPosition());
+                replies++;
+                follower = followers.get(cluster);
+                if (follower == null) {
+                    return;
+                }
+                if (files.size() >= FILES_MAX) {
+                    paused.add(follower);
+                    return;
+                }
             }
+            follower.proceed();
         }
 
         @Override
@@ -98,19 +123,29 @@ final class ClusterChanges implements AutoCloseable {
      * @throws FsException if changes of a cluster are missing: ERANGE, ESTALE
      */
     void take(Set<Long> changed, Map<Integer, ChangePosition> reached) {
-        Map<Integer, LogFollower> taken = new HashMap<>();
+        Set<LogFollower> resumed;
         synchronized (this) {
             if (gap != null) {
                 throw gap;
             }
-            replies.forEach((cluster, reply) -> {
-                reply.getChangesList().stream().map(Change::getInode).forEach(changed::add);
-                reached.put(cluster, reply.getPosition());
-                taken.put(cluster, followers.get(cluster));
-            });
-            replies.clear();
+            changed.addAll(files);
+            reached.putAll(positions);
+            resumed = Set.copyOf(paused);
+            files.clear();
+            positions.clear();
+            paused.clear();
         }
-        taken.values().forEach(LogFollower::proceed);
+        resumed.forEach(LogFollower::proceed);
+    }
+
+    /** The number of replies so far. */
+    synchronized long replies() {
+        return replies;
+    }
+
+    /** Whether no more changes are collected until they are taken. */
+    synchronized boolean isFull() {
+        return !paused.isEmpty();
     }
 
     @Override

@@ -244,6 +244,18 @@ public final class IndexFeed implements AutoCloseable {
         }
     }
 
+    /** Returns a number that changes whenever one of the logs grows. */
+    long activity() {
+        try (StateView view = names.view(KvStore.NEWEST)) {
+            return view.index() + clusters.replies();
+        }
+    }
+
+    /** Whether the clusters' logs are not followed any further before the next {@link #step}. */
+    boolean isFull() {
+        return clusters.isFull();
+    }
+
     /** Whether a query waits for the next {@link #step}. */
     public synchronized boolean isAwaited() {
         return waiting > 0;

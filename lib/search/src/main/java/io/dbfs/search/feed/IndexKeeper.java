@@ -29,8 +29,6 @@ public final class IndexKeeper<I extends InodeIndex> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IndexKeeper.class);
     /** A query that waits for a change gets it after this long. */
     private static final long TICK_MILLIS = 200;
-    /** Between steps that no query waits for: each writes a part of the index, for one change as for a thousand. */
-    private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long CLOSE_SECONDS = 10;
@@ -52,8 +50,8 @@ public final class IndexKeeper<I extends InodeIndex> implements AutoCloseable {
     /** Used by the thread. */
     private Optional<Long> failedAt = Optional.empty();
 
-    /** When the last step began. Used by the thread. */
-    private long steppedNanos;
+    /** Used by the thread. */
+    private final IndexPace pace;
 
     /** An index that is open. */
     public record Opened<I>(I index, IndexFeed feed) {}
@@ -91,7 +89,7 @@ public final class IndexKeeper<I extends InodeIndex> implements AutoCloseable {
         this.storage = storage;
         this.time = time;
         currentNanos = time.monotonicNanos();
-        steppedNanos = currentNanos - STEP_NANOS;
+        pace = new IndexPace(time.monotonic());
         groups = new GroupLogs(supernodes, channels, timer);
         contents = new ClusterContents(groups, channels, time.monotonic());
     }
@@ -131,10 +129,11 @@ public final class IndexKeeper<I extends InodeIndex> implements AutoCloseable {
             if (feed.isComplete()
                     && !feed.isAwaited()
                     && !urgent.getAsBoolean()
-                    && time.monotonicNanos() - steppedNanos < STEP_NANOS) {
+                    && !feed.isFull()
+                    && !pace.isDue(feed.activity())) {
                 return;
             }
-            steppedNanos = time.monotonicNanos();
+            pace.stepping();
             while (feed.step() && !closed) {
                 // There is more.
             }
