@@ -10,6 +10,7 @@
   <properties><testJar.skip>false</testJar.skip></properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId></dependency>
     <dependency><groupId>com.github.serceman</groupId><artifactId>jnr-fuse</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>

@@ -399,6 +399,11 @@ public final class DbfsFileSystem implements FileSystem {
     }
 
     @Override
+    public void evictCaches() {
+        parts.eviction.run();
+    }
+
+    @Override
     public InodeFlags getFlags(InodeId inode) {
         return parts.flags.get(inode);
     }

@@ -24,6 +24,7 @@ import io.dbfs.client.namespace.NameCaches;
 import io.dbfs.client.namespace.NameOperations;
 import io.dbfs.client.namespace.OwnedNames;
 import io.dbfs.client.operations.AttributeChanges;
+import io.dbfs.client.operations.CacheEviction;
 import io.dbfs.client.operations.FileOperations;
 import io.dbfs.client.operations.FlagOperations;
 import io.dbfs.client.operations.RemoteInvalidations;
@@ -77,6 +78,7 @@ final class MountParts {
     final ExportedTree tree;
     final SnapshotServices snapshots;
     final FileQuotas quotas;
+    final CacheEviction eviction;
 
     private final MountThreads threads;
     private final HomeClusters homes;
@@ -135,17 +137,20 @@ final class MountParts {
         this.names = new NameOperations(
                 supernode, nameCaches, stats, nameNotices, new NameQuotas(ledger, supernode, stats, tree));
         this.xattrs = new XattrOperations(supernode, names, stats);
+        KernelView kernel = new KernelView(kernelPages, notices, eofPages);
+        this.eviction = new CacheEviction(supernode, watches, stats, buffers.blocks(), kernel);
         this.files = new FileOperations(
                 names,
                 stats,
                 new FileTable(open, factory, services.budget(), session::releaseOrphan),
-                new KernelView(kernelPages, notices, eofPages),
+                kernel,
                 statistics,
                 locks,
                 xattrs,
                 quotas);
         this.changes = new AttributeChanges(names, files, stats, services.time().wallClock());
-        this.directories = new Directories(supernode, nameCaches, stats, services.budget(), session::releaseOrphan);
+        this.directories = new Directories(
+                supernode, nameCaches, stats, services.budget(), threads.listings(), session::releaseOrphan);
         this.flags = new FlagOperations(names, files, stats, notices);
         this.snapshots = snapshotServices(services, factory);
         this.owned = new OwnedNames(supernode, stats);

@@ -40,6 +40,10 @@ final class MountThreads {
     private final ScheduledExecutorService watchTimer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("dbfs-watch"));
     private final ExecutorService connectors = Executors.newCachedThreadPool(DaemonThreads.factory("dbfs-connect"));
+
+    /** Its user bounds the number of tasks. */
+    private final ExecutorService listings = Executors.newCachedThreadPool(DaemonThreads.factory("dbfs-list"));
+
     private final ExecutorService notices = new ThreadPoolExecutor(
             1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(NOTICES_MAX), DaemonThreads.factory("dbfs-notice"));
     private final ExecutorService urgentNotices = new ThreadPoolExecutor(
@@ -75,6 +79,11 @@ final class MountThreads {
         return connectors;
     }
 
+    /** Fetches listings ahead of programs. */
+    Executor listings() {
+        return listings;
+    }
+
     /** Sends notices to the kernel, one at a time and in order; they may block in the kernel. */
     Executor notices() {
         return notices;
@@ -88,6 +97,7 @@ final class MountThreads {
     /** Stops the threads that need the connection, after running commits have finished. */
     void closeRequests() {
         sessionTimer.shutdownNow();
+        listings.shutdownNow();
         notices.shutdownNow();
         urgentNotices.shutdownNow();
         end(workers);

@@ -43,6 +43,7 @@ final class DirectoryLeasesTest {
     private final CutOff network = new CutOff();
     private final LostReplies replies = new LostReplies();
     private final HeldCalls batches = new HeldCalls(SHIP);
+    private final HeldCalls commits = new HeldCalls("Contents/Execute");
     private TestSystem system;
 
     /** In a directory whose lease it has. */
@@ -55,7 +56,7 @@ final class DirectoryLeasesTest {
     void start() throws IOException {
         system = new TestSystem();
         other = system.patientMount();
-        holder = system.leasingMount(batches, network, replies);
+        holder = system.leasingMount(batches, commits, network, replies);
         other = other.in("top");
         holder = holder.in("top");
         other.list();
@@ -71,6 +72,7 @@ final class DirectoryLeasesTest {
 
     @AfterEach
     void stop() {
+        commits.release();
         batches.release();
         network.mend();
         system.close();
@@ -119,6 +121,53 @@ final class DirectoryLeasesTest {
             holder.fsync(file);
             holder.close(file);
         }));
+    }
+
+    @Test
+    void fsyncOfANewFileSendsItsNameWithoutWaitingForItsContents() {
+        TestMount.Fd file = holder.create("file");
+        holder.write(file, 0, DATA);
+        commits.hold();
+        batches.hold();
+
+        CompletableFuture<Void> synced = CompletableFuture.runAsync(() -> holder.fsync(file));
+        Await.until("both requests are under way", () -> commits.areWaiting() && batches.areWaiting());
+        batches.release();
+        Await.until("the name is shipped", () -> !batches.areWaiting());
+        assertFalse(synced.isDone());
+        commits.release();
+        synced.join();
+        assertArrayEquals(DATA, other.get("file"));
+    }
+
+    @Test
+    void fsyncOfANewFileThatWasRenamedStoresItsContentsFirst() {
+        TestMount.Fd file = holder.create("temporary");
+        holder.write(file, 0, DATA);
+        holder.rename("temporary", "final");
+        commits.hold();
+        int shipped = batches.count();
+
+        CompletableFuture<Void> synced = CompletableFuture.runAsync(() -> holder.fsync(file));
+        Await.until("the contents are under way", commits::areWaiting);
+        assertEquals(shipped, batches.count());
+        commits.release();
+        synced.join();
+        assertArrayEquals(DATA, other.get("final"));
+    }
+
+    @Test
+    void evictingTheCachesReturnsTheLeasesAndLosesNothing() {
+        holder.put("closed", DATA);
+        TestMount.Fd open = holder.create("open");
+        holder.write(open, 0, DATA);
+        assertEquals(Map.of(), holder.calls(() -> holder.get("closed")));
+
+        holder.fileSystem.evictCaches();
+        Map<String, Long> calls = holder.calls(() -> assertArrayEquals(DATA, holder.get("closed")));
+        assertTrue(calls.containsKey("Names/Lookup") && calls.containsKey("Contents/Open"), calls::toString);
+        holder.close(open);
+        assertArrayEquals(DATA, other.get("open"));
     }
 
     @Test

@@ -4,9 +4,12 @@ import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.Errno;
 import io.dbfs.common.Progress;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.host.io.CacheWarmer;
+import io.dbfs.natives.MountControl;
+import io.dbfs.natives.NativeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +23,10 @@ import picocli.CommandLine.Parameters;
         name = "warmup",
         description = {
             "Prefetches files from a mount into this host's cache.",
-            "If the files do not fit in memory, those that were read first are evicted."
+            "If the files do not fit in memory, those that were read first are evicted.",
+            "With --evict, empties the caches of the whole mount instead, so that the next reads are cold."
         },
-        footer = "dbfs warmup /mnt/dbfs/models")
+        footer = {"dbfs warmup /mnt/dbfs/models", "dbfs warmup --evict /mnt/dbfs"})
 public final class WarmupCommand extends BaseCommand {
     private static final int THREADS_MAX = 256;
 
@@ -36,6 +40,14 @@ public final class WarmupCommand extends BaseCommand {
             description = "The number of files to read in parallel (default: ${DEFAULT-VALUE}).")
     private int jobs;
 
+    @Option(
+            names = "--evict",
+            description = "Empty the caches of the mount that contains PATH. Requires root or the user who mounted it.")
+    private boolean evicts;
+
+    /** The result of {@code --evict}. */
+    record Evicted(boolean evicted) {}
+
     @Mixin
     private Output.Document output;
 
@@ -43,6 +55,10 @@ public final class WarmupCommand extends BaseCommand {
     protected void run() throws IOException {
         ArgumentChecks.requireRange("--jobs", jobs, 1, THREADS_MAX);
         requireMount();
+        if (evicts) {
+            evict();
+            return;
+        }
         CacheWarmer.Result result;
         try (Progress.Step step = progress().start(Progress.BYTES, CacheWarmer.size(path))) {
             result = new CacheWarmer(jobs, step).run(path);
@@ -51,6 +67,24 @@ public final class WarmupCommand extends BaseCommand {
         if (result.failed() > 0) {
             throw CommandFailure.failed(path + ": " + result.failed() + " files or directories could not be read");
         }
+    }
+
+    private void evict() throws IOException {
+        try {
+            MountControl.evictCaches(path);
+        } catch (NativeException e) {
+            if (e.errno() == Errno.EPERM.code()) {
+                throw CommandFailure.failed(
+                        path + ": permission denied; run this as root or as the user who mounted it");
+            }
+            if (e.errno() == Errno.ENOTTY.code() || e.errno() == Errno.ENOSYS.code()) {
+                throw CommandFailure.failed(
+                        path
+                                + ": this mount cannot evict its caches, because it is of an earlier version or uses fuse=jnr; mount it again instead");
+            }
+            throw e;
+        }
+        output.println(new Evicted(true), "The caches of the mount are empty.");
     }
 
     private void requireMount() throws IOException {

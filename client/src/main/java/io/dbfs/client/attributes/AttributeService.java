@@ -240,6 +240,11 @@ public final class AttributeService {
         maps.forget(inode);
     }
 
+    /** Drops the cached extents of all files. */
+    public void forgetMaps() {
+        maps.clear();
+    }
+
     /** The attributes the cluster would return to an open now; null when they must be fetched. */
     public @Nullable ContentsAttributes certainContents(InodeId inode) {
         return cache.certainContents(inode);

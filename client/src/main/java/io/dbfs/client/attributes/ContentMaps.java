@@ -50,4 +50,9 @@ final class ContentMaps {
         FileExtents dropped = maps.remove(inode);
         bytes -= dropped == null ? 0 : weight(dropped);
     }
+
+    synchronized void clear() {
+        maps.clear();
+        bytes = 0;
+    }
 }

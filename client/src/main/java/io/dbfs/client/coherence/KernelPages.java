@@ -3,6 +3,7 @@ package io.dbfs.client.coherence;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.dbfs.common.InodeId;
+import java.util.List;
 
 /**
  * Tracks the contents' version of the kernel's cached pages of each file. Local writes are in those pages already, so this
@@ -32,6 +33,13 @@ public final class KernelPages {
     /** Marks the pages as stale at the next open, because they may contain data that was never committed. */
     public void lost(InodeId inode) {
         versions.invalidate(inode);
+    }
+
+    /** Marks the pages of all files as stale, and returns the files. */
+    public List<InodeId> forgetAll() {
+        List<InodeId> files = List.copyOf(versions.asMap().keySet());
+        versions.invalidateAll(files);
+        return files;
     }
 
     /** Records the version that this mount's own commit has created. */

@@ -8,5 +8,5 @@ package io.dbfs.client.coherence;
  */
 public record Span(long offset, long length) {
     /** The whole file, whatever its size. */
-    static final Span ALL = new Span(0, 0);
+    public static final Span ALL = new Span(0, 0);
 }

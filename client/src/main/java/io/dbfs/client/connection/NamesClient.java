@@ -31,6 +31,15 @@ public interface NamesClient {
         return () -> {};
     }
 
+    /**
+     * Begins to make the creation of a file durable in the background, if that is safe before its contents are stored. An fsync(2) then
+     * waits for the name and the contents at the same time.
+     */
+    default void beginSync(InodeId file) {}
+
+    /** Returns the mount's directory leases, if it has any, after committing the changes that were made under them. */
+    default void returnLeases() {}
+
     Identity lookup(Caller caller, InodeId parent, Name name);
 
     /** The parent of a directory. */

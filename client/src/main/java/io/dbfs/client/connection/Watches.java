@@ -66,6 +66,12 @@ public final class Watches implements AutoCloseable {
         stream.awaitBegin();
     }
 
+    /** Invalidates everything that is cached from the supernode and the clusters. */
+    public void invalidateAll() {
+        names.everythingChanged();
+        clusters.values().forEach(InvalidationTable::everythingChanged);
+    }
+
     /** Opens the cluster's stream on its first use, and waits until it replies. */
     void using(ClusterId cluster, GroupCalls calls) {
         Start now = start;

@@ -177,6 +177,20 @@ final class HeldLeases {
         return holder.isRevoked() || entry > holder.journal().applied() ? new Mark(holder, entry) : null;
     }
 
+    /** As {@link LeaseJournal#hurryCreationOf}, and wakes the thread that ships. */
+    synchronized void hurryCreationOf(InodeId file) {
+        if (holder != null && holder.journal().hurryCreationOf(file.value())) {
+            notifyAll();
+        }
+    }
+
+    /** Adds the return of all leases to the journal. */
+    synchronized void giveBackAll() {
+        if (holder != null) {
+            holder.giveBackIdle(0);
+        }
+    }
+
     /** Waits until there are leases to renew. */
     synchronized LeaseHolder awaitRenewable() throws InterruptedException {
         while (holder == null || !holder.isActive() || holder.isRevoked()) {

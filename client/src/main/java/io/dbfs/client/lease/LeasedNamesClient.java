@@ -45,6 +45,17 @@ record LeasedNamesClient(
         return () -> sync(inode, cursor);
     }
 
+    @Override
+    public void beginSync(InodeId file) {
+        held.hurryCreationOf(file);
+    }
+
+    @Override
+    public void returnLeases() {
+        held.giveBackAll();
+        shipper.flush();
+    }
+
     private void sync(InodeId inode, LostChanges.Cursor cursor) {
         try {
             boolean shipped = shipper.flushChanges();

@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,12 +44,16 @@ public final class Directories {
     private final OpenDirectories open = new OpenDirectories();
     private final Handles<DirectoryHandle> handles;
     private final HeapBudget budget;
+    private final ListAhead ahead;
 
     /** An open directory with its current page, which is fetched again if it was evicted. Thread-safe: pages are immutable. */
     private static final class DirectoryHandle {
         private final Runnable sync;
         private final HeapBudget.Evictable memory;
         private volatile Page page = Page.NONE;
+
+        /** The page whose successor was requested. */
+        private volatile long continued = -1;
 
         DirectoryHandle(Runnable sync, HeapBudget budget) {
             this.sync = sync;
@@ -91,7 +96,9 @@ public final class Directories {
             NameCaches caches,
             AttributeService stats,
             HeapBudget budget,
+            Executor background,
             Consumer<InodeId> orphanClosed) {
+        this.ahead = new ListAhead(this::loadAhead, background, caches::nowNanos);
         this.budget = budget;
         this.handles = new Handles<>(budget, HANDLE);
         this.names = names;
@@ -149,6 +156,10 @@ public final class Directories {
         // Offset 0 starts a new listing, because rewinddir(3) must show recent changes.
         Page kept = handle.page;
         Page page = cookie != 0 && kept.continuesFrom(after) ? kept : load(caller, directory, handle, after);
+        if (cookie != 0 && !page.listing().end() && handle.continued != page.after() && caches.keepsListings()) {
+            handle.continued = page.after();
+            ahead.continues(caller, directory, page.listing());
+        }
         if (!offerDots(directory, page.listing().parent(), cookie, sink)) {
             return;
         }
@@ -183,13 +194,22 @@ public final class Directories {
     }
 
     private Page load(Caller caller, InodeId directory, DirectoryHandle handle, long after) {
+        ahead.await(directory, after);
         Page page = cachedPage(directory, after);
         if (page == null) {
             page = fetchPage(caller, directory, after);
         }
         handle.keep(page.withoutAttributes());
         budget.evictExcess();
+        if (caches.keepsListings()) {
+            ahead.listed(caller, directory, page.listing());
+        }
         return page;
+    }
+
+    private DirectoryPage loadAhead(Caller caller, InodeId directory, long after) {
+        DirectoryPage cached = caches.listing(directory, after);
+        return cached != null ? cached : fetchPage(caller, directory, after).listing();
     }
 
     /** A page from the cache; null if it is not cached, or an entry was deleted in the meantime. */

@@ -49,6 +49,15 @@ public final class NameCaches {
         return counts;
     }
 
+    long nowNanos() {
+        return validity.nowNanos();
+    }
+
+    /** Whether a listing that is fetched now will be cached. */
+    boolean keepsListings() {
+        return validity.keepsEntries();
+    }
+
     /** Version stamp: take it before a request, and pass it with the reply. */
     long stamp() {
         return validity.names().stamp();

@@ -80,6 +80,11 @@ public final class NameOperations {
         return names.syncOf(inode);
     }
 
+    /** As {@link NamesClient#beginSync}. */
+    public void beginSync(InodeId file) {
+        names.beginSync(file);
+    }
+
     /** As {@link AttributeService#certainMap}, for a file that is being opened. May fetch it along with those of its neighbours. */
     public @Nullable FileExtents mapForOpen(Identity file) {
         return openAhead.map(file);

@@ -355,6 +355,9 @@ public final class FileOperations {
             // An open file cannot get another home, so its contents would block the journal if its cluster did not
             // answer.
             files.home(file).contents().storeDeferred(file.inode());
+            if (file.isDirty()) {
+                names.beginSync(file.inode());
+            }
             file.writer().flush(true);
             namesSync.run();
             file.errors().check(errors);

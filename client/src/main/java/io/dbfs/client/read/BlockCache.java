@@ -81,6 +81,11 @@ public final class BlockCache {
         return pool.allocatedBytes();
     }
 
+    /** Drops all blocks. */
+    public void clear() {
+        blocks.invalidateAll();
+    }
+
     private void readBlock(HomeCluster home, Key key, ExtentSource.Stored chunk, int from, ByteBuffer target) {
         counts.lookup();
         Block block = blocks.get(key, missing -> load(home.transport(), chunk, missing.index()));

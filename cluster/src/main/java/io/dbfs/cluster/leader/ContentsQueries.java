@@ -48,9 +48,13 @@ final class ContentsQueries {
 
     OpenReply open(ContentsView view, OpenRequest request) {
         InodeId inode = InodeId.of(request.getInode());
-        Extents found = extents(view, inode, 0, Long.MAX_VALUE, request.getExtentLimit());
+        return open(view, inode, view.attributes(inode), request.getExtentLimit());
+    }
+
+    private OpenReply open(ContentsView view, InodeId inode, FileAttributes attributes, int extentLimit) {
+        Extents found = extents(view, inode, 0, Long.MAX_VALUE, extentLimit);
         return OpenReply.newBuilder()
-                .setAttributes(view.attributes(inode))
+                .setAttributes(attributes)
                 .addAllExtents(found.extents)
                 .addAllChunks(found.chunks.values())
                 .addAllNodes(found.nodes(nodes))
@@ -107,12 +111,7 @@ final class ContentsQueries {
             FileAttributes attributes = view.attributes(InodeId.of(id));
             reply.addFiles(attributes);
             if (inlineLeft > 0 && attributes.getExists()) {
-                OpenReply map = open(
-                        view,
-                        OpenRequest.newBuilder()
-                                .setInode(id)
-                                .setExtentLimit(SMALL_MAP_EXTENTS)
-                                .build());
+                OpenReply map = open(view, InodeId.of(id), attributes, SMALL_MAP_EXTENTS);
                 int inline = inlineBytes(map);
                 if (map.getComplete() && inline <= inlineLeft) {
                     reply.addMaps(map);

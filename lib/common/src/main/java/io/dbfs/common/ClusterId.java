@@ -8,6 +8,17 @@ public record ClusterId(int value) {
         }
     }
 
+    // Written out, because the generated methods are slow until they are optimized.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ClusterId id && id.value == value;
+    }
+
+    @Override
+    public int hashCode() {
+        return value;
+    }
+
     @Override
     public String toString() {
         return "c" + value;

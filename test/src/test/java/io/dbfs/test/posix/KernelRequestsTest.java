@@ -141,4 +141,30 @@ final class KernelRequestsTest {
                 """.formatted(
                         pair.there().directory())));
     }
+
+    @Test
+    void evictingTheCachesDropsTheKernelsPagesAndIsRefusedToOtherUsers(Pair pair) {
+        assertEquals("4 0 True 1", python(pair, """
+                import ctypes, mmap
+                def cached():
+                    with open(a + '/cached', 'rb') as file, mmap.mmap(file.fileno(), 0, mmap.MAP_PRIVATE) as view:
+                        pages = (ctypes.c_ubyte * 4)()
+                        assert ctypes.CDLL(None).mincore(ctypes.byref(ctypes.c_char.from_buffer(view)), len(view), pages) == 0
+                        return sum(page & 1 for page in pages)
+                data = os.urandom(4 * os.sysconf('SC_PAGE_SIZE'))
+                with open(a + '/cached', 'wb') as file:
+                    file.write(data)
+                open(a + '/cached', 'rb').read()
+                before = cached()
+                directory = os.open(a, os.O_RDONLY)
+                fcntl.ioctl(directory, 0xdb01)
+                after = cached()
+                same = open(a + '/cached', 'rb').read() == data
+                os.seteuid(65534)
+                try:
+                    fcntl.ioctl(directory, 0xdb01)
+                except OSError as refusal:
+                    print(before, after, same, refusal.errno)
+                """));
+    }
 }

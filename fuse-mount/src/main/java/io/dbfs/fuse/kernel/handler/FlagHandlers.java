@@ -1,5 +1,6 @@
 package io.dbfs.fuse.kernel.handler;
 
+import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeFlags;
@@ -8,9 +9,11 @@ import io.dbfs.fuse.kernel.protocol.Dispatcher;
 import io.dbfs.fuse.kernel.protocol.Opcode;
 import io.dbfs.fuse.kernel.protocol.Reply;
 import io.dbfs.fuse.kernel.protocol.Request;
+import io.dbfs.natives.MountControl;
+import io.dbfs.natives.ProcessUser;
 
 /**
- * Handles ioctl(2): only inode flags are supported (ioctl_iflags(2)), everything else is ENOTTY. The kernel checks that the
+ * Handles ioctl(2): inode flags (ioctl_iflags(2)) and {@link MountControl}; everything else is ENOTTY. The kernel checks that the
  * caller is the owner, and has CAP_LINUX_IMMUTABLE for these flags.
  */
 public final class FlagHandlers {
@@ -47,7 +50,7 @@ public final class FlagHandlers {
         int command = in.u32();
         in.skip(Long.BYTES + Integer.BYTES);
         int outBytes = in.u32();
-        if (!session.speaks(JUDGED_SINCE_MINOR)) {
+        if (command != MountControl.EVICT_CACHES && !session.speaks(JUDGED_SINCE_MINOR)) {
             throw new FsException(Errno.ENOTTY);
         }
         reply.zeros(4 * Integer.BYTES);
@@ -57,9 +60,18 @@ public final class FlagHandlers {
             case GET_ATTRIBUTES -> reply.u32(toAttributes(fileSystem.getFlags(in.inode())));
             case SET_FLAGS -> fileSystem.setFlags(in.caller(), in.inode(), new InodeFlags(in.u32()));
             case SET_ATTRIBUTES -> fileSystem.setFlags(in.caller(), in.inode(), ofAttributes(in));
+            case MountControl.EVICT_CACHES -> evictCaches(in.caller());
             default -> throw new FsException(Errno.ENOTTY);
         }
         reply.zeros(Math.max(0, outBytes - (reply.payloadBytes() - before))).send();
+    }
+
+    /** The caches serve all users of the mount. */
+    private void evictCaches(Caller caller) {
+        if (caller.uid() != 0 && caller.uid() != ProcessUser.id()) {
+            throw new FsException(Errno.EPERM, "only root and the owner of the mount may evict its caches");
+        }
+        fileSystem.evictCaches();
     }
 
     private static int toAttributes(InodeFlags flags) {

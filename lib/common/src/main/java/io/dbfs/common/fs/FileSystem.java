@@ -266,6 +266,11 @@ public interface FileSystem extends AutoCloseable {
 
     void removeXattr(Caller caller, InodeId inode, byte[] name);
 
+    /** Empties the caches of the whole mount. ENOTTY if it has none. */
+    default void evictCaches() {
+        throw new FsException(Errno.ENOTTY);
+    }
+
     /** lsattr(1), for files and directories. ENOTTY if flags are not supported. */
     default InodeFlags getFlags(InodeId inode) {
         throw new FsException(Errno.ENOTTY);

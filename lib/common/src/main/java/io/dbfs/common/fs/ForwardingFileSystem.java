@@ -282,6 +282,11 @@ public abstract class ForwardingFileSystem implements FileSystem {
     }
 
     @Override
+    public void evictCaches() {
+        delegate.get().evictCaches();
+    }
+
+    @Override
     public InodeFlags getFlags(InodeId inode) {
         return delegate.get().getFlags(inode);
     }

@@ -4,6 +4,7 @@ import io.dbfs.names.JournalRules;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalEntry;
+import io.dbfs.proto.NameOperation;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
@@ -114,6 +115,25 @@ public final class LeaseJournal {
             bytes += after.entry().getSerializedSize() - before.entry().getSerializedSize();
             entries.addLast(after);
         }
+    }
+
+    /**
+     * Makes all entries due if they create this file and may be shipped before its contents are stored. That is the case unless they
+     * rename or link something, which could put an empty file in the place of a complete one. Returns whether they are due.
+     */
+    public boolean hurryCreationOf(long file) {
+        boolean creates = false;
+        for (Pending pending : entries) {
+            NameOperation operation = pending.entry().getDecided().getOperation();
+            if (operation.hasRename() || operation.hasLink()) {
+                return false;
+            }
+            creates |= pending.newFile() == file;
+        }
+        if (creates) {
+            hurry();
+        }
+        return creates;
     }
 
     /** Makes all entries so far due. */

@@ -14,6 +14,7 @@ public final class LeaseConflicts implements Consumer<Inode> {
     private final LeaseTable table;
     private final LongPredicate allowed;
     private final Set<Long> leases = new LinkedHashSet<>();
+    private long lastChecked;
 
     /** @param allowed whether the request may use what this journal holds, which may be {@link LeaseTable#NOBODY} */
     LeaseConflicts(LeaseTable table, LongPredicate allowed) {
@@ -31,9 +32,11 @@ public final class LeaseConflicts implements Consumer<Inode> {
     @Override
     public void accept(Inode inode) {
         long lease = table.leaseOf(inode);
-        if (!allowed.test(table.holder(lease))) {
+        // The entries of a listing all have the same lease.
+        if (lease != lastChecked && !allowed.test(table.holder(lease))) {
             leases.add(lease);
         }
+        lastChecked = lease;
     }
 
     /** Those found so far. */
