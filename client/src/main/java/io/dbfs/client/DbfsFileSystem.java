@@ -1,5 +1,6 @@
 package io.dbfs.client;
 
+import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.client.handle.OpenFlags;
 import io.dbfs.client.inflight.TrackedFileSystem;
 import io.dbfs.client.snapshot.SnapshotFileSystem;
@@ -394,7 +395,12 @@ public final class DbfsFileSystem implements FileSystem {
     }
 
     @Override
-    public OwnerIndex owners() {
+public ObjectAccess objects() {
+return parts.objects;
+}
+
+@Override
+public OwnerIndex owners() {
         return parts.owned;
     }
 

@@ -1,5 +1,6 @@
 package io.dbfs.client;
 
+import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.client.attributes.AtimePolicy;
 import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.attributes.InodeCache;
@@ -65,6 +66,7 @@ final class MountParts {
     final AttributeChanges changes;
     final FlagOperations flags;
     final OwnedNames owned;
+final ObjectOperations objects;
     final Directories directories;
     final XattrOperations xattrs;
     final StatfsCache statistics;
@@ -152,8 +154,10 @@ final class MountParts {
         this.directories = new Directories(
                 supernode, nameCaches, stats, services.budget(), threads.listings(), session::releaseOrphan);
         this.flags = new FlagOperations(names, files, stats, notices);
-        this.snapshots = snapshotServices(services, factory);
+        this.objects = new ObjectOperations(supernode, services.clusters(), names, files, stats);
+this.snapshots = snapshotServices(services, factory);
         this.owned = new OwnedNames(supernode, stats);
+
         this.remoteInvalidations = new RemoteInvalidations(open, notices, nameNotices, eofPages, nameCaches);
     }
 
@@ -170,10 +174,7 @@ final class MountParts {
     private SnapshotServices snapshotServices(MountServices services, FileFactory factory) {
         return new SnapshotServices(
                 services.connection().snapshots(),
-                factory,
-                files,
-                services.budget(),
-                threads.timer(),
+                factory, files, objects, services.budget(), threads.timer(),
                 threads.workers(),
                 services.time().wallClock());
     }

@@ -36,7 +36,8 @@ public final class Gateway implements AutoCloseable {
         return start(config, new GatewayServices(config), refused);
     }
 
-    static Gateway start(GatewayConfig config, GatewayServices services, RefusedCalls refused) throws IOException {
+    /** As above, with services that the caller has created and that are closed with the gateway. */
+public static Gateway start(GatewayConfig config, GatewayServices services, RefusedCalls refused) throws IOException {
         try {
             services.backend();
             RpcServer server = RpcServer.start(

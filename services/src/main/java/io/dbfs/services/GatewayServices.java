@@ -1,5 +1,6 @@
 package io.dbfs.services;
 
+import io.dbfs.common.GatewayName;
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.MountConfig;
 import io.dbfs.common.Caller;
@@ -61,7 +62,8 @@ public final class GatewayServices implements AutoCloseable {
 
     private Consumer<Metrics> client = ignored -> {};
     private List<String> supernodes;
-    private boolean isFinalized;
+    private String sessionName = GatewayName.PLAIN;
+private boolean isFinalized;
     private boolean closed;
 
     public GatewayServices(GatewayConfig config) {
@@ -134,7 +136,7 @@ public final class GatewayServices implements AutoCloseable {
             throw new FsException(Errno.ENOTCONN, "the gateway is stopping");
         }
         if (backend == null) {
-            MountConfig mount = MountConfig.of(supernodes, "gateway", config.host(), Version.current())
+            MountConfig mount = MountConfig.of(supernodes, sessionName, config.host(), Version.current())
                     .withFileReadAhead(config.readAheadBytes());
             Channels channels = new Channels(config.security());
             DbfsFileSystem connected = DbfsFileSystem.connect(mount, channels);
@@ -154,7 +156,18 @@ public final class GatewayServices implements AutoCloseable {
         return backend;
     }
 
-    /** "host:port" of the supernode processes that it would connect to now. */
+    /** Returns the parts that another protocol needs. Connects if this is the first request, and fails with ETIMEDOUT if it cannot. */
+public GatewayFiles files() {
+ Backend connected = backend();
+ return new GatewayFiles(connected.files(), connected.transfers(), connected.users());
+}
+
+/** Shows the URL of an S3 endpoint with this gateway's session. Has no effect once the gateway is connected. */
+public synchronized void announceS3(String url) {
+ sessionName = GatewayName.withS3(url);
+}
+
+/** "host:port" of the supernode processes that it would connect to now. */
     public synchronized List<String> supernodes() {
         return supernodes;
     }

@@ -61,9 +61,9 @@ public final class NameCommandCodec {
                     .setInode(link.inode().value())
                     .setParent(parent)
                     .setName(name));
-        } else if (command instanceof NameCommand.Unlink) {
+        } else if (command instanceof NameCommand.Unlink unlink) {
             return operation.setUnlink(
-                    UnlinkOperation.newBuilder().setParent(parent).setName(name));
+                    UnlinkOperation.newBuilder().setParent(parent).setName(name).setExpectedInode(unlink.expected() == null ? 0 : unlink.expected().value()));
         } else if (command instanceof NameCommand.RemoveDirectory) {
             return operation.setRemoveDirectory(
                     RemoveDirectoryOperation.newBuilder().setParent(parent).setName(name));
@@ -75,7 +75,7 @@ public final class NameCommandCodec {
                     .setNewName(name)
                     .setNoReplace(rename.mode().keepsTarget())
                     .setExchange(rename.mode() == RenameMode.EXCHANGE)
-                    .setWhiteout(rename.mode().leavesWhiteout()));
+                    .setWhiteout(rename.mode().leavesWhiteout()).setExpectedTarget(rename.expected() == null ? 0 : rename.expected().value()));
         }
         throw new IllegalArgumentException("no message for " + command);
     }
@@ -87,7 +87,7 @@ public final class NameCommandCodec {
                     .setParent(create.parent().value())
                     .setMode(create.mode())
                     .setUmask(caller.umask())
-                    .setStaysUnnamed(create.staysUnnamed()));
+                    .setStaysUnnamed(create.staysUnnamed()).setHomeCluster(create.home() == null ? 0 : create.home().value()));
         } else if (command instanceof NameCommand.SetIdentity set) {
             return operation.setSetIdentity(toProto(set));
         } else if (command instanceof NameCommand.SetXattr set) {

@@ -1,5 +1,8 @@
 package io.dbfs.client.connection;
 
+import io.dbfs.client.codec.ObjectCalls;
+import io.dbfs.client.model.SortedNames;
+import java.util.Map;
 import io.dbfs.client.codec.IndexCalls;
 import io.dbfs.client.codec.NameCalls;
 import io.dbfs.client.model.DirectoryPage;
@@ -84,7 +87,13 @@ final class GrpcNamesClient implements NamesClient {
     }
 
     @Override
-    public FilesystemUsage statFilesystem() {
+public Map<String, byte[]> xattrs(InodeId inode) { return supernode.call(ObjectCalls.xattrs(0, inode)); }
+
+@Override
+public SortedNames readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames) { return supernode.call(ObjectCalls.readSorted(0, directory, from, limit, xattrNames)); }
+
+@Override
+public FilesystemUsage statFilesystem() {
         return supernode.call(NameCalls.statFilesystem());
     }
 

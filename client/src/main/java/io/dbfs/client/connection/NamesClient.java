@@ -1,5 +1,7 @@
 package io.dbfs.client.connection;
 
+import io.dbfs.client.model.SortedNames;
+import java.util.Map;
 import io.dbfs.client.model.DirectoryPage;
 import io.dbfs.client.model.DirectoryPlace;
 import io.dbfs.client.model.FilesystemUsage;
@@ -66,7 +68,13 @@ public interface NamesClient {
 
     List<byte[]> listXattrs(Caller caller, InodeId inode);
 
-    FilesystemUsage statFilesystem();
+    /** All extended attributes of an inode, with their values. */
+Map<String, byte[]> xattrs(InodeId inode);
+
+/** As {@link io.dbfs.common.fs.ObjectAccess#readSorted}. */
+SortedNames readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames);
+
+FilesystemUsage statFilesystem();
 
     /** Names of what a user owns, as {@link io.dbfs.common.fs.OwnerIndex#list}. */
     OwnedPage listOwned(int uid, Optional<Position> after);

@@ -1,5 +1,6 @@
 package io.dbfs.client.lease;
 
+import io.dbfs.client.model.SortedNames;
 import com.google.protobuf.ByteString;
 import io.dbfs.client.codec.InodeCodec;
 import io.dbfs.client.codec.NameCalls;
@@ -163,7 +164,13 @@ record LeasedNamesClient(
     }
 
     @Override
-    public FilesystemUsage statFilesystem() {
+public Map<String, byte[]> xattrs(InodeId inode) { return flushed().xattrs(inode); }
+
+@Override
+public SortedNames readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames) { return flushed().readSorted(directory, from, limit, xattrNames); }
+
+@Override
+public FilesystemUsage statFilesystem() {
         return flushed().statFilesystem();
     }
 

@@ -92,8 +92,13 @@ public sealed interface NameCommand {
      * @param parent the group and default ACL are inherited from it
      * @param mode as in {@link Create}
      * @param staysUnnamed O_EXCL: it never gets a name
+     * @param home the cluster for its contents; null leaves the choice to the supernode
      */
-    record CreateUnnamed(InodeId parent, int mode, boolean staysUnnamed) implements OfInodes {
+    record CreateUnnamed(InodeId parent, int mode, boolean staysUnnamed, @Nullable ClusterId home) implements OfInodes {
+     public CreateUnnamed(InodeId parent, int mode, boolean staysUnnamed) {
+      this(parent, mode, staysUnnamed, null);
+     }
+
         public CreateUnnamed {
             mode &= PERMISSIONS;
         }
@@ -107,8 +112,16 @@ public sealed interface NameCommand {
         }
     }
 
-    /** unlink(2). */
-    record Unlink(EntryName entry) implements OfEntry {
+    /**
+     * unlink(2).
+     *
+     * @param expected unless this is null, the command fails with ESTALE if the entry leads to another inode
+     */
+    record Unlink(EntryName entry, @Nullable InodeId expected) implements OfEntry {
+     public Unlink(EntryName entry) {
+      this(entry, null);
+     }
+
         @Override
         public boolean isNamed() {
             return false;
@@ -123,8 +136,16 @@ public sealed interface NameCommand {
         }
     }
 
-    /** renameat2(2), of {@code from} to {@code entry}. */
-    record Rename(EntryName from, EntryName entry, RenameMode mode) implements OfEntry {
+    /**
+     * renameat2(2), of {@code from} to {@code entry}.
+     *
+     * @param expected unless this is null, the command fails with ESTALE if {@code entry} does not lead to this inode
+     */
+    record Rename(EntryName from, EntryName entry, RenameMode mode, @Nullable InodeId expected) implements OfEntry {
+     public Rename(EntryName from, EntryName entry, RenameMode mode) {
+      this(from, entry, mode, null);
+     }
+
         @Override
         public boolean isNamed() {
             return true;

@@ -117,18 +117,23 @@ public final class FileOperations {
 
     /** open(2) with O_TMPFILE. */
     public FileSystem.Created createUnnamed(Caller caller, InodeId parent, int mode, OpenFlags flags) {
-        return handles.opening(caller, memory -> createUnnamed(caller, parent, mode, flags, memory));
+        return handles.opening(caller, memory -> createUnnamed(caller, new NameCommand.CreateUnnamed(parent, mode, flags.exclusive()), flags, memory));
     }
 
+/** Creates an unnamed file in a given cluster, and opens it for reading and writing. */
+FileSystem.Created createUnnamedIn(Caller caller, InodeId parent, int mode, ClusterId home) {
+ return handles.opening(caller, memory -> createUnnamed(caller, new NameCommand.CreateUnnamed(parent, mode, false, home), OpenFlags.READ_WRITE, memory));
+}
+
     private FileSystem.Created createUnnamed(
-            Caller caller, InodeId parent, int mode, OpenFlags flags, Reservation memory) {
+            Caller caller, NameCommand.CreateUnnamed command, OpenFlags flags, Reservation memory) {
         OpenFile file = unnamed.make(() -> {
-            Identity identity = names.execute(caller, new NameCommand.CreateUnnamed(parent, mode, flags.exclusive()))
+            Identity identity = names.execute(caller, command)
                     .inode();
             return files.open(identity);
         });
         file.orphaned();
-        file.createdIn(parent);
+        file.createdIn(command.parent());
         FileSystem.Entry entry =
                 new FileSystem.Entry(stats.ofNew(file.identity()), 0, stats.forKernelNanos(file.inode()));
         return new FileSystem.Created(entry, opened(file, flags, memory));
@@ -242,7 +247,11 @@ public final class FileOperations {
         return new FileSystem.Opened(handle, keepCache, direct);
     }
 
-    public long contentsVersion(HandleId id) {
+    void limitReadAhead(HandleId id, long end) {
+handles.get(id).readAhead().limitTo(end);
+}
+
+public long contentsVersion(HandleId id) {
         return handles.get(id).file().contents().version();
     }
 

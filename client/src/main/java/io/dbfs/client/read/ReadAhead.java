@@ -37,6 +37,7 @@ public final class ReadAhead {
     private final ReadPattern pattern = new ReadPattern();
     private long window;
     private long scheduledTo;
+private long limit = Long.MAX_VALUE;
     private boolean closed;
 
     private record Key(ChunkId chunk, int index) {}
@@ -54,7 +55,12 @@ public final class ReadAhead {
         this.windowMaxBytes = windowMaxBytes;
     }
 
-    /** Called before the handle reads [offset, offset + length). Prefetches more if the reads are sequential. */
+    /** Prefetches nothing from this offset on. */
+public synchronized void limitTo(long end) {
+limit = end;
+}
+
+/** Called before the handle reads [offset, offset + length). Prefetches more if the reads are sequential. */
     void advance(long offset, int length, FileState file) {
         long from;
         long to;
@@ -71,7 +77,10 @@ public final class ReadAhead {
             }
             window = Math.min(window == 0 ? WINDOW_FIRST_BYTES : 2 * window, windowMaxBytes);
             from = Math.max(scheduledTo, expected);
-            to = expected + window;
+            to = Math.min(expected + window, limit);
+if (to <= from) {
+return;
+}
             scheduledTo = to;
             forgetBehind(expected - ReadPattern.DISORDER_BYTES);
         }

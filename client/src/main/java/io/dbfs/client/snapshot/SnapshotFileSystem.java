@@ -1,5 +1,6 @@
 package io.dbfs.client.snapshot;
 
+import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.client.handle.OpenFlags;
 import io.dbfs.client.model.EntryName;
 import io.dbfs.client.model.Identity;
@@ -213,7 +214,12 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
     }
 
     @Override
-    public SnapshotAccess snapshots() {
+public ObjectAccess objects() {
+return new SnapshotObjects(services.objects(), services.client(), nodes, inodes, tree, files);
+}
+
+@Override
+public SnapshotAccess snapshots() {
         return new Access();
     }
 

@@ -1,5 +1,6 @@
 package io.dbfs.client.snapshot;
 
+import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.client.connection.SnapshotClient;
 import io.dbfs.client.handle.FileFactory;
 import io.dbfs.client.operations.FileOperations;
@@ -13,10 +14,11 @@ import java.util.concurrent.ScheduledExecutorService;
  *
  * @param files the live files, which clones are written to
  */
+// Not grouped: each is a service of the mount that other operations share.
 public record SnapshotServices(
         SnapshotClient client,
         FileFactory factory,
-        FileOperations files,
+        FileOperations files, ObjectOperations objects,
         HeapBudget budget,
         ScheduledExecutorService timer,
         Executor workers,

@@ -165,7 +165,7 @@ final class SnapshotTree {
     }
 
     /** Access times are not saved, so the modification time stands in for them. */
-    private Attributes attributes(Node node, Stat stat) {
+    Attributes attributes(Node node, Stat stat) {
         Attributes then = AttributeViews.merge(stat.identity(), stat.contents());
         return new Attributes(
                 nodes.id(node),
@@ -205,7 +205,7 @@ final class SnapshotTree {
                 : List.of();
     }
 
-    private boolean hasXattrs(Node node) {
+    boolean hasXattrs(Node node) {
         return !node.isListing() && inodes.get(node).identity().hasXattrs();
     }
 

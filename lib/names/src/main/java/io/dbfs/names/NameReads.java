@@ -1,5 +1,6 @@
 package io.dbfs.names;
 
+import java.util.Map;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -119,9 +120,8 @@ public final class NameReads {
         if (!require(names, inode).getHasXattrs()) {
             return ListXattrsReply.getDefaultInstance();
         }
-        return ListXattrsReply.newBuilder()
-                .addAllNames(names.xattrs(inode).keySet())
-                .build();
+        Map<ByteString, ByteString> xattrs = names.xattrs(inode);
+return ListXattrsReply.newBuilder().addAllNames(xattrs.keySet()).addAllValues(request.getWithValues() ? xattrs.values() : List.of()).build();
     }
 
     private static int limit(int requested) {

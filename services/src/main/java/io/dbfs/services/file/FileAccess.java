@@ -17,17 +17,21 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /** An open file of the filesystem's port. Used by one thread at a time. */
-class FileAccess implements AutoCloseable {
+public class FileAccess implements AutoCloseable {
     private static final int READ_WRITE = 02;
     private static final int READ_ONLY = 0;
     private static final int APPEND = 02000;
+private static final int COPY_BYTES = 256 << 10;
 
     private final FileSystem fileSystem;
     private final InodeId inode;
     private final HandleId handle;
+/** The user whose memory budget and activity the file counts towards. Permissions have been checked. */
+private final Caller user;
     private Runnable atClose = () -> {};
 
-    private FileAccess(FileSystem fileSystem, InodeId inode, HandleId handle) {
+    private FileAccess(FileSystem fileSystem, Caller user, InodeId inode, HandleId handle) {
+this.user = user;
         this.fileSystem = fileSystem;
         this.inode = inode;
         this.handle = handle;
@@ -35,36 +39,35 @@ class FileAccess implements AutoCloseable {
 
     /** The same open file; one of the two is closed. */
     FileAccess(FileAccess same) {
-        this(same.fileSystem, same.inode, same.handle);
+        this(same.fileSystem, same.user, same.inode, same.handle);
     }
 
-    static FileAccess toRead(FileSystem fileSystem, InodeId inode) {
-        return new FileAccess(
-                fileSystem,
-                inode,
-                fileSystem.open(Caller.ROOT, inode, READ_ONLY).handle());
+    public static FileAccess toRead(FileSystem fileSystem, Caller user, InodeId inode) { return new FileAccess(fileSystem, user, inode, fileSystem.open(user, inode, READ_ONLY).handle());
     }
 
     static FileAccess toWrite(FileSystem fileSystem, InodeId inode) {
         return new FileAccess(
-                fileSystem,
-                inode,
-                fileSystem.open(Caller.ROOT, inode, READ_WRITE).handle());
+                fileSystem, Caller.ROOT, inode, fileSystem.open(Caller.ROOT, inode, READ_WRITE).handle());
     }
 
     /** Each write goes to the end of the file. */
     static FileAccess toAppend(FileSystem fileSystem, InodeId inode) {
         return new FileAccess(
-                fileSystem,
-                inode,
-                fileSystem.open(Caller.ROOT, inode, READ_WRITE | APPEND).handle());
+                fileSystem, Caller.ROOT, inode, fileSystem.open(Caller.ROOT, inode, READ_WRITE | APPEND).handle());
     }
 
     /** A new file without a name, which inherits group and access list from the directory. It is deleted unless it is linked. */
-    static FileAccess unnamed(FileSystem fileSystem, Caller owner, InodeId directory, int mode) {
-        Created created = fileSystem.createUnnamed(owner, directory, mode, READ_WRITE);
-        return new FileAccess(
-                fileSystem,
+    public static FileAccess unnamed(FileSystem fileSystem, Caller owner, InodeId directory, int mode) {
+ return of(fileSystem, owner, fileSystem.createUnnamed(owner, directory, mode, READ_WRITE));
+}
+
+/** As {@link #unnamed}, in the cluster of another file, so that it can share that file's bytes. */
+public static FileAccess unnamedBeside(FileSystem fileSystem, Caller owner, InodeId directory, int mode, InodeId neighbour) {
+ return of(fileSystem, owner, fileSystem.objects().createUnnamedBeside(owner, directory, mode, neighbour));
+}
+
+private static FileAccess of(FileSystem fileSystem, Caller owner, Created created) {
+ return new FileAccess(fileSystem, owner,
                 created.entry().attributes().inode(),
                 created.opened().handle());
     }
@@ -74,11 +77,11 @@ class FileAccess implements AutoCloseable {
         atClose = task;
     }
 
-    InodeId inode() {
+    public InodeId inode() {
         return inode;
     }
 
-    Attributes attributes() {
+    public Attributes attributes() {
         return fileSystem.getAttributes(Caller.ROOT, inode, Optional.of(handle));
     }
 
@@ -87,19 +90,24 @@ class FileAccess implements AutoCloseable {
     }
 
     /** The version of the contents, see {@link FileSystem#contentsVersion}. */
-    long version() {
+    public long version() {
         return fileSystem.contentsVersion(handle);
     }
 
-    /** Reads until {@code target} is full or the file ends; returns the number of bytes. */
-    int read(long offset, ByteBuffer target) {
+    /** Announces that nothing is read from this offset on. */
+public void limitReadAhead(long end) {
+fileSystem.objects().limitReadAhead(handle, end);
+}
+
+/** Reads until {@code target} is full or the file ends; returns the number of bytes. */
+    public int read(long offset, ByteBuffer target) {
         int read = fileSystem.read(inode, handle, offset, target);
         fileSystem.readAnswered(inode);
         return read;
     }
 
-    void write(long offset, ByteBuffer source) {
-        fileSystem.write(Caller.ROOT, inode, handle, offset, source);
+    public void write(long offset, ByteBuffer source) {
+        fileSystem.write(user, inode, handle, offset, source);
     }
 
     /**
@@ -123,18 +131,43 @@ class FileAccess implements AutoCloseable {
         }
     }
 
-    /** Takes over the first bytes of another file without copying them; false if the two are in different clusters. */
-    boolean shares(FileAccess other, long bytes) {
-        FileRange from = new FileRange(other.inode, other.handle, 0);
-        FileRange to = new FileRange(inode, handle, 0);
+    /**
+     * Gives this file a range of another. The two share the stored bytes, unless they are in different clusters.
+     *
+     * @throws FsException EIO if the source ends before the range does
+     */
+    public void copyFrom(FileAccess source, long sourceOffset, long offset, long bytes) {
+        long done = 0;
         try {
-            return bytes == 0 || fileSystem.copyRange(Caller.ROOT, from, to, bytes) == bytes;
-        } catch (FsException e) {
-            if (e.errno() == Errno.EXDEV) {
-                return false;
+            while (done < bytes) {
+                Cancellation.check();
+                FileRange from = new FileRange(source.inode, source.handle, sourceOffset + done);
+                done += requireProgress(fileSystem.copyRange(user, from, new FileRange(inode, handle, offset + done), bytes - done));
             }
-            throw e;
+        } catch (FsException e) {
+            if (e.errno() != Errno.EXDEV) {
+                throw e;
+            }
+            copyBytes(source, sourceOffset + done, offset + done, bytes - done);
         }
+    }
+
+    private void copyBytes(FileAccess source, long sourceOffset, long offset, long bytes) {
+        ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(COPY_BYTES, bytes));
+        for (long done = 0; done < bytes; ) {
+            Cancellation.check();
+            buffer.clear().limit((int) Math.min(buffer.capacity(), bytes - done));
+            long read = requireProgress(source.read(sourceOffset + done, buffer));
+            write(offset + done, buffer.flip());
+            done += read;
+        }
+    }
+
+    private static long requireProgress(long bytes) {
+        if (bytes == 0) {
+            throw new FsException(Errno.EIO, "the source of a copy is shorter than it was");
+        }
+        return bytes;
     }
 
     /** Passes on what is kept back. */
@@ -143,7 +176,7 @@ class FileAccess implements AutoCloseable {
     }
 
     /** Returns when everything written is on the disks of the nodes. */
-    void sync() {
+    public void sync() {
         fileSystem.fsync(inode, handle, false);
     }
 

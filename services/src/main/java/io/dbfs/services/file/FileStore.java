@@ -60,7 +60,8 @@ public final class FileStore {
         return new VisiblePaths(fileSystem.owners(), permissions, user, top, path);
     }
 
-    FileSystem fileSystem() {
+    /** The filesystem itself, which checks no permissions. */
+public FileSystem fileSystem() {
         return fileSystem;
     }
 
@@ -69,7 +70,7 @@ public final class FileStore {
         return streams ? file : new StoredFile(file);
     }
 
-    Permissions permissions() {
+    public Permissions permissions() {
         return permissions;
     }
 
@@ -109,7 +110,7 @@ public final class FileStore {
             return new Download(
                     path,
                     transferred(
-                            FileAccess.toRead(fileSystem, regular(path, found).inode())),
+                            FileAccess.toRead(fileSystem, user.caller(), regular(path, found).inode())),
                     downloads);
         }
     }

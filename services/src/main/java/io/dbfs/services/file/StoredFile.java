@@ -37,7 +37,7 @@ final class StoredFile extends FileAccess {
     }
 
     @Override
-    void write(long offset, ByteBuffer source) {
+    public void write(long offset, ByteBuffer source) {
         if (from < 0) {
             from = offset;
         }
@@ -72,13 +72,13 @@ final class StoredFile extends FileAccess {
     }
 
     @Override
-    void sync() {
+    public void sync() {
         flush();
         super.sync();
     }
 
     @Override
-    int read(long offset, ByteBuffer target) {
+    public int read(long offset, ByteBuffer target) {
         try {
             if (from < 0) {
                 fetch(offset);

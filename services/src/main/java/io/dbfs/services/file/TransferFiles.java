@@ -29,10 +29,7 @@ final class TransferFiles {
     private static final byte[] RECORD = "trusted.dbfs.transfer".getBytes(StandardCharsets.US_ASCII);
     /** Forgotten ones are copied when they go on. */
     private static final int OWN_MAX = 100_000;
-    /** New files to try until one is in the cluster of the old one: only there it can share the bytes. */
-    private static final int CREATIONS = 8;
 
-    private static final int COPY_BYTES = 1 << 20;
 
     private final FileSystem fileSystem;
     private final Uploads uploads;
@@ -154,33 +151,15 @@ final class TransferFiles {
 
     private FileAccess copy(ServiceUser user, Attributes attributes, FileAccess old, Destination destination) {
         Caller owner = new Caller(attributes.uid(), attributes.gid(), 0);
-        long bytes = old.attributes().sizeBytes();
-        for (int left = CREATIONS; ; left--) {
-            FileAccess copy = uploads.create(user, owner, attributes.mode(), destination);
-            try {
-                if (copy.shares(old, bytes) || left == 1) {
-                    copyRest(old, copy, bytes);
-                    copy.sync();
-                    return copy;
-                }
-            } catch (FsException e) {
-                copy.close();
-                throw e;
-            }
+        FileAccess copy = uploads.createBeside(user, owner, attributes, destination);
+        try {
+            copy.copyFrom(old, 0, 0, old.attributes().sizeBytes());
+            copy.sync();
+            return copy;
+        } catch (FsException e) {
             copy.close();
+            throw e;
         }
     }
 
-    /** Copies the bytes that could not be shared. */
-    private static void copyRest(FileAccess old, FileAccess copy, long bytes) {
-        ByteBuffer buffer = ByteBuffer.allocate(COPY_BYTES);
-        for (long at = copy.attributes().sizeBytes(); at < bytes; at += buffer.limit()) {
-            Cancellation.check();
-            buffer.clear().limit((int) Math.min(COPY_BYTES, bytes - at));
-            if (old.read(at, buffer) < buffer.limit()) {
-                throw new FsException(Errno.EIO, "the transfer's file is shorter than it was");
-            }
-            copy.write(at, buffer.flip());
-        }
-    }
 }

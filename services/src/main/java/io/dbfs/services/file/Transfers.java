@@ -78,8 +78,8 @@ public final class Transfers {
         }
     }
 
-    /** Concurrent calls can exceed the limit by their number. Owners are looked up only if the system has many transfers. */
-    private void requireRoom(ServiceUser user) {
+    /** Fails with EDQUOT if a user has too many transfers. Concurrent calls can exceed the limit by their number. Owners are looked up only if the system has many transfers. */
+    public void requireRoom(ServiceUser user) {
         if (names.all().size() >= perUserMax && names.countOf(user.uid()) >= perUserMax) {
             throw new FsException(
                     Errno.EDQUOT,
@@ -210,7 +210,7 @@ public final class Transfers {
         MessageDigest digest = Digests.sha256();
         ByteBuffer buffer = ByteBuffer.allocate(DIGEST_READ_BYTES);
         long size = 0;
-        try (FileAccess file = FileAccess.toRead(fileSystem, find(user, id).inode())) {
+        try (FileAccess file = FileAccess.toRead(fileSystem, user.caller(), find(user, id).inode())) {
             for (int read = file.read(0, buffer); read > 0; read = file.read(size, buffer.clear())) {
                 Cancellation.check();
                 digest.update(buffer.array(), 0, read);

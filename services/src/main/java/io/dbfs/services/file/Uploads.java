@@ -123,7 +123,7 @@ public final class Uploads {
     /** Fails with EDQUOT if the announced size does not fit. */
     private FileAccess create(ServiceUser user, Destination destination, Place place) {
         FileAccess file = replacing(
-                place, () -> unnamed(user, user.caller(), destination.mode().orElse(DEFAULT_MODE), place));
+                place, () -> unnamed(user, destination.mode().orElse(DEFAULT_MODE), place));
         try {
             new UploadRoom(fileSystem.quotas(), destination, () -> room(destination, place)).requireAnnounced(file);
             return file;
@@ -138,20 +138,20 @@ public final class Uploads {
         return place.entry().isPresent() ? fileSystem.quotas().overdraw(creation) : creation.get();
     }
 
-    /** A file without a name in the destination's directory, which belongs to {@code owner}. */
-    FileAccess create(ServiceUser user, Caller owner, int mode, Destination destination) {
+    /** Creates a file without a name in the destination's directory, with the mode and in the cluster of an earlier one. */
+    FileAccess createBeside(ServiceUser user, Caller owner, Attributes earlier, Destination destination) {
         try (References references = new References(fileSystem)) {
-            return unnamed(user, owner, mode, requirePlace(user, destination, references));
+            Place place = requirePlace(user, destination, references);
+            return files.transferred(FileAccess.unnamedBeside(fileSystem, owner, place.directory().inode(), modeIn(place, user, earlier.mode()), earlier.inode()));
         }
     }
 
-    private FileAccess unnamed(ServiceUser user, Caller owner, int mode, Place place) {
-        return files.transferred(FileAccess.unnamed(
-                fileSystem,
-                owner,
-                place.directory().inode(),
-                SetIdRules.atCreation(
-                        user.fileUser(), files.permissions().of(place.directory()), InodeType.REGULAR, mode)));
+    private FileAccess unnamed(ServiceUser user, int mode, Place place) {
+        return files.transferred(FileAccess.unnamed(fileSystem, user.caller(), place.directory().inode(), modeIn(place, user, mode)));
+    }
+
+    private int modeIn(Place place, ServiceUser user, int mode) {
+        return SetIdRules.atCreation(user.fileUser(), files.permissions().of(place.directory()), InodeType.REGULAR, mode);
     }
 
     /** The destination, checked: the user may put a file there. */

@@ -1,5 +1,10 @@
 package io.dbfs.services.user;
 
+import io.dbfs.proto.GetS3SecretRequest;
+import java.util.Optional;
+import io.dbfs.common.FsException;
+import io.dbfs.common.Errno;
+import io.dbfs.proto.GetS3SecretReply;
 import com.google.protobuf.ByteString;
 import io.dbfs.proto.ListUsersReply;
 import io.dbfs.proto.ListUsersRequest;
@@ -20,10 +25,12 @@ public final class UserSource implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Function<ListUsersRequest, ListUsersReply> supernode;
-    private final Runnable close;
+    private final Function<GetS3SecretRequest, GetS3SecretReply> secrets;
+private final Runnable close;
 
     /** @param close frees what {@code supernode} uses */
-    UserSource(Function<ListUsersRequest, ListUsersReply> supernode, Runnable close) {
+    UserSource(Function<ListUsersRequest, ListUsersReply> supernode, Function<GetS3SecretRequest, GetS3SecretReply> secrets, Runnable close) {
+this.secrets = secrets;
         this.supernode = supernode;
         this.close = close;
     }
@@ -36,7 +43,7 @@ public final class UserSource implements AutoCloseable {
      */
     public static UserSource of(Supplier<List<String>> supernodes, Channels channels) {
         GroupCalls leader = new SystemGroups(supernodes, channels::control, RetryPolicy.of(TIMEOUT)).supernode();
-        return new UserSource(request -> leader.call(UsersGrpc.getListUsersMethod(), request), channels::close);
+        return new UserSource(request -> leader.call(UsersGrpc.getListUsersMethod(), request), request -> leader.call(UsersGrpc.getGetS3SecretMethod(), request), channels::close);
     }
 
     /**
@@ -61,7 +68,19 @@ public final class UserSource implements AutoCloseable {
         return new KnownUsers(version, users);
     }
 
-    private ListUsersReply page(ByteString after) {
+    /** The secret of an S3 key; empty if the key has just been revoked. */
+Optional<String> s3Secret(String user, String id) {
+ try {
+  return Optional.of(secrets.apply(GetS3SecretRequest.newBuilder().setName(user).setId(id).build()).getSecret());
+ } catch (FsException e) {
+  if (e.errno() == Errno.ENOENT) {
+   return Optional.empty();
+  }
+  throw e;
+ }
+}
+
+private ListUsersReply page(ByteString after) {
         return supernode.apply(ListUsersRequest.newBuilder().setAfter(after).build());
     }
 

@@ -1,5 +1,6 @@
 package io.dbfs.services.user;
 
+import io.dbfs.proto.GetS3SecretReply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -30,7 +31,7 @@ final class UserDirectoryTest {
     private long nanos;
     private Instant now = Instant.ofEpochSecond(1000);
     private final UserDirectory directory =
-            new UserDirectory(new UserSource(this::list, () -> {}), () -> nanos, () -> now);
+            new UserDirectory(new UserSource(this::list, request -> GetS3SecretReply.newBuilder().setSecret("secret of " + request.getId()).build(), () -> {}), () -> nanos, () -> now);
 
     private ListUsersReply list(ListUsersRequest request) {
         requests++;

@@ -1,5 +1,6 @@
 package io.dbfs.supernode.authority;
 
+import io.dbfs.proto.S3KeyInfo;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.security.BearerToken;
@@ -88,7 +89,10 @@ public final class UserRequests {
         if (users.size() == PAGE) {
             page.setNext(users.get(PAGE - 1).getNameBytes());
         }
-        return page.addAllUsers(users).build();
+        for (UserInfo user : users) {
+ page.addUsersBuilder().mergeFrom(user).getS3KeysBuilderList().forEach(S3KeyInfo.Builder::clearSealedSecret);
+}
+return page.build();
     }
 
     /** Makes a token; ENOENT, EUSERS. */

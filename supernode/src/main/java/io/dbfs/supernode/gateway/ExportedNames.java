@@ -1,5 +1,7 @@
 package io.dbfs.supernode.gateway;
 
+import io.dbfs.proto.ReadSortedReply;
+import io.dbfs.proto.ReadSortedRequest;
 import com.google.protobuf.MessageLite;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.refusal.Refusals;
@@ -207,7 +209,12 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
     }
 
     @Override
-    public void listOwned(ListOwnedRequest request, StreamObserver<ListOwnedReply> client) {
+public void readSorted(ReadSortedRequest request, StreamObserver<ReadSortedReply> client) {
+ service.readSorted(request, client);
+}
+
+@Override
+public void listOwned(ListOwnedRequest request, StreamObserver<ListOwnedReply> client) {
         service.listOwned(request, client);
     }
 

@@ -1,5 +1,9 @@
 package io.dbfs.supernode.gateway;
 
+import io.dbfs.proto.ReadSortedReply;
+import io.dbfs.proto.ReadSortedRequest;
+import io.dbfs.names.SortedReads;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -112,13 +116,20 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
         if (diskExhausted.getAsBoolean() && grows(request)) {
             throw new FsException(Errno.ENOSPC, "the supernode's disk is full");
         }
-        if (!createsRegularFile(request)) {
+        if (isConditional(request) && namespace.featureLevel() < FeatureLevel.RELEASE_0_3) {
+ // A follower's feature level may be out of date.
+ if (!namespace.leads()) {
+  throw namespace.notLeader();
+ }
+ throw new FsException(Errno.EOPNOTSUPP, "conditional changes require a finalized upgrade: dbfs upgrade finalize");
+}
+if (!createsRegularFile(request)) {
             return HomeChoice.NONE;
         }
         if (!namespace.leads()) {
             throw namespace.notLeader();
         }
-        int wanted = request.getCreate().getHomeCluster();
+        int wanted = request.hasCreate() ? request.getCreate().getHomeCluster() : request.getCreateUnnamed().getHomeCluster();
         if (wanted != 0) {
             return requestedHome(wanted);
         }
@@ -146,7 +157,11 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                         : registry.chooseMirroredHome().map(ClusterId::value).orElse(0));
     }
 
-    private static boolean grows(NameOperation request) {
+    private static boolean isConditional(NameOperation request) {
+ return request.getRename().getExpectedTarget() != 0 || request.getUnlink().getExpectedInode() != 0;
+}
+
+private static boolean grows(NameOperation request) {
         return request.hasCreate() || request.hasCreateUnnamed() || request.hasLink() || request.hasSetXattr();
     }
 
@@ -212,7 +227,12 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     }
 
     @Override
-    public void getXattr(GetXattrRequest request, StreamObserver<GetXattrReply> client) {
+public void readSorted(ReadSortedRequest request, StreamObserver<ReadSortedReply> client) {
+ namespace.replies().send(() -> "list " + request.getDirectory(), namespace.readAt(request.getEpoch(), 0, names -> SortedReads.read(names, request)), ReadSortedReply.getDefaultInstance(), client);
+}
+
+@Override
+public void getXattr(GetXattrRequest request, StreamObserver<GetXattrReply> client) {
         namespace
                 .replies()
                 .send(

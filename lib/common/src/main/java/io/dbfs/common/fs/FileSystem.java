@@ -286,7 +286,12 @@ public interface FileSystem extends AutoCloseable {
         throw new FsException(Errno.ENOSYS);
     }
 
-    /** Returns the access to snapshots. ENOSYS if not supported. */
+    /** Returns the operations for object storage. ENOSYS if not supported. */
+default ObjectAccess objects() {
+ throw new FsException(Errno.ENOSYS);
+}
+
+/** Returns the access to snapshots. ENOSYS if not supported. */
     default SnapshotAccess snapshots() {
         throw new FsException(Errno.ENOSYS);
     }

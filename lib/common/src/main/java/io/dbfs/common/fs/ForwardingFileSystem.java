@@ -307,7 +307,12 @@ public abstract class ForwardingFileSystem implements FileSystem {
     }
 
     @Override
-    public SnapshotAccess snapshots() {
+public ObjectAccess objects() {
+return delegate.get().objects();
+}
+
+@Override
+public SnapshotAccess snapshots() {
         return delegate.get().snapshots();
     }
 

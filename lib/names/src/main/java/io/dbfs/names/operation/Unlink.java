@@ -19,7 +19,10 @@ public record Unlink(UnlinkOperation request) implements Operation {
         InodeId directory = InodeId.of(request.getParent());
         Inode.Builder parent = transaction.editDirectory(directory);
         EntryRecord entry = transaction.requireEntry(directory, Names.checked(request.getName()));
-        if (entry.getType() == InodeType.DIRECTORY) {
+        if (request.getExpectedInode() != 0 && request.getExpectedInode() != entry.getInode()) {
+ throw new FsException(Errno.ESTALE, "the file has been replaced");
+}
+if (entry.getType() == InodeType.DIRECTORY) {
             throw new FsException(Errno.EISDIR);
         }
         Protection.requireRemovable(transaction, directory, entry);

@@ -1,5 +1,6 @@
 package io.dbfs.names.state;
 
+import java.util.function.Predicate;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
@@ -163,7 +164,12 @@ public final class NamesReader {
         return entries;
     }
 
-    /** Visits the entries of all directories, by directory and name. */
+    /** Visits the entries of a directory by name, from {@code name} on, until the visitor returns false. The directory is not checked. */
+public void entriesFrom(InodeId directory, ByteString name, Predicate<EntryRecord> visitor) {
+ NamesTables.ENTRIES.scan(state, Name.of(directory, name), 1, (key, entry) -> visitor.test(entry));
+}
+
+/** Visits the entries of all directories, by directory and name. */
     public void entries(EntryVisitor visitor) {
         NamesTables.ENTRIES.scan(state, (key, entry) -> visit(visitor, key, entry));
     }

@@ -98,7 +98,12 @@ public final class SecurityReader {
         return SecurityTables.USER_LIST.get(state).orElse(UserListRecord.getDefaultInstance());
     }
 
-    /** Up to {@code limit} users whose names follow {@code after}, by name. */
+    /** The user of this name. */
+public Optional<UserInfo> user(String name) {
+ return SecurityTables.USERS.get(state, ByteString.copyFromUtf8(name));
+}
+
+/** Up to {@code limit} users whose names follow {@code after}, by name. */
     public List<UserInfo> usersAfter(ByteString after, int limit) {
         List<UserInfo> users = new ArrayList<>();
         SecurityTables.USERS.scan(state, following(after), 0, (name, user) -> {

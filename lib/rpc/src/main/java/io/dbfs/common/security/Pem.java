@@ -1,5 +1,6 @@
 package io.dbfs.common.security;
 
+import java.security.spec.InvalidKeySpecException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,19 +64,22 @@ public final class Pem {
     }
 
     /**
-     * Reads a file with the private key of an elliptic curve, PKCS #8.
+     * Reads a file with an EC or RSA private key, PKCS #8. Members have EC keys; certificates of other CAs often come with RSA keys.
      *
      * @throws IOException if it is missing or damaged; the message does not quote it
      */
     public static PrivateKey key(Path file) throws IOException {
         String base64 = Files.readString(file).replaceAll("-----[A-Z ]+-----", "");
         try {
-            return KeyFactory.getInstance("EC")
-                    .generatePrivate(
-                            new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(base64)));
+ PKCS8EncodedKeySpec encoded = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(base64));
+ try {
+  return KeyFactory.getInstance("EC").generatePrivate(encoded);
+ } catch (InvalidKeySpecException notEc) {
+  return KeyFactory.getInstance("RSA").generatePrivate(encoded);
+ }
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             // Without the cause, which may quote the key.
-            throw new IOException(file + " is damaged (expected: a PEM file of an EC private key, PKCS #8)");
+            throw new IOException(file + " is damaged (expected: a PEM file of an EC or RSA private key, PKCS #8)");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.dbfs.common.security;
 
+import java.util.function.Supplier;
 import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.SettingType;
 import java.io.IOException;
@@ -76,11 +77,20 @@ public record SecurityDirectory(Path path) {
      * @throws IOException if a certificate cannot be read; the message is one line for the user
      */
     public TransportSecurity openForBrowsers(Role role) throws IOException {
-        Path folder = path.resolve(BROWSERS);
-        return Files.exists(folder.resolve(Credentials.CHAIN_FILE))
-                ? TransportSecurity.on(new CredentialFiles(folder, Credentials::loadForeign, System::nanoTime))
-                : open(role);
-    }
+        Optional<Supplier<Credentials>> own = foreign(BROWSERS);
+ return own.isPresent() ? TransportSecurity.on(own.get()) : open(role);
+}
+
+/**
+ * Returns the certificate of another CA in a folder, which is reloaded when it changes; empty if the folder has none.
+ *
+ * @throws IOException if it cannot be read; the message is one line for the user
+ */
+public Optional<Supplier<Credentials>> foreign(String folder) throws IOException {
+ return Files.exists(path.resolve(folder).resolve(Credentials.CHAIN_FILE))
+   ? Optional.of(new CredentialFiles(path.resolve(folder), Credentials::loadForeign, System::nanoTime))
+   : Optional.empty();
+}
 
     /** As {@link #open}, without encryption if the setting is empty. */
     public static TransportSecurity open(Optional<Path> setting, Role role) throws IOException {

@@ -220,16 +220,18 @@ public final class TransportSecurity {
      * @throws SSLException if the JDK has no TLS
      */
     public Optional<SSLContext> httpServer() throws SSLException {
-        if (credentials == null) {
-            return Optional.empty();
-        }
+        return credentials == null ? Optional.empty() : Optional.of(httpServer(credentials));
+    }
+
+    /** The same with any credentials, which are requested for each handshake and not before. */
+    public static SSLContext httpServer(Supplier<Credentials> credentials) throws SSLException {
         try {
             SSLContext context = SSLContext.getInstance(PROTOCOL);
             context.init(
                     new KeyManager[] {new CurrentKeyManager(credentials)},
                     new TrustManager[] {new SystemTrustManager(credentials)},
                     null);
-            return Optional.of(context);
+            return context;
         } catch (GeneralSecurityException e) {
             throw new SSLException("no TLS for HTTP", e);
         }

@@ -1,0 +1,88 @@
+package io.dbfs.client.operations;
+
+import io.dbfs.common.Errno;
+import io.dbfs.client.connection.Clusters;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.fs.ObjectAccess;
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.NameCommand;
+import io.dbfs.client.attributes.AttributeViews;
+import io.dbfs.client.namespace.NameOperations;
+import io.dbfs.client.model.EntryName;
+import io.dbfs.common.ClusterId;
+import java.util.HashMap;
+import io.dbfs.client.attributes.AttributeService;
+import java.util.ArrayList;
+import java.util.List;
+import io.dbfs.client.model.SortedNames;
+import io.dbfs.client.connection.NamesClient;
+import io.dbfs.common.FsException;
+import java.util.Map;
+import io.dbfs.client.model.Identity;
+import io.dbfs.common.Name;
+import io.dbfs.common.Caller;
+import io.dbfs.common.fs.FileSystem;
+
+/** The operations for object storage on the live filesystem. Thread-safe; blocks. */
+public record ObjectOperations(NamesClient supernode, Clusters clusters, NameOperations names, FileOperations files, AttributeService stats) implements ObjectAccess {
+    /** Bypasses the caches: a listing must be current, and would evict the attributes of the files that are in use. */
+    @Override
+    public SortedPage readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames) {
+        SortedNames page = supernode.readSorted(directory, from, limit, xattrNames);
+        Map<InodeId, ContentsAttributes> contents = contentsOf(page);
+        List<SortedEntry> entries = new ArrayList<>(page.entries().size());
+        for (SortedNames.Named entry : page.entries()) {
+            InodeId inode = entry.identity().inode();
+            ContentsAttributes found = contents.computeIfAbsent(inode, ContentsAttributes::none);
+            entries.add(new SortedEntry(entry.name(), AttributeViews.merge(entry.identity(), found), found.version(), entry.xattrValues()));
+        }
+        return new SortedPage(entries, page.end());
+    }
+
+    /** Sends one request to each cluster. */
+    private Map<InodeId, ContentsAttributes> contentsOf(SortedNames page) {
+        Map<ClusterId, List<InodeId>> byHome = new HashMap<>();
+        for (SortedNames.Named entry : page.entries()) {
+            if (entry.identity().hasContents()) {
+                byHome.computeIfAbsent(entry.identity().home(), home -> new ArrayList<>()).add(entry.identity().inode());
+            }
+        }
+        Map<InodeId, ContentsAttributes> contents = new HashMap<>();
+        byHome.forEach((home, inodes) -> clusters.of(home).stat(inodes).forEach(file -> contents.put(file.inode(), file)));
+        return contents;
+    }
+
+    @Override
+    public Map<String, byte[]> xattrs(InodeId inode) {
+        return stats.hasXattrs(inode) ? supernode.xattrs(inode) : Map.of();
+    }
+
+    @Override
+    public FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, InodeId neighbour) {
+        return createUnnamedBeside(caller, parent, mode, stats.oldIdentity(neighbour));
+    }
+
+    /** The same for a neighbour that may be in a snapshot. */
+    public FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, Identity neighbour) {
+        if (!neighbour.hasContents()) {
+            throw new FsException(Errno.EINVAL, neighbour.inode() + " is not a regular file");
+        }
+        return files.createUnnamedIn(caller, parent, mode, neighbour.home());
+    }
+
+    @Override
+    public void replace(Caller caller, InodeId parent, Name name, InodeId newParent, Name newName, InodeId expected) {
+        names.execute(caller, new NameCommand.Rename(new EntryName(parent, name), new EntryName(newParent, newName), FileSystem.RenameMode.REPLACE, expected));
+    }
+
+    @Override
+    public void unlink(Caller caller, InodeId parent, Name name, InodeId expected) {
+        names.execute(caller, new NameCommand.Unlink(new EntryName(parent, name), expected));
+    }
+
+    @Override
+    public void limitReadAhead(HandleId handle, long end) {
+        files.limitReadAhead(handle, end);
+    }
+}

@@ -1,0 +1,51 @@
+package io.dbfs.common.fs;
+
+import java.util.Map;
+import io.dbfs.common.InodeId;
+import java.util.List;
+import io.dbfs.common.Name;
+import io.dbfs.common.Caller;
+import io.dbfs.common.Attributes;
+
+/**
+ * What object storage needs of a {@link FileSystem} beyond POSIX: sorted listings, conditional changes, and fewer round trips.
+ * Permissions are not checked. Thread-safe; methods block within the operation timeout.
+ */
+public interface ObjectAccess {
+    /**
+     * Reads a directory in the order of keys. The key of an entry is its name, followed by '/' for a directory. The cost does not depend
+     * on the size of the directory.
+     *
+     * @param from the first key to return, which need not exist
+     * @param limit 1 to 1000; a page may be shorter without being the last, but then it is not empty
+     * @param xattrNames the extended attributes to return with each entry, at most 4
+     */
+    SortedPage readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames);
+
+    /** Returns all extended attributes of an inode at one moment. Their names are decoded as UTF-8. */
+    Map<String, byte[]> xattrs(InodeId inode);
+
+    /**
+     * As {@link FileSystem#createUnnamed} for reading and writing, in the cluster of the regular file {@code neighbour}, so that
+     * {@link FileSystem#copyRange} can clone it. The policy of the directory takes precedence, in which case cloning fails with EXDEV.
+     */
+    FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, InodeId neighbour);
+
+    /** Renames a file onto another; fails with ESTALE, atomically, unless the new name leads to {@code expected}. */
+    void replace(Caller caller, InodeId parent, Name name, InodeId newParent, Name newName, InodeId expected);
+
+    /** Removes a name; fails with ESTALE, atomically, if it leads to another inode than {@code expected}. */
+    void unlink(Caller caller, InodeId parent, Name name, InodeId expected);
+
+    /** Announces that a handle will not be read from this offset on, so that nothing beyond it is prefetched. */
+    void limitReadAhead(HandleId handle, long end);
+
+    /** @param end whether this is the last page */
+    record SortedPage(List<SortedEntry> entries, boolean end) {}
+
+    /**
+     * @param contentsVersion see {@link FileSystem#contentsVersion}; 0 for anything but a regular file
+     * @param xattrValues one for each requested name; empty if the inode has no such attribute
+     */
+    record SortedEntry(Name name, Attributes attributes, long contentsVersion, List<byte[]> xattrValues) {}
+}
