@@ -33,6 +33,7 @@
     <module>daemon</module>
     <module>sdk/java</module>
     <module>services</module>
+    <module>s3</module>
     <module>console</module>
     <module>host</module>
     <module>cli</module>
@@ -90,6 +91,7 @@
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-sdk</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-services</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-console</artifactId><version>${project.version}</version></dependency>
@@ -130,6 +132,7 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>1.87</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>2.10</version></dependency>
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.14.0</version></dependency>
+      <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>12.1.15</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>1.6.30</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.50.0</version></dependency>
@@ -146,6 +149,13 @@
         <exclusions>
           <!-- Tests only have it check manifests, which needs nothing but gson. -->
           <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>2.59.7</version>
+        <exclusions>
+          <!-- Tests use only the blocking client. -->
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
         </exclusions>
       </dependency>
       <!-- Upper bounds of what the libraries above disagree on. -->

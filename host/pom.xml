@@ -13,6 +13,7 @@
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-daemon</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-services</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-s3</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-console</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cluster</artifactId></dependency>

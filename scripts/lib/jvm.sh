@@ -34,7 +34,8 @@ jvm_flags() {
   # On two processors, the optimizing compilers of five daemons compete with their work for minutes after each start: with
   # processes that had run for a minute, writing a GiB took 13.1 s of CPU time with it and 6.6 s without; small operations did not
   # differ. Without it, a long-running daemon achieves half as many small operations.
-  if [[ $1 != tool && $(nproc) -le 2 ]]; then
+  # An S3 endpoint needs it all the same: only its code uses the CPU's instructions for SHA-256, which are 14 times as fast, and AES.
+  if [[ $1 != tool && $(nproc) -le 2 && " ${jvm[*]} " != *" -Ddbfs.s3=true "* ]]; then
     jvm+=(-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.2)
   fi
   # shellcheck disable=SC2206 # words are meant to be split

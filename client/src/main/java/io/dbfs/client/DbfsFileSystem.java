@@ -1,6 +1,5 @@
 package io.dbfs.client;
 
-import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.client.handle.OpenFlags;
 import io.dbfs.client.inflight.TrackedFileSystem;
 import io.dbfs.client.snapshot.SnapshotFileSystem;
@@ -17,6 +16,7 @@ import io.dbfs.common.fs.DirectorySink;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.KernelCache;
+import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.common.fs.OwnerIndex;
 import io.dbfs.common.fs.QuotaAccess;
 import io.dbfs.common.fs.RequestOrder;
@@ -395,12 +395,12 @@ public final class DbfsFileSystem implements FileSystem {
     }
 
     @Override
-public ObjectAccess objects() {
-return parts.objects;
-}
+    public ObjectAccess objects() {
+        return parts.objects;
+    }
 
-@Override
-public OwnerIndex owners() {
+    @Override
+    public OwnerIndex owners() {
         return parts.owned;
     }
 

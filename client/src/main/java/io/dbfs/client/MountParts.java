@@ -1,6 +1,5 @@
 package io.dbfs.client;
 
-import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.client.attributes.AtimePolicy;
 import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.attributes.InodeCache;
@@ -28,6 +27,7 @@ import io.dbfs.client.operations.AttributeChanges;
 import io.dbfs.client.operations.CacheEviction;
 import io.dbfs.client.operations.FileOperations;
 import io.dbfs.client.operations.FlagOperations;
+import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.client.operations.RemoteInvalidations;
 import io.dbfs.client.operations.StatfsCache;
 import io.dbfs.client.operations.XattrOperations;
@@ -66,7 +66,7 @@ final class MountParts {
     final AttributeChanges changes;
     final FlagOperations flags;
     final OwnedNames owned;
-final ObjectOperations objects;
+    final ObjectOperations objects;
     final Directories directories;
     final XattrOperations xattrs;
     final StatfsCache statistics;
@@ -155,7 +155,7 @@ final ObjectOperations objects;
                 supernode, nameCaches, stats, services.budget(), threads.listings(), session::releaseOrphan);
         this.flags = new FlagOperations(names, files, stats, notices);
         this.objects = new ObjectOperations(supernode, services.clusters(), names, files, stats);
-this.snapshots = snapshotServices(services, factory);
+        this.snapshots = snapshotServices(services, factory);
         this.owned = new OwnedNames(supernode, stats);
 
         this.remoteInvalidations = new RemoteInvalidations(open, notices, nameNotices, eofPages, nameCaches);
@@ -174,7 +174,11 @@ this.snapshots = snapshotServices(services, factory);
     private SnapshotServices snapshotServices(MountServices services, FileFactory factory) {
         return new SnapshotServices(
                 services.connection().snapshots(),
-                factory, files, objects, services.budget(), threads.timer(),
+                factory,
+                files,
+                objects,
+                services.budget(),
+                threads.timer(),
                 threads.workers(),
                 services.time().wallClock());
     }

@@ -23,10 +23,10 @@ const asked = (tools, text, question, run) => once(() => action(text, `${text}: 
 }));
 
 /** Makes something that has a secret, and shows that once. */
-const made = (tools, page, verb) => async (values) => {
+const made = (tools, page, verb, secret = "token") => async (values) => {
   const result = await tools.act(order(page, verb, values));
   if (result) {
-    await tools.reveal(SAVE, result.token);
+    await tools.reveal(SAVE, result[secret]);
   }
   return result;
 };
@@ -55,21 +55,38 @@ function certificates(page, tools) {
   ]));
 }
 
+/** The S3 keys of a user, each with a button that revokes it. The cell is rebuilt only when they change, so that a button keeps the focus. */
+const s3Keys = (tools, user) => (cell) => {
+  const ids = user.s3_keys.map((key) => key.id);
+  if (cell.dataset.keys === ids.join()) {
+    return;
+  }
+  cell.dataset.keys = ids.join();
+  cell.replaceChildren(...ids.map((id) => element("div", {}, `${id} `, action("Revoke", `Revoke S3 key ${id}`, async () => {
+    if (await tools.ask(`Revoke S3 key ${id} of ${user.name}? Its clients and presigned URLs will be rejected.`, "Revoke")) {
+      tools.act(order("users", "revoke_s3_key", { name: user.name, id }));
+    }
+  }))));
+};
+
 function users(page, tools) {
-  const rows = table("Users", ["User", "#User ID", "#Group ID", "Tokens", ""], "No users yet.");
-  page.append(element("p", { className: "quiet" }, "Users access their files with a token, in the console or from programs without a mount."), form("New user", [
+  const rows = table("Users", ["User", "#User ID", "#Group ID", "Tokens", "S3 keys", ""], "No users yet.");
+  page.append(element("p", { className: "quiet" }, "Users access their files with a token, in the console or from programs without a mount, and with a key from S3 clients."), form("New user", [
     { name: "name", text: "Name", pattern: "[A-Za-z0-9._\\-]{1,63}" },
     { name: "uid", text: "User ID", type: "number", min: 0, max: 4294967294 },
     { name: "gid", text: "Group ID", type: "number", min: 0, max: 4294967294 },
   ], "Add user", (values) => tools.act(order("users", "add", values))), rows.box);
   const token = made(tools, "users", "create_token");
+  const s3Key = made(tools, "users", "create_s3_key", "profile");
   tools.follow("users", {}, (data) => rows.show(data, (user) => user.name, (user) => [
     user.name, String(user.uid), String(user.gid),
     user.tokens.map((one) => `${one.id} until ${time(one.expires)}`).join(", "),
+    s3Keys(tools, user),
     once(() => [
       action("New token", `New token for ${user.name}`, () => token({ name: user.name, lifetime: "90d" })),
+      action("New S3 key", `New S3 key for ${user.name}`, () => s3Key({ name: user.name })),
       action("Remove", `Remove ${user.name}`, async () => {
-        if (await tools.ask(`Remove user ${user.name} and all of the user's tokens? The files are kept.`, "Remove")) {
+        if (await tools.ask(`Remove user ${user.name} and all of the user's tokens and S3 keys? The files are kept.`, "Remove")) {
           tools.act(order("users", "remove", { name: user.name }));
         }
       }),

@@ -37,7 +37,8 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** As above, with services that the caller has created and that are closed with the gateway. */
-public static Gateway start(GatewayConfig config, GatewayServices services, RefusedCalls refused) throws IOException {
+    public static Gateway start(GatewayConfig config, GatewayServices services, RefusedCalls refused)
+            throws IOException {
         try {
             services.backend();
             RpcServer server = RpcServer.start(

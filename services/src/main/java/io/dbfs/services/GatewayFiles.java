@@ -1,8 +1,8 @@
 package io.dbfs.services;
 
-import io.dbfs.services.user.UserDirectory;
 import io.dbfs.services.file.FileStore;
 import io.dbfs.services.file.Transfers;
+import io.dbfs.services.user.UserDirectory;
 
 /** The parts of a connected gateway on which another protocol can be built. Thread-safe. */
 public record GatewayFiles(FileStore store, Transfers transfers, UserDirectory users) {}

@@ -1,11 +1,11 @@
 package io.dbfs.services;
 
-import io.dbfs.common.GatewayName;
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.MountConfig;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.GatewayName;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Version;
 import io.dbfs.common.buffer.HeapBudget;
@@ -61,9 +61,11 @@ public final class GatewayServices implements AutoCloseable {
     private @Nullable Metrics metrics;
 
     private Consumer<Metrics> client = ignored -> {};
-    private List<String> supernodes;
+    /** Not guarded by the lock, which is held while the gateway connects: the node that it runs in must not wait for that. */
+    private volatile List<String> supernodes;
+
     private String sessionName = GatewayName.PLAIN;
-private boolean isFinalized;
+    private boolean isFinalized;
     private boolean closed;
 
     public GatewayServices(GatewayConfig config) {
@@ -157,23 +159,23 @@ private boolean isFinalized;
     }
 
     /** Returns the parts that another protocol needs. Connects if this is the first request, and fails with ETIMEDOUT if it cannot. */
-public GatewayFiles files() {
- Backend connected = backend();
- return new GatewayFiles(connected.files(), connected.transfers(), connected.users());
-}
+    public GatewayFiles files() {
+        Backend connected = backend();
+        return new GatewayFiles(connected.files(), connected.transfers(), connected.users());
+    }
 
-/** Shows the URL of an S3 endpoint with this gateway's session. Has no effect once the gateway is connected. */
-public synchronized void announceS3(String url) {
- sessionName = GatewayName.withS3(url);
-}
+    /** Shows the URL of an S3 endpoint with this gateway's session. Has no effect once the gateway is connected. */
+    public synchronized void announceS3(String url) {
+        sessionName = GatewayName.withS3(url);
+    }
 
-/** "host:port" of the supernode processes that it would connect to now. */
-    public synchronized List<String> supernodes() {
+    /** "host:port" of the supernode processes that it would connect to now. */
+    public List<String> supernodes() {
         return supernodes;
     }
 
     /** Takes these supernode processes for the configured ones when it connects. A connected gateway learns of new ones by itself. */
-    public synchronized void useSupernodes(List<String> addresses) {
+    public void useSupernodes(List<String> addresses) {
         supernodes = List.copyOf(addresses);
     }
 

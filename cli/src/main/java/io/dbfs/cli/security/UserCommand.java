@@ -1,5 +1,6 @@
 package io.dbfs.cli.security;
 
+import io.dbfs.admin.security.UserAdmin;
 import io.dbfs.admin.security.UserViews;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
@@ -9,6 +10,9 @@ import io.dbfs.cli.base.SystemOptions;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.proto.AddUserRequest;
 import io.dbfs.proto.UserInfo;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -84,11 +88,11 @@ public final class UserCommand extends BaseCommand {
 
     @Command(
             name = "list",
-            description = "Lists users and their access tokens, without secrets.",
+            description = "Lists users with their access tokens and S3 keys, without secrets.",
             footer = "dbfs user list")
     void list(@Mixin SystemOptions system, @Mixin Output.Document output) {
         List<UserViews.Account> users = system.admin().users().list();
-        AlignedTable table = new AlignedTable("USER", "UID", "GID", "GROUPS", "TOKEN", "EXPIRES");
+        AlignedTable table = new AlignedTable("USER", "UID", "GID", "GROUPS", "TOKEN", "EXPIRES", "S3 KEYS");
         for (UserViews.Account user : users) {
             String groups = user.groups().stream().map(String::valueOf).collect(Collectors.joining(","));
             Optional<UserViews.Token> first = user.tokens().stream().findFirst();
@@ -98,8 +102,9 @@ public final class UserCommand extends BaseCommand {
                     user.gid(),
                     groups,
                     first.map(UserViews.Token::id).orElse(""),
-                    first.map(UserViews.Token::expires).orElse(""));
-            user.tokens().stream().skip(1).forEach(token -> table.row("", "", "", "", token.id(), token.expires()));
+                    first.map(UserViews.Token::expires).orElse(""),
+                    user.s3Keys().stream().map(UserViews.S3Key::id).collect(Collectors.joining(",")));
+            user.tokens().stream().skip(1).forEach(token -> table.row("", "", "", "", token.id(), token.expires(), ""));
         }
         output.print(users, table);
     }
@@ -107,7 +112,7 @@ public final class UserCommand extends BaseCommand {
     @Command(
             name = "remove",
             description = {
-                "Removes a user and all of the user's tokens.",
+                "Removes a user and all of the user's tokens and S3 keys.",
                 "Gateways reject the user within ten seconds. The user's files are kept."
             },
             footer = "dbfs user remove alice")
@@ -149,16 +154,63 @@ public final class UserCommand extends BaseCommand {
     }
 
     @Command(
+            name = "s3-key",
+            description = {
+                "Creates an S3 key for a user, and prints a profile for ~/.aws/config.",
+                "Any program that has the key can act as the user at an S3 endpoint. The secret is shown only once."
+            },
+            footer = "dbfs user s3-key alice --ca-file ~/.aws/dbfs-ca.pem >> ~/.aws/config")
+    void s3Key(
+            @Mixin SystemOptions system,
+            @Mixin Output.Document output,
+            @Parameters(index = "0", paramLabel = "NAME", description = "The user name, as shown by `dbfs user list`.")
+                    String name,
+            @Option(
+                            names = "--ca-file",
+                            paramLabel = "FILE",
+                            description =
+                                    "Write the certificate of the system's CA to this file, and refer to it in the profile. Clients need it unless the endpoint has a certificate of its own.")
+                    @Nullable
+                    Path caOption)
+            throws IOException {
+        UserViews.requireName(name);
+        UserAdmin users = system.admin().users();
+        Optional<Path> caFile = Optional.ofNullable(caOption).map(Path::toAbsolutePath);
+        if (caFile.isPresent()) {
+            Files.writeString(caFile.get(), users.authorities());
+        }
+        output.print(users.createS3Key(name), (key, out) -> {
+            // The profile is alone on standard output, so that it can be appended to a file.
+            out.println(key.profile(caFile));
+            if (key.endpoints().isEmpty()) {
+                err().println(
+                                "No S3 endpoint is running. Start one with `dbfs up --s3` or the setting `s3`, and correct endpoint_url.");
+            } else if (caFile.isEmpty() && key.endpoints().get(0).startsWith("https:")) {
+                err().println(
+                                "Clients must trust the endpoint's certificate. For that of the system's CA, add ca_bundle (see: --ca-file).");
+            }
+        });
+    }
+
+    @Command(
             name = "revoke",
-            description = {"Revokes one access token of a user.", "Gateways reject the token within ten seconds."},
+            description = {"Revokes one access token or S3 key of a user.", "Gateways reject it within ten seconds."},
             footer = "dbfs user revoke alice 3f9c2a7be41d0856")
     void revoke(
             @Mixin SystemFlags system,
             @Parameters(index = "0", paramLabel = "NAME", description = "The user name, as shown by `dbfs user list`.")
                     String name,
-            @Parameters(index = "1", paramLabel = "ID", description = "The token ID, as shown by `dbfs user list`.")
+            @Parameters(
+                            index = "1",
+                            paramLabel = "ID",
+                            description = "The ID of the token or S3 key, as shown by `dbfs user list`.")
                     String id) {
         UserViews.requireName(name);
+        if (id.startsWith("DBFS")) {
+            system.admin().users().revokeS3Key(name, id);
+            out().println("revoked  S3 key " + id + " of " + name);
+            return;
+        }
         ArgumentChecks.requireTokenId(id, "dbfs user list");
         system.admin().users().revokeToken(name, id);
         out().println("revoked  token " + id + " of " + name);

@@ -18,6 +18,7 @@ import io.dbfs.host.local.DefaultData;
 import io.dbfs.host.local.LocalSystem;
 import io.dbfs.host.service.Background;
 import io.dbfs.host.service.Launcher;
+import io.dbfs.s3.S3Config;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "One process runs a supernode (the metadata service) and a cluster of three storage nodes,"
                     + " with two replicas of all data. The data directory is reused by the next `dbfs up`."
         },
-        footer = {"dbfs up /mnt/dbfs --daemon", "dbfs up /mnt/dbfs --data /srv/dbfs"})
+        footer = {"dbfs up /mnt/dbfs --daemon", "dbfs up /mnt/dbfs --data /srv/dbfs", "dbfs up /mnt/dbfs --s3"})
 public final class UpCommand extends BaseCommand {
     private static final String LOG = "log/dbfs.log";
     private static final String ERRORS = "log/start.err";
@@ -85,6 +86,9 @@ public final class UpCommand extends BaseCommand {
     @Mixin
     private MountFlags flags;
 
+    @Mixin
+    private S3Flags s3Flags;
+
     @Override
     protected void run() throws IOException {
         Path data = dataOption == null
@@ -94,13 +98,14 @@ public final class UpCommand extends BaseCommand {
         String console = type.parse(consoleOption)
                 .orElseThrow(() ->
                         CommandFailure.usage("--console: " + consoleOption + " (expected: " + type.expected() + ")"));
+        Optional<S3Config> s3 = s3Flags.config();
         PrintWriter out = out();
         try {
             if (flags.daemon()) {
                 MountService.prepare(plan(NOT_YET_KNOWN), out);
                 long unused = Background.start(MountFlags.foregroundArguments(spec()), data.resolve(ERRORS), out);
             } else {
-                serve(data, console, out);
+                serve(data, console, s3, out);
             }
 
         } catch (InterruptedException e) {
@@ -108,7 +113,8 @@ public final class UpCommand extends BaseCommand {
         }
     }
 
-    private void serve(Path data, String console, PrintWriter out) throws IOException, InterruptedException {
+    private void serve(Path data, String console, Optional<S3Config> s3, PrintWriter out)
+            throws IOException, InterruptedException {
         SystemdNotifier.starting();
         Instant began = processStart();
         MountPlan checked = plan(NOT_YET_KNOWN);
@@ -128,7 +134,13 @@ public final class UpCommand extends BaseCommand {
             system.awaitCertificates();
             lifetime.add("encryption reports", system.report(storage));
             Optional<String> url = system.startConsole(console);
-            report(system, run, url, Duration.between(began, clock.instant()), out);
+            Optional<String> s3Url = Optional.empty();
+            if (s3.isPresent()) {
+                LocalSystem.Endpoint endpoint = system.startS3(s3.get(), metrics);
+                lifetime.add("S3 endpoint", endpoint.handle());
+                s3Url = Optional.of(endpoint.url());
+            }
+            report(system, run, url, s3Url, Duration.between(began, clock.instant()), out);
             SystemdNotifier.ready("serving " + plan.mountPoint());
             Background.released();
             lifetime.awaitEnd();
@@ -140,12 +152,20 @@ public final class UpCommand extends BaseCommand {
         return MountPlan.of(Optional.empty(), Optional.of(List.of(supernode)), Optional.of(directory), flags.options());
     }
 
-    private static void report(LocalSystem system, Run run, Optional<String> console, Duration took, PrintWriter out) {
+    private static void report(
+            LocalSystem system,
+            Run run,
+            Optional<String> console,
+            Optional<String> s3,
+            Duration took,
+            PrintWriter out) {
         out.println("dbfs is up: " + run.mountPoint());
         out.println("  cluster    " + system.cluster() + ", " + system.nodes() + " nodes, two replicas of all data");
         out.println("  supernode  " + system.supernode());
         console.ifPresent(
                 url -> out.println("  console    " + url + ", log in with: " + Launcher.command() + " console"));
+        s3.ifPresent(url -> out.println(
+                "  s3         " + url + ", create a key with: " + Launcher.command() + " user s3-key NAME"));
         out.println("  data       " + run.data());
         out.println("  log        " + run.log());
         out.println("  process    " + run.pid()

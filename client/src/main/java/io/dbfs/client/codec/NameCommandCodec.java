@@ -62,8 +62,11 @@ public final class NameCommandCodec {
                     .setParent(parent)
                     .setName(name));
         } else if (command instanceof NameCommand.Unlink unlink) {
-            return operation.setUnlink(
-                    UnlinkOperation.newBuilder().setParent(parent).setName(name).setExpectedInode(unlink.expected() == null ? 0 : unlink.expected().value()));
+            return operation.setUnlink(UnlinkOperation.newBuilder()
+                    .setParent(parent)
+                    .setName(name)
+                    .setExpectedInode(
+                            unlink.expected() == null ? 0 : unlink.expected().value()));
         } else if (command instanceof NameCommand.RemoveDirectory) {
             return operation.setRemoveDirectory(
                     RemoveDirectoryOperation.newBuilder().setParent(parent).setName(name));
@@ -75,7 +78,9 @@ public final class NameCommandCodec {
                     .setNewName(name)
                     .setNoReplace(rename.mode().keepsTarget())
                     .setExchange(rename.mode() == RenameMode.EXCHANGE)
-                    .setWhiteout(rename.mode().leavesWhiteout()).setExpectedTarget(rename.expected() == null ? 0 : rename.expected().value()));
+                    .setWhiteout(rename.mode().leavesWhiteout())
+                    .setExpectedTarget(
+                            rename.expected() == null ? 0 : rename.expected().value()));
         }
         throw new IllegalArgumentException("no message for " + command);
     }
@@ -87,7 +92,8 @@ public final class NameCommandCodec {
                     .setParent(create.parent().value())
                     .setMode(create.mode())
                     .setUmask(caller.umask())
-                    .setStaysUnnamed(create.staysUnnamed()).setHomeCluster(create.home() == null ? 0 : create.home().value()));
+                    .setStaysUnnamed(create.staysUnnamed())
+                    .setHomeCluster(create.home() == null ? 0 : create.home().value()));
         } else if (command instanceof NameCommand.SetIdentity set) {
             return operation.setSetIdentity(toProto(set));
         } else if (command instanceof NameCommand.SetXattr set) {

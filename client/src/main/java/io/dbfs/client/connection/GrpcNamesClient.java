@@ -1,10 +1,8 @@
 package io.dbfs.client.connection;
 
-import io.dbfs.client.codec.ObjectCalls;
-import io.dbfs.client.model.SortedNames;
-import java.util.Map;
 import io.dbfs.client.codec.IndexCalls;
 import io.dbfs.client.codec.NameCalls;
+import io.dbfs.client.codec.ObjectCalls;
 import io.dbfs.client.model.DirectoryPage;
 import io.dbfs.client.model.DirectoryPlace;
 import io.dbfs.client.model.FilesystemUsage;
@@ -12,12 +10,14 @@ import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
 import io.dbfs.client.model.OwnedPage;
+import io.dbfs.client.model.SortedNames;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.OwnerIndex.Position;
 import io.dbfs.rpc.leader.GroupCalls;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -87,13 +87,17 @@ final class GrpcNamesClient implements NamesClient {
     }
 
     @Override
-public Map<String, byte[]> xattrs(InodeId inode) { return supernode.call(ObjectCalls.xattrs(0, inode)); }
+    public Map<String, byte[]> xattrs(InodeId inode) {
+        return supernode.call(ObjectCalls.xattrs(0, inode));
+    }
 
-@Override
-public SortedNames readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames) { return supernode.call(ObjectCalls.readSorted(0, directory, from, limit, xattrNames)); }
+    @Override
+    public SortedNames readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames) {
+        return supernode.call(ObjectCalls.readSorted(0, directory, from, limit, xattrNames));
+    }
 
-@Override
-public FilesystemUsage statFilesystem() {
+    @Override
+    public FilesystemUsage statFilesystem() {
         return supernode.call(NameCalls.statFilesystem());
     }
 

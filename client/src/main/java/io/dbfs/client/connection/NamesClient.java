@@ -1,7 +1,5 @@
 package io.dbfs.client.connection;
 
-import io.dbfs.client.model.SortedNames;
-import java.util.Map;
 import io.dbfs.client.model.DirectoryPage;
 import io.dbfs.client.model.DirectoryPlace;
 import io.dbfs.client.model.FilesystemUsage;
@@ -9,11 +7,13 @@ import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
 import io.dbfs.client.model.OwnedPage;
+import io.dbfs.client.model.SortedNames;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.OwnerIndex.Position;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -69,12 +69,12 @@ public interface NamesClient {
     List<byte[]> listXattrs(Caller caller, InodeId inode);
 
     /** All extended attributes of an inode, with their values. */
-Map<String, byte[]> xattrs(InodeId inode);
+    Map<String, byte[]> xattrs(InodeId inode);
 
-/** As {@link io.dbfs.common.fs.ObjectAccess#readSorted}. */
-SortedNames readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames);
+    /** As {@link io.dbfs.common.fs.ObjectAccess#readSorted}. */
+    SortedNames readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames);
 
-FilesystemUsage statFilesystem();
+    FilesystemUsage statFilesystem();
 
     /** Names of what a user owns, as {@link io.dbfs.common.fs.OwnerIndex#list}. */
     OwnedPage listOwned(int uid, Optional<Position> after);

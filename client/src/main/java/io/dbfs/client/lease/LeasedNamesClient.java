@@ -1,6 +1,5 @@
 package io.dbfs.client.lease;
 
-import io.dbfs.client.model.SortedNames;
 import com.google.protobuf.ByteString;
 import io.dbfs.client.codec.InodeCodec;
 import io.dbfs.client.codec.NameCalls;
@@ -13,6 +12,7 @@ import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
 import io.dbfs.client.model.OwnedPage;
+import io.dbfs.client.model.SortedNames;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -164,13 +164,17 @@ record LeasedNamesClient(
     }
 
     @Override
-public Map<String, byte[]> xattrs(InodeId inode) { return flushed().xattrs(inode); }
+    public Map<String, byte[]> xattrs(InodeId inode) {
+        return flushed().xattrs(inode);
+    }
 
-@Override
-public SortedNames readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames) { return flushed().readSorted(directory, from, limit, xattrNames); }
+    @Override
+    public SortedNames readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames) {
+        return flushed().readSorted(directory, from, limit, xattrNames);
+    }
 
-@Override
-public FilesystemUsage statFilesystem() {
+    @Override
+    public FilesystemUsage statFilesystem() {
         return flushed().statFilesystem();
     }
 

@@ -94,10 +94,14 @@ public sealed interface NameCommand {
      * @param staysUnnamed O_EXCL: it never gets a name
      * @param home the cluster for its contents; null leaves the choice to the supernode
      */
-    record CreateUnnamed(InodeId parent, int mode, boolean staysUnnamed, @Nullable ClusterId home) implements OfInodes {
-     public CreateUnnamed(InodeId parent, int mode, boolean staysUnnamed) {
-      this(parent, mode, staysUnnamed, null);
-     }
+    record CreateUnnamed(
+            InodeId parent,
+            int mode,
+            boolean staysUnnamed,
+            @Nullable ClusterId home) implements OfInodes {
+        public CreateUnnamed(InodeId parent, int mode, boolean staysUnnamed) {
+            this(parent, mode, staysUnnamed, null);
+        }
 
         public CreateUnnamed {
             mode &= PERMISSIONS;
@@ -118,9 +122,9 @@ public sealed interface NameCommand {
      * @param expected unless this is null, the command fails with ESTALE if the entry leads to another inode
      */
     record Unlink(EntryName entry, @Nullable InodeId expected) implements OfEntry {
-     public Unlink(EntryName entry) {
-      this(entry, null);
-     }
+        public Unlink(EntryName entry) {
+            this(entry, null);
+        }
 
         @Override
         public boolean isNamed() {
@@ -141,10 +145,14 @@ public sealed interface NameCommand {
      *
      * @param expected unless this is null, the command fails with ESTALE if {@code entry} does not lead to this inode
      */
-    record Rename(EntryName from, EntryName entry, RenameMode mode, @Nullable InodeId expected) implements OfEntry {
-     public Rename(EntryName from, EntryName entry, RenameMode mode) {
-      this(from, entry, mode, null);
-     }
+    record Rename(
+            EntryName from,
+            EntryName entry,
+            RenameMode mode,
+            @Nullable InodeId expected) implements OfEntry {
+        public Rename(EntryName from, EntryName entry, RenameMode mode) {
+            this(from, entry, mode, null);
+        }
 
         @Override
         public boolean isNamed() {

@@ -1,7 +1,7 @@
 package io.dbfs.client.model;
 
-import java.util.List;
 import io.dbfs.common.Name;
+import java.util.List;
 
 /**
  * A page of directory entries in the order of keys, as the supernode knows them.
@@ -9,6 +9,6 @@ import io.dbfs.common.Name;
  * @param end this is the last page
  */
 public record SortedNames(List<Named> entries, boolean end) {
-    /** @param xattrValues one for each requested name; empty if the inode has no such attribute */
+    /** An entry, with a value for each requested xattr, which is empty if the inode lacks it. */
     public record Named(Name name, Identity identity, List<byte[]> xattrValues) {}
 }

@@ -117,19 +117,27 @@ public final class FileOperations {
 
     /** open(2) with O_TMPFILE. */
     public FileSystem.Created createUnnamed(Caller caller, InodeId parent, int mode, OpenFlags flags) {
-        return handles.opening(caller, memory -> createUnnamed(caller, new NameCommand.CreateUnnamed(parent, mode, flags.exclusive()), flags, memory));
+        return handles.opening(
+                caller,
+                memory -> createUnnamed(
+                        caller, new NameCommand.CreateUnnamed(parent, mode, flags.exclusive()), flags, memory));
     }
 
-/** Creates an unnamed file in a given cluster, and opens it for reading and writing. */
-FileSystem.Created createUnnamedIn(Caller caller, InodeId parent, int mode, ClusterId home) {
- return handles.opening(caller, memory -> createUnnamed(caller, new NameCommand.CreateUnnamed(parent, mode, false, home), OpenFlags.READ_WRITE, memory));
-}
+    /** Creates an unnamed file in a given cluster, and opens it for reading and writing. */
+    FileSystem.Created createUnnamedIn(Caller caller, InodeId parent, int mode, ClusterId home) {
+        return handles.opening(
+                caller,
+                memory -> createUnnamed(
+                        caller,
+                        new NameCommand.CreateUnnamed(parent, mode, false, home),
+                        OpenFlags.READ_WRITE,
+                        memory));
+    }
 
     private FileSystem.Created createUnnamed(
             Caller caller, NameCommand.CreateUnnamed command, OpenFlags flags, Reservation memory) {
         OpenFile file = unnamed.make(() -> {
-            Identity identity = names.execute(caller, command)
-                    .inode();
+            Identity identity = names.execute(caller, command).inode();
             return files.open(identity);
         });
         file.orphaned();
@@ -248,10 +256,10 @@ FileSystem.Created createUnnamedIn(Caller caller, InodeId parent, int mode, Clus
     }
 
     void limitReadAhead(HandleId id, long end) {
-handles.get(id).readAhead().limitTo(end);
-}
+        handles.get(id).readAhead().limitTo(end);
+    }
 
-public long contentsVersion(HandleId id) {
+    public long contentsVersion(HandleId id) {
         return handles.get(id).file().contents().version();
     }
 

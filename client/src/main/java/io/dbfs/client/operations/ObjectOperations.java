@@ -1,31 +1,33 @@
 package io.dbfs.client.operations;
 
-import io.dbfs.common.Errno;
+import io.dbfs.client.attributes.AttributeService;
+import io.dbfs.client.attributes.AttributeViews;
 import io.dbfs.client.connection.Clusters;
+import io.dbfs.client.connection.NamesClient;
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.EntryName;
+import io.dbfs.client.model.Identity;
+import io.dbfs.client.model.NameCommand;
+import io.dbfs.client.model.SortedNames;
+import io.dbfs.client.namespace.NameOperations;
+import io.dbfs.common.Caller;
+import io.dbfs.common.ClusterId;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.Name;
+import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.ObjectAccess;
-import io.dbfs.client.model.ContentsAttributes;
-import io.dbfs.client.model.NameCommand;
-import io.dbfs.client.attributes.AttributeViews;
-import io.dbfs.client.namespace.NameOperations;
-import io.dbfs.client.model.EntryName;
-import io.dbfs.common.ClusterId;
-import java.util.HashMap;
-import io.dbfs.client.attributes.AttributeService;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import io.dbfs.client.model.SortedNames;
-import io.dbfs.client.connection.NamesClient;
-import io.dbfs.common.FsException;
 import java.util.Map;
-import io.dbfs.client.model.Identity;
-import io.dbfs.common.Name;
-import io.dbfs.common.Caller;
-import io.dbfs.common.fs.FileSystem;
 
 /** The operations for object storage on the live filesystem. Thread-safe; blocks. */
-public record ObjectOperations(NamesClient supernode, Clusters clusters, NameOperations names, FileOperations files, AttributeService stats) implements ObjectAccess {
+public record ObjectOperations(
+        NamesClient supernode, Clusters clusters, NameOperations names, FileOperations files, AttributeService stats)
+        implements ObjectAccess {
     /** Bypasses the caches: a listing must be current, and would evict the attributes of the files that are in use. */
     @Override
     public SortedPage readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames) {
@@ -35,7 +37,8 @@ public record ObjectOperations(NamesClient supernode, Clusters clusters, NameOpe
         for (SortedNames.Named entry : page.entries()) {
             InodeId inode = entry.identity().inode();
             ContentsAttributes found = contents.computeIfAbsent(inode, ContentsAttributes::none);
-            entries.add(new SortedEntry(entry.name(), AttributeViews.merge(entry.identity(), found), found.version(), entry.xattrValues()));
+            entries.add(new SortedEntry(
+                    entry.name(), AttributeViews.merge(entry.identity(), found), found.version(), entry.xattrValues()));
         }
         return new SortedPage(entries, page.end());
     }
@@ -45,11 +48,13 @@ public record ObjectOperations(NamesClient supernode, Clusters clusters, NameOpe
         Map<ClusterId, List<InodeId>> byHome = new HashMap<>();
         for (SortedNames.Named entry : page.entries()) {
             if (entry.identity().hasContents()) {
-                byHome.computeIfAbsent(entry.identity().home(), home -> new ArrayList<>()).add(entry.identity().inode());
+                byHome.computeIfAbsent(entry.identity().home(), home -> new ArrayList<>())
+                        .add(entry.identity().inode());
             }
         }
         Map<InodeId, ContentsAttributes> contents = new HashMap<>();
-        byHome.forEach((home, inodes) -> clusters.of(home).stat(inodes).forEach(file -> contents.put(file.inode(), file)));
+        byHome.forEach(
+                (home, inodes) -> clusters.of(home).stat(inodes).forEach(file -> contents.put(file.inode(), file)));
         return contents;
     }
 
@@ -73,7 +78,13 @@ public record ObjectOperations(NamesClient supernode, Clusters clusters, NameOpe
 
     @Override
     public void replace(Caller caller, InodeId parent, Name name, InodeId newParent, Name newName, InodeId expected) {
-        names.execute(caller, new NameCommand.Rename(new EntryName(parent, name), new EntryName(newParent, newName), FileSystem.RenameMode.REPLACE, expected));
+        names.execute(
+                caller,
+                new NameCommand.Rename(
+                        new EntryName(parent, name),
+                        new EntryName(newParent, newName),
+                        FileSystem.RenameMode.REPLACE,
+                        expected));
     }
 
     @Override

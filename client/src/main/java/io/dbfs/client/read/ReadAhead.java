@@ -37,7 +37,7 @@ public final class ReadAhead {
     private final ReadPattern pattern = new ReadPattern();
     private long window;
     private long scheduledTo;
-private long limit = Long.MAX_VALUE;
+    private long limit = Long.MAX_VALUE;
     private boolean closed;
 
     private record Key(ChunkId chunk, int index) {}
@@ -56,11 +56,11 @@ private long limit = Long.MAX_VALUE;
     }
 
     /** Prefetches nothing from this offset on. */
-public synchronized void limitTo(long end) {
-limit = end;
-}
+    public synchronized void limitTo(long end) {
+        limit = end;
+    }
 
-/** Called before the handle reads [offset, offset + length). Prefetches more if the reads are sequential. */
+    /** Called before the handle reads [offset, offset + length). Prefetches more if the reads are sequential. */
     void advance(long offset, int length, FileState file) {
         long from;
         long to;
@@ -78,9 +78,9 @@ limit = end;
             window = Math.min(window == 0 ? WINDOW_FIRST_BYTES : 2 * window, windowMaxBytes);
             from = Math.max(scheduledTo, expected);
             to = Math.min(expected + window, limit);
-if (to <= from) {
-return;
-}
+            if (to <= from) {
+                return;
+            }
             scheduledTo = to;
             forgetBehind(expected - ReadPattern.DISORDER_BYTES);
         }

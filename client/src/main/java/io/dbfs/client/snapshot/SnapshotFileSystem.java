@@ -1,6 +1,5 @@
 package io.dbfs.client.snapshot;
 
-import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.client.handle.OpenFlags;
 import io.dbfs.client.model.EntryName;
 import io.dbfs.client.model.Identity;
@@ -18,6 +17,7 @@ import io.dbfs.common.fs.FileSystem.Created;
 import io.dbfs.common.fs.FileSystem.Entry;
 import io.dbfs.common.fs.FileSystem.Opened;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.common.fs.SnapshotAccess;
 import io.dbfs.proto.FileRange;
 import java.nio.ByteBuffer;
@@ -214,12 +214,12 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
     }
 
     @Override
-public ObjectAccess objects() {
-return new SnapshotObjects(services.objects(), services.client(), nodes, inodes, tree, files);
-}
+    public ObjectAccess objects() {
+        return new SnapshotObjects(services.objects(), services.client(), nodes, inodes, tree, files);
+    }
 
-@Override
-public SnapshotAccess snapshots() {
+    @Override
+    public SnapshotAccess snapshots() {
         return new Access();
     }
 

@@ -1,28 +1,35 @@
 package io.dbfs.client.snapshot;
 
-import java.util.ArrayList;
-import io.dbfs.common.InodeId;
 import io.dbfs.client.codec.ObjectCalls;
-import io.dbfs.common.fs.SnapshotAccess;
+import io.dbfs.client.connection.SnapshotClient;
+import io.dbfs.client.model.SortedNames;
+import io.dbfs.client.operations.ObjectOperations;
+import io.dbfs.client.snapshot.SnapshotInodes.Stat;
+import io.dbfs.client.snapshot.SnapshotNodes.Node;
+import io.dbfs.common.Attributes;
+import io.dbfs.common.Caller;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.Name;
+import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.ObjectAccess;
-import java.util.Comparator;
-import java.util.Map;
-import io.dbfs.client.model.SortedNames;
-import java.util.List;
+import io.dbfs.common.fs.SnapshotAccess;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
-import io.dbfs.client.operations.ObjectOperations;
-import io.dbfs.client.connection.SnapshotClient;
-import io.dbfs.common.Name;
-import io.dbfs.common.Caller;
-import io.dbfs.common.Attributes;
-import io.dbfs.common.fs.FileSystem;
-import io.dbfs.client.snapshot.SnapshotNodes.Node;
-import io.dbfs.client.snapshot.SnapshotInodes.Stat;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 
 /** Extends the operations for object storage to the inodes in snapshots. Thread-safe; blocks. */
-record SnapshotObjects(ObjectOperations live, SnapshotClient client, SnapshotNodes nodes, SnapshotInodes inodes, SnapshotTree tree, OpenSnapshotFiles files) implements ObjectAccess {
+record SnapshotObjects(
+        ObjectOperations live,
+        SnapshotClient client,
+        SnapshotNodes nodes,
+        SnapshotInodes inodes,
+        SnapshotTree tree,
+        OpenSnapshotFiles files)
+        implements ObjectAccess {
     @Override
     public SortedPage readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames) {
         if (!SnapshotNodes.contains(directory)) {
@@ -33,12 +40,16 @@ record SnapshotObjects(ObjectOperations live, SnapshotClient client, SnapshotNod
             return snapshotsOf(node.inode(), from, limit, xattrNames);
         }
         SortedNames page = client.call(ObjectCalls.readSorted(node.epoch(), node.inode(), from, limit, xattrNames));
-        List<Stat> stats = inodes.complete(node.epoch(), page.entries().stream().map(SortedNames.Named::identity).toList());
+        List<Stat> stats = inodes.complete(
+                node.epoch(),
+                page.entries().stream().map(SortedNames.Named::identity).toList());
         List<SortedEntry> entries = new ArrayList<>(stats.size());
         for (int at = 0; at < stats.size(); at++) {
             SortedNames.Named entry = page.entries().get(at);
-            Attributes attributes = tree.attributes(node.sibling(entry.identity().inode()), stats.get(at));
-            entries.add(new SortedEntry(entry.name(), attributes, stats.get(at).contents().version(), entry.xattrValues()));
+            Attributes attributes =
+                    tree.attributes(node.sibling(entry.identity().inode()), stats.get(at));
+            entries.add(new SortedEntry(
+                    entry.name(), attributes, stats.get(at).contents().version(), entry.xattrValues()));
         }
         return new SortedPage(entries, page.end());
     }
@@ -49,7 +60,12 @@ record SnapshotObjects(ObjectOperations live, SnapshotClient client, SnapshotNod
                 .filter(snapshot -> Arrays.compareUnsigned(key(snapshot), from) >= 0)
                 .sorted(Comparator.comparing(SnapshotObjects::key, Arrays::compareUnsigned))
                 .toList();
-        return new SortedPage(following.stream().limit(limit).map(snapshot -> entry(snapshot, xattrNames)).toList(), following.size() <= limit);
+        return new SortedPage(
+                following.stream()
+                        .limit(limit)
+                        .map(snapshot -> entry(snapshot, xattrNames))
+                        .toList(),
+                following.size() <= limit);
     }
 
     private static byte[] key(SnapshotAccess.Listed snapshot) {
@@ -58,7 +74,13 @@ record SnapshotObjects(ObjectOperations live, SnapshotClient client, SnapshotNod
 
     private SortedEntry entry(SnapshotAccess.Listed snapshot, List<String> xattrNames) {
         Map<String, byte[]> xattrs = xattrs(snapshot.directory());
-        return new SortedEntry(Name.of(snapshot.name()), tree.entry(nodes.node(snapshot.directory())).attributes(), 0, xattrNames.stream().map(name -> xattrs.getOrDefault(name, new byte[0])).toList());
+        return new SortedEntry(
+                Name.of(snapshot.name()),
+                tree.entry(nodes.node(snapshot.directory())).attributes(),
+                0,
+                xattrNames.stream()
+                        .map(name -> xattrs.getOrDefault(name, new byte[0]))
+                        .toList());
     }
 
     @Override
@@ -74,7 +96,8 @@ record SnapshotObjects(ObjectOperations live, SnapshotClient client, SnapshotNod
     public FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, InodeId neighbour) {
         ReadOnlySnapshots.requireLive(parent);
         return SnapshotNodes.contains(neighbour)
-                ? live.createUnnamedBeside(caller, parent, mode, inodes.get(nodes.node(neighbour)).identity())
+                ? live.createUnnamedBeside(
+                        caller, parent, mode, inodes.get(nodes.node(neighbour)).identity())
                 : live.createUnnamedBeside(caller, parent, mode, neighbour);
     }
 

@@ -1,9 +1,9 @@
 package io.dbfs.client.snapshot;
 
-import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.client.connection.SnapshotClient;
 import io.dbfs.client.handle.FileFactory;
 import io.dbfs.client.operations.FileOperations;
+import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.common.buffer.HeapBudget;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -18,7 +18,8 @@ import java.util.concurrent.ScheduledExecutorService;
 public record SnapshotServices(
         SnapshotClient client,
         FileFactory factory,
-        FileOperations files, ObjectOperations objects,
+        FileOperations files,
+        ObjectOperations objects,
         HeapBudget budget,
         ScheduledExecutorService timer,
         Executor workers,

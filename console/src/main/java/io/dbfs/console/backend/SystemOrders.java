@@ -20,6 +20,7 @@ import io.dbfs.proto.UserInfo;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Carries out an administrator's actions. */
@@ -57,6 +58,9 @@ record SystemOrders(AdminClient admin) {
                 JsonText.tree(admin.users().createToken(arguments.text("name"), lifetime(arguments)));
             case "users revoke_token" ->
                 named(arguments.text("id"), id -> admin.users().revokeToken(arguments.text("name"), id));
+            case "users create_s3_key" -> s3Key(admin.users().createS3Key(arguments.text("name")));
+            case "users revoke_s3_key" ->
+                named(arguments.text("id"), id -> admin.users().revokeS3Key(arguments.text("name"), id));
             case "exports create" ->
                 named(arguments.text("name"), name -> admin.exports().create(export(arguments)));
             case "exports remove" -> named(arguments.text("name"), admin.exports()::remove);
@@ -67,6 +71,12 @@ record SystemOrders(AdminClient admin) {
                                 + order.page().text());
         };
         return done.toString();
+    }
+
+    private static JsonElement s3Key(UserViews.NewS3Key key) {
+        JsonObject created = JsonText.tree(key).getAsJsonObject();
+        created.addProperty("profile", key.profile(Optional.empty()));
+        return created;
     }
 
     private static JsonElement done(Runnable change) {

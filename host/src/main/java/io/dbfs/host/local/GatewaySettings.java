@@ -12,6 +12,7 @@ import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.metrics.MetricsEndpoint;
+import io.dbfs.s3.S3Config;
 import io.dbfs.services.GatewayConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,6 +93,10 @@ public final class GatewaySettings {
                     FETCH_PARALLEL,
                     DOWNLOAD_CACHE,
                     SERVICES,
+                    S3Settings.ADDRESS,
+                    S3Settings.ROOT,
+                    S3Settings.NAMES,
+                    S3Settings.TLS,
                     SecurityDirectory.SETTING,
                     MetricsEndpoint.SETTING,
                     LogFormat.SETTING,
@@ -107,6 +112,7 @@ public final class GatewaySettings {
     public static GatewayConfig read(Path file) {
         Settings settings = SCHEMA.read(file);
         String address = settings.get(ADDRESS);
+        Optional<S3Config> unused = S3Settings.read(settings, address);
         return new GatewayConfig(
                 address,
                 settings.get(SUPERNODES),
@@ -120,5 +126,11 @@ public final class GatewaySettings {
                 settings.get(DOWNLOAD_CACHE),
                 settings.get(SERVICES),
                 TransportSecurity.off());
+    }
+
+    /** Returns the S3 endpoint that a file asks for. */
+    static Optional<S3Config> s3(Path file) {
+        Settings settings = SCHEMA.read(file);
+        return S3Settings.read(settings, settings.get(ADDRESS));
     }
 }

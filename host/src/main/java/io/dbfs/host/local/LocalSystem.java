@@ -15,7 +15,9 @@ import io.dbfs.host.encryption.LocalStorage;
 import io.dbfs.host.encryption.Vault;
 import io.dbfs.natives.ProcessUser;
 import io.dbfs.rpc.HostPort;
+import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.rpc.host.FreePorts;
+import io.dbfs.s3.S3Config;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.GatewayServices;
 import io.dbfs.supernode.SupernodeConfig;
@@ -160,6 +162,23 @@ public final class LocalSystem implements AutoCloseable {
         servers.add(0, RunningConsole.start(bind, supernode, layout.security(), certificates.security(Role.SUPERNODE)));
         return supernode.consoleLinks().url();
     }
+
+    /**
+     * Starts an S3 endpoint, which must be closed before this system. Call {@link #awaitCertificates} first.
+     *
+     * @throws IOException if the address cannot be bound
+     */
+    public Endpoint startS3(S3Config config, Metrics metrics) throws IOException {
+        AuditLog audit = RunningS3.auditLog(Optional.of(layout.security().of(Role.GATEWAY)));
+        RunningS3 s3 = RunningS3.bind(config, files, layout.security(), certificates.security(Role.NODE), audit);
+        return new Endpoint(s3.start(metrics.with("role", "gateway")), () -> {
+            s3.close();
+            audit.close();
+        });
+    }
+
+    /** A running S3 endpoint, which closing {@code handle} stops. */
+    public record Endpoint(String url, AutoCloseable handle) {}
 
     /** Reports the data directory to the supernode for all servers, until the result is closed. */
     public AutoCloseable report(LocalStorage storage) {

@@ -17,6 +17,7 @@ import io.dbfs.common.log.LogFormat;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.raft.jraft.ReadMode;
 import io.dbfs.rpc.metrics.MetricsEndpoint;
+import io.dbfs.s3.S3Config;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -170,6 +171,10 @@ public final class NodeSettings {
                     DIRECT_IO,
                     SCRUB_INTERVAL,
                     BACKGROUND_BANDWIDTH,
+                    S3Settings.ADDRESS,
+                    S3Settings.ROOT,
+                    S3Settings.NAMES,
+                    S3Settings.TLS,
                     SecurityDirectory.SETTING,
                     MetricsEndpoint.SETTING,
                     LogFormat.SETTING,
@@ -218,6 +223,12 @@ public final class NodeSettings {
                 .withLockLease(settings.get(LOCK_LEASE));
     }
 
+    /** Returns the S3 endpoint that a file asks for. */
+    static Optional<S3Config> s3(Path file) {
+        Settings settings = SCHEMA.read(file);
+        return S3Settings.read(settings, settings.get(ADDRESS).api());
+    }
+
     /** Returns the number of replicas that a file asks for. */
     public static int replicas(Path file) {
         return SCHEMA.read(file).get(REPLICAS);
@@ -236,6 +247,8 @@ public final class NodeSettings {
                     "at least suspect_after, " + settings.get(SUSPECT_AFTER).toMillis() + "ms");
         }
         requireOneOfMembers(settings);
+        Optional<S3Config> unused =
+                S3Settings.read(settings, settings.get(ADDRESS).api());
     }
 
     /** A node that is missing from its own list of members would wait for ever for the cluster to form. */

@@ -6,6 +6,9 @@ import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.s3.S3Config;
+import io.dbfs.services.GatewayServices;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +36,14 @@ final class ServerSecurity implements AutoCloseable {
     /** As {@link #open}, for the gateway inside a node. */
     TransportSecurity openEmbeddedGateway() throws IOException {
         return open(Role.GATEWAY).withSystem(system.forEmbeddedClient());
+    }
+
+    /** Binds the S3 endpoint of a gateway, if it has one, which requires certificates. */
+    Optional<RunningS3> bindS3(Optional<S3Config> config, GatewayServices gateway, AuditLog audit) throws IOException {
+        return config.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        RunningS3.bind(config.get(), gateway, directory.orElseThrow(), openEmbeddedGateway(), audit));
     }
 
     /** Where a role's certificate is; empty without certificates. */

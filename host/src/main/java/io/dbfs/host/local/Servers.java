@@ -22,7 +22,6 @@ import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.supernode.backup.BackupPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -179,6 +178,8 @@ public final class Servers {
         GatewayServices files = new GatewayServices(
                 GatewayConfig.of(config.self().address().api(), config.self().supernodes(), hostOf(config))
                         .withSecurity(security.openEmbeddedGateway()));
+        AuditLog audit = RunningS3.auditLog(security.of(Role.GATEWAY));
+        Optional<RunningS3> s3 = security.bindS3(NodeSettings.s3(file), files, audit);
         ServerMetrics metrics = new ServerMetrics(NodeSettings.SCHEMA, file, security, Role.NODE);
         NodeServer server = StartFailures.naming(
                 config.dataDirectory(),
@@ -189,7 +190,12 @@ public final class Servers {
         server.describe(metrics.of(Role.NODE));
         files.describe(metrics.of(Role.GATEWAY));
         security.keep(files::supernodes, Role.NODE, Role.GATEWAY);
+        if (s3.isPresent()) {
+            s3.get().start(metrics.of(Role.GATEWAY));
+        }
         return new Running(server::listen, server.failed(), files::supernodes, () -> {
+            s3.ifPresent(RunningS3::close);
+            audit.close();
             security.close();
             files.endStreams();
             server.stop();
@@ -207,19 +213,22 @@ public final class Servers {
     public static Server gateway(Path file) throws IOException {
         ServerSecurity security = new ServerSecurity(GatewaySettings.SCHEMA, file);
         GatewayConfig config = GatewaySettings.read(file).withSecurity(security.open(Role.GATEWAY));
-        AuditLog audit = new AuditLog(
-                security.of(Role.GATEWAY).map(directory -> directory.resolve("audit.log")),
-                AuditLog.DEFAULT_BYTES_MAX,
-                InstantSource.system());
+        AuditLog audit = RunningS3.auditLog(security.of(Role.GATEWAY));
+        GatewayServices files = new GatewayServices(config);
+        Optional<RunningS3> s3 = security.bindS3(GatewaySettings.s3(file), files, audit);
         ServerMetrics metrics = new ServerMetrics(GatewaySettings.SCHEMA, file, security, Role.GATEWAY);
-        Gateway gateway = Gateway.start(config, new AuditedCalls(audit));
+        Gateway gateway = Gateway.start(config, files, new AuditedCalls(audit));
         gateway.describe(metrics.of(Role.GATEWAY));
         security.keep(config::supernodes, Role.GATEWAY);
+        if (s3.isPresent()) {
+            s3.get().start(metrics.of(Role.GATEWAY));
+        }
         return new Server(
                 "gateway " + config.bindAddress(),
                 listener -> listener.accept("serving"),
                 new CompletableFuture<>(),
                 () -> {
+                    s3.ifPresent(RunningS3::close);
                     security.close();
                     gateway.close();
                     audit.close();

@@ -19,7 +19,10 @@ final class BufferSettings {
 
     private final Map<String, String> values = new HashMap<>();
 
+    private final boolean hasS3Option;
+
     BufferSettings(List<String> arguments) {
+        hasS3Option = arguments.stream().anyMatch(argument -> argument.startsWith("--s3"));
         for (String file : valuesOf("-c", arguments)) {
             values.putAll(read(Path.of(file)));
         }
@@ -37,6 +40,11 @@ final class BufferSettings {
         return text == null
                 ? absent
                 : SIZE.parse(text).map(bytes -> (bytes + (1 << 20) - 1) >> 20).orElse(absent);
+    }
+
+    /** Whether the process has an S3 endpoint. */
+    boolean servesS3() {
+        return hasS3Option || !values.getOrDefault("s3", "").isEmpty();
     }
 
     private static Map<String, String> read(Path file) {

@@ -20,6 +20,9 @@ public final class JvmMemory {
     static final long BLOCK_CACHE = 16;
     static final long DOWNLOAD_CACHE = 32;
 
+    /** A buffer for each request of an S3 endpoint, and those that its server keeps. */
+    private static final long S3_BUFFERS = 96;
+
     private static final long BLOCK_CACHE_MAX = 256;
     private static final long MEMORY_PER_BLOCK_CACHE = 256;
     private static final long MEMORY_PER_HEAP = 16;
@@ -93,6 +96,10 @@ public final class JvmMemory {
         boolean isConfigured = configured != AvailableMemory.UNLIMITED;
         AvailableMemory memory = isConfigured ? host.limitedTo(configured) : host;
         List<String> options = new ArrayList<>();
+        if (buffers.servesS3()) {
+            // The launcher chooses the compiler by this.
+            options.add("-Ddbfs.s3=true");
+        }
         long blockCache = BLOCK_CACHE;
         if (sizes == Sizes.MOUNT) {
             long share = Math.min(memory.physical(), memory.container()) / MEMORY_PER_BLOCK_CACHE;
@@ -103,6 +110,7 @@ public final class JvmMemory {
         }
         // At the limit of direct memory, each further buffer would cost a full garbage collection.
         long direct = sizes.direct
+                + (buffers.servesS3() ? S3_BUFFERS : 0)
                 + Math.max(0, buffers.mebibytes("write_buffer", 0) - WRITE_BUFFER)
                 + Math.max(0, buffers.mebibytes("read_ahead", 0) - READ_AHEAD)
                 + Math.max(0, buffers.mebibytes("block_cache", blockCache) - BLOCK_CACHE);

@@ -1,6 +1,5 @@
 package io.dbfs.names;
 
-import java.util.Map;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -25,6 +24,7 @@ import io.dbfs.proto.ReadDirectoryRequest;
 import io.dbfs.proto.ReadLinkReply;
 import io.dbfs.proto.ReadLinkRequest;
 import java.util.List;
+import java.util.Map;
 
 /** Read-only requests on the namespace. Failures are {@link FsException}s. */
 public final class NameReads {
@@ -121,7 +121,10 @@ public final class NameReads {
             return ListXattrsReply.getDefaultInstance();
         }
         Map<ByteString, ByteString> xattrs = names.xattrs(inode);
-return ListXattrsReply.newBuilder().addAllNames(xattrs.keySet()).addAllValues(request.getWithValues() ? xattrs.values() : List.of()).build();
+        return ListXattrsReply.newBuilder()
+                .addAllNames(xattrs.keySet())
+                .addAllValues(request.getWithValues() ? xattrs.values() : List.of())
+                .build();
     }
 
     private static int limit(int requested) {

@@ -1,21 +1,21 @@
 package io.dbfs.names;
 
-import java.util.ArrayList;
-import io.dbfs.proto.EntryRecord;
-import java.util.ArrayDeque;
+import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import java.util.List;
-import io.dbfs.proto.ReadSortedRequest;
-import com.google.protobuf.ByteString;
-import java.util.Deque;
-import io.dbfs.proto.ReadSortedReply;
 import io.dbfs.common.InodeId;
-import java.util.Comparator;
-import io.dbfs.names.state.NamesReader;
-import io.dbfs.proto.InodeType;
 import io.dbfs.common.Name;
+import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.Inode;
+import io.dbfs.proto.InodeType;
+import io.dbfs.proto.ReadSortedReply;
+import io.dbfs.proto.ReadSortedRequest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
 
 /**
  * Reads a directory in the order of object keys, in which a subdirectory counts as {@code name/}.
@@ -36,9 +36,12 @@ public final class SortedReads {
     /** Returns one page; fails with ENOENT or ENOTDIR. */
     public static ReadSortedReply read(NamesReader names, ReadSortedRequest request) {
         if (request.getXattrNamesCount() > XATTR_NAMES_MAX) {
-            throw new FsException(Errno.EINVAL, "xattr names: " + request.getXattrNamesCount() + " (expected: <= " + XATTR_NAMES_MAX + ")");
+            throw new FsException(
+                    Errno.EINVAL,
+                    "xattr names: " + request.getXattrNamesCount() + " (expected: <= " + XATTR_NAMES_MAX + ")");
         }
-        InodeId directory = new InodeId(names.directory(InodeId.of(request.getDirectory())).getId());
+        InodeId directory =
+                new InodeId(names.directory(InodeId.of(request.getDirectory())).getId());
         int limit = request.getLimit() <= 0 ? ENTRIES_MAX : Math.min(request.getLimit(), ENTRIES_MAX);
         // One more than the limit tells whether this is the last page.
         List<EntryRecord> entries = firstEntries(names, directory, request.getFrom(), limit + 1);
@@ -48,9 +51,12 @@ public final class SortedReads {
         for (int at = 0; at < Math.min(limit, entries.size()) && xattrBytes < XATTR_BYTES_MAX; at++) {
             InodeId id = new InodeId(entries.get(at).getInode());
             Inode inode = names.inode(id).orElseThrow();
-            ReadSortedReply.Entry.Builder entry = ReadSortedReply.Entry.newBuilder().setName(entries.get(at).getName()).setInode(inode);
+            ReadSortedReply.Entry.Builder entry = ReadSortedReply.Entry.newBuilder()
+                    .setName(entries.get(at).getName())
+                    .setInode(inode);
             for (ByteString name : request.getXattrNamesList()) {
-                ByteString value = inode.getHasXattrs() ? names.xattr(id, name).orElse(ByteString.EMPTY) : ByteString.EMPTY;
+                ByteString value =
+                        inode.getHasXattrs() ? names.xattr(id, name).orElse(ByteString.EMPTY) : ByteString.EMPTY;
                 entry.addXattrValues(value);
                 xattrBytes += value.size();
             }
@@ -86,7 +92,9 @@ public final class SortedReads {
         for (int length = 1; length < from.size() && length <= Name.MAX_BYTES; length++) {
             ByteString name = from.substring(0, length);
             if (ORDER.compare(name.concat(SLASH), from) >= 0) {
-                names.entry(directory, name).filter(entry -> entry.getType() == InodeType.DIRECTORY).ifPresent(held::push);
+                names.entry(directory, name)
+                        .filter(entry -> entry.getType() == InodeType.DIRECTORY)
+                        .ifPresent(held::push);
             }
         }
         return held;

@@ -21,17 +21,18 @@ public class FileAccess implements AutoCloseable {
     private static final int READ_WRITE = 02;
     private static final int READ_ONLY = 0;
     private static final int APPEND = 02000;
-private static final int COPY_BYTES = 256 << 10;
+    private static final int COPY_BYTES = 256 << 10;
 
     private final FileSystem fileSystem;
     private final InodeId inode;
     private final HandleId handle;
-/** The user whose memory budget and activity the file counts towards. Permissions have been checked. */
-private final Caller user;
+    /** The user whose memory budget and activity the file counts towards. Permissions have been checked. */
+    private final Caller user;
+
     private Runnable atClose = () -> {};
 
     private FileAccess(FileSystem fileSystem, Caller user, InodeId inode, HandleId handle) {
-this.user = user;
+        this.user = user;
         this.fileSystem = fileSystem;
         this.inode = inode;
         this.handle = handle;
@@ -42,32 +43,43 @@ this.user = user;
         this(same.fileSystem, same.user, same.inode, same.handle);
     }
 
-    public static FileAccess toRead(FileSystem fileSystem, Caller user, InodeId inode) { return new FileAccess(fileSystem, user, inode, fileSystem.open(user, inode, READ_ONLY).handle());
+    public static FileAccess toRead(FileSystem fileSystem, Caller user, InodeId inode) {
+        return new FileAccess(
+                fileSystem, user, inode, fileSystem.open(user, inode, READ_ONLY).handle());
     }
 
     static FileAccess toWrite(FileSystem fileSystem, InodeId inode) {
         return new FileAccess(
-                fileSystem, Caller.ROOT, inode, fileSystem.open(Caller.ROOT, inode, READ_WRITE).handle());
+                fileSystem,
+                Caller.ROOT,
+                inode,
+                fileSystem.open(Caller.ROOT, inode, READ_WRITE).handle());
     }
 
     /** Each write goes to the end of the file. */
     static FileAccess toAppend(FileSystem fileSystem, InodeId inode) {
         return new FileAccess(
-                fileSystem, Caller.ROOT, inode, fileSystem.open(Caller.ROOT, inode, READ_WRITE | APPEND).handle());
+                fileSystem,
+                Caller.ROOT,
+                inode,
+                fileSystem.open(Caller.ROOT, inode, READ_WRITE | APPEND).handle());
     }
 
     /** A new file without a name, which inherits group and access list from the directory. It is deleted unless it is linked. */
     public static FileAccess unnamed(FileSystem fileSystem, Caller owner, InodeId directory, int mode) {
- return of(fileSystem, owner, fileSystem.createUnnamed(owner, directory, mode, READ_WRITE));
-}
+        return of(fileSystem, owner, fileSystem.createUnnamed(owner, directory, mode, READ_WRITE));
+    }
 
-/** As {@link #unnamed}, in the cluster of another file, so that it can share that file's bytes. */
-public static FileAccess unnamedBeside(FileSystem fileSystem, Caller owner, InodeId directory, int mode, InodeId neighbour) {
- return of(fileSystem, owner, fileSystem.objects().createUnnamedBeside(owner, directory, mode, neighbour));
-}
+    /** As {@link #unnamed}, in the cluster of another file, so that it can share that file's bytes. */
+    public static FileAccess unnamedBeside(
+            FileSystem fileSystem, Caller owner, InodeId directory, int mode, InodeId neighbour) {
+        return of(fileSystem, owner, fileSystem.objects().createUnnamedBeside(owner, directory, mode, neighbour));
+    }
 
-private static FileAccess of(FileSystem fileSystem, Caller owner, Created created) {
- return new FileAccess(fileSystem, owner,
+    private static FileAccess of(FileSystem fileSystem, Caller owner, Created created) {
+        return new FileAccess(
+                fileSystem,
+                owner,
                 created.entry().attributes().inode(),
                 created.opened().handle());
     }
@@ -95,11 +107,11 @@ private static FileAccess of(FileSystem fileSystem, Caller owner, Created create
     }
 
     /** Announces that nothing is read from this offset on. */
-public void limitReadAhead(long end) {
-fileSystem.objects().limitReadAhead(handle, end);
-}
+    public void limitReadAhead(long end) {
+        fileSystem.objects().limitReadAhead(handle, end);
+    }
 
-/** Reads until {@code target} is full or the file ends; returns the number of bytes. */
+    /** Reads until {@code target} is full or the file ends; returns the number of bytes. */
     public int read(long offset, ByteBuffer target) {
         int read = fileSystem.read(inode, handle, offset, target);
         fileSystem.readAnswered(inode);
@@ -142,7 +154,8 @@ fileSystem.objects().limitReadAhead(handle, end);
             while (done < bytes) {
                 Cancellation.check();
                 FileRange from = new FileRange(source.inode, source.handle, sourceOffset + done);
-                done += requireProgress(fileSystem.copyRange(user, from, new FileRange(inode, handle, offset + done), bytes - done));
+                done += requireProgress(
+                        fileSystem.copyRange(user, from, new FileRange(inode, handle, offset + done), bytes - done));
             }
         } catch (FsException e) {
             if (e.errno() != Errno.EXDEV) {

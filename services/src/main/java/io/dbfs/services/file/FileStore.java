@@ -61,7 +61,7 @@ public final class FileStore {
     }
 
     /** The filesystem itself, which checks no permissions. */
-public FileSystem fileSystem() {
+    public FileSystem fileSystem() {
         return fileSystem;
     }
 
@@ -109,8 +109,8 @@ public FileSystem fileSystem() {
             permissions.require(user, found, Permissions.READ);
             return new Download(
                     path,
-                    transferred(
-                            FileAccess.toRead(fileSystem, user.caller(), regular(path, found).inode())),
+                    transferred(FileAccess.toRead(
+                            fileSystem, user.caller(), regular(path, found).inode())),
                     downloads);
         }
     }

@@ -14,7 +14,6 @@ import io.dbfs.common.fs.FileSystem.XattrMode;
 import io.dbfs.files.Transfer;
 import io.dbfs.services.path.References;
 import io.dbfs.services.path.ServiceUser;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +28,6 @@ final class TransferFiles {
     private static final byte[] RECORD = "trusted.dbfs.transfer".getBytes(StandardCharsets.US_ASCII);
     /** Forgotten ones are copied when they go on. */
     private static final int OWN_MAX = 100_000;
-
 
     private final FileSystem fileSystem;
     private final Uploads uploads;
@@ -161,5 +159,4 @@ final class TransferFiles {
             throw e;
         }
     }
-
 }

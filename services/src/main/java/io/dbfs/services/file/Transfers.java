@@ -210,7 +210,8 @@ public final class Transfers {
         MessageDigest digest = Digests.sha256();
         ByteBuffer buffer = ByteBuffer.allocate(DIGEST_READ_BYTES);
         long size = 0;
-        try (FileAccess file = FileAccess.toRead(fileSystem, user.caller(), find(user, id).inode())) {
+        try (FileAccess file =
+                FileAccess.toRead(fileSystem, user.caller(), find(user, id).inode())) {
             for (int read = file.read(0, buffer); read > 0; read = file.read(size, buffer.clear())) {
                 Cancellation.check();
                 digest.update(buffer.array(), 0, read);

@@ -122,8 +122,8 @@ public final class Uploads {
 
     /** Fails with EDQUOT if the announced size does not fit. */
     private FileAccess create(ServiceUser user, Destination destination, Place place) {
-        FileAccess file = replacing(
-                place, () -> unnamed(user, destination.mode().orElse(DEFAULT_MODE), place));
+        FileAccess file =
+                replacing(place, () -> unnamed(user, destination.mode().orElse(DEFAULT_MODE), place));
         try {
             new UploadRoom(fileSystem.quotas(), destination, () -> room(destination, place)).requireAnnounced(file);
             return file;
@@ -142,16 +142,23 @@ public final class Uploads {
     FileAccess createBeside(ServiceUser user, Caller owner, Attributes earlier, Destination destination) {
         try (References references = new References(fileSystem)) {
             Place place = requirePlace(user, destination, references);
-            return files.transferred(FileAccess.unnamedBeside(fileSystem, owner, place.directory().inode(), modeIn(place, user, earlier.mode()), earlier.inode()));
+            return files.transferred(FileAccess.unnamedBeside(
+                    fileSystem,
+                    owner,
+                    place.directory().inode(),
+                    modeIn(place, user, earlier.mode()),
+                    earlier.inode()));
         }
     }
 
     private FileAccess unnamed(ServiceUser user, int mode, Place place) {
-        return files.transferred(FileAccess.unnamed(fileSystem, user.caller(), place.directory().inode(), modeIn(place, user, mode)));
+        return files.transferred(
+                FileAccess.unnamed(fileSystem, user.caller(), place.directory().inode(), modeIn(place, user, mode)));
     }
 
     private int modeIn(Place place, ServiceUser user, int mode) {
-        return SetIdRules.atCreation(user.fileUser(), files.permissions().of(place.directory()), InodeType.REGULAR, mode);
+        return SetIdRules.atCreation(
+                user.fileUser(), files.permissions().of(place.directory()), InodeType.REGULAR, mode);
     }
 
     /** The destination, checked: the user may put a file there. */

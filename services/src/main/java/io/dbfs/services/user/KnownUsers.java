@@ -20,7 +20,7 @@ final class KnownUsers {
 
     private final Map<String, String> namesByS3Key = new HashMap<>();
 
-/** @param expires of the token, in seconds since the epoch */
+    /** @param expires of the token, in seconds since the epoch */
     private record Holder(ServiceUser user, long expires) {}
 
     /** @param version as the supernode counts it; 0: there is no list yet */
@@ -31,7 +31,7 @@ final class KnownUsers {
             groups.add(user.getGid());
             ServiceUser ids = new ServiceUser(user.getUid(), user.getGid(), groups);
             byName.put(user.getName(), ids);
-user.getS3KeysList().forEach(key -> namesByS3Key.put(key.getId(), user.getName()));
+            user.getS3KeysList().forEach(key -> namesByS3Key.put(key.getId(), user.getName()));
             for (UserTokenInfo token : user.getTokensList()) {
                 byTokenHash.put(token.getHash(), new Holder(ids, token.getExpires()));
             }
@@ -47,11 +47,11 @@ user.getS3KeysList().forEach(key -> namesByS3Key.put(key.getId(), user.getName()
     }
 
     /** The name of the user who has an S3 key. */
-Optional<String> withS3Key(String id) {
-return Optional.ofNullable(namesByS3Key.get(id));
-}
+    Optional<String> withS3Key(String id) {
+        return Optional.ofNullable(namesByS3Key.get(id));
+    }
 
-/** The user of a token that has not expired. */
+    /** The user of a token that has not expired. */
     Optional<ServiceUser> withToken(String text, long nowSeconds) {
         return Optional.ofNullable(byTokenHash.get(ByteString.copyFrom(BearerToken.hash(text))))
                 .filter(holder -> holder.expires > nowSeconds)

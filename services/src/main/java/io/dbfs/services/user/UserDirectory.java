@@ -1,14 +1,14 @@
 package io.dbfs.services.user;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Cache;
-import java.util.Map;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.services.path.ServiceUser;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -20,15 +20,16 @@ import java.util.function.LongSupplier;
  */
 public final class UserDirectory implements AutoCloseable {
     private static final long AGE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
-private static final int S3_SECRETS_MAX = 10_000;
+    private static final int S3_SECRETS_MAX = 10_000;
 
     private final UserSource source;
     private final LongSupplier nanoTime;
     private final InstantSource clock;
     /** A secret never changes. It is only used while the list has its key. */
-private final Cache<String, String> s3Secrets = Caffeine.newBuilder().maximumSize(S3_SECRETS_MAX).build();
+    private final Cache<String, String> s3Secrets =
+            Caffeine.newBuilder().maximumSize(S3_SECRETS_MAX).build();
 
-private volatile Reading last;
+    private volatile Reading last;
 
     /** @param begunNanos when it was asked for */
     private record Reading(KnownUsers users, long begunNanos) {}
@@ -71,17 +72,20 @@ private volatile Reading last;
     }
 
     /**
- * The user of an S3 access key ID; empty if the key is unknown.
- *
- * @throws FsException ETIMEDOUT if the supernode does not answer
- */
-public Optional<S3User> withS3Key(String id) {
- return find(users -> users.withS3Key(id).map(name -> Map.entry(name, users.named(name).orElseThrow())))
-   .flatMap(user -> Optional.ofNullable(s3Secrets.get(id, unknown -> source.s3Secret(user.getKey(), id).orElse(null)))
-   .map(secret -> new S3User(user.getKey(), user.getValue(), secret)));
-}
+     * The user of an S3 access key ID; empty if the key is unknown.
+     *
+     * @throws FsException ETIMEDOUT if the supernode does not answer
+     */
+    public Optional<S3User> withS3Key(String id) {
+        return find(users -> users.withS3Key(id)
+                        .map(name -> Map.entry(name, users.named(name).orElseThrow())))
+                .flatMap(user -> Optional.ofNullable(s3Secrets.get(
+                                id,
+                                unknown -> source.s3Secret(user.getKey(), id).orElse(null)))
+                        .map(secret -> new S3User(user.getKey(), user.getValue(), secret)));
+    }
 
-private <T> Optional<T> find(Function<KnownUsers, Optional<T>> question) {
+    private <T> Optional<T> find(Function<KnownUsers, Optional<T>> question) {
         long now = nanoTime.getAsLong();
         return question.apply(readSince(now - AGE_NANOS_MAX)).or(() -> question.apply(readSince(now)));
     }

@@ -1,11 +1,10 @@
 package io.dbfs.services.user;
 
-import io.dbfs.proto.GetS3SecretRequest;
-import java.util.Optional;
-import io.dbfs.common.FsException;
-import io.dbfs.common.Errno;
-import io.dbfs.proto.GetS3SecretReply;
 import com.google.protobuf.ByteString;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.proto.GetS3SecretReply;
+import io.dbfs.proto.GetS3SecretRequest;
 import io.dbfs.proto.ListUsersReply;
 import io.dbfs.proto.ListUsersRequest;
 import io.dbfs.proto.UserInfo;
@@ -17,6 +16,7 @@ import io.dbfs.rpc.leader.SystemGroups;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -26,11 +26,14 @@ public final class UserSource implements AutoCloseable {
 
     private final Function<ListUsersRequest, ListUsersReply> supernode;
     private final Function<GetS3SecretRequest, GetS3SecretReply> secrets;
-private final Runnable close;
+    private final Runnable close;
 
     /** @param close frees what {@code supernode} uses */
-    UserSource(Function<ListUsersRequest, ListUsersReply> supernode, Function<GetS3SecretRequest, GetS3SecretReply> secrets, Runnable close) {
-this.secrets = secrets;
+    UserSource(
+            Function<ListUsersRequest, ListUsersReply> supernode,
+            Function<GetS3SecretRequest, GetS3SecretReply> secrets,
+            Runnable close) {
+        this.secrets = secrets;
         this.supernode = supernode;
         this.close = close;
     }
@@ -43,7 +46,10 @@ this.secrets = secrets;
      */
     public static UserSource of(Supplier<List<String>> supernodes, Channels channels) {
         GroupCalls leader = new SystemGroups(supernodes, channels::control, RetryPolicy.of(TIMEOUT)).supernode();
-        return new UserSource(request -> leader.call(UsersGrpc.getListUsersMethod(), request), request -> leader.call(UsersGrpc.getGetS3SecretMethod(), request), channels::close);
+        return new UserSource(
+                request -> leader.call(UsersGrpc.getListUsersMethod(), request),
+                request -> leader.call(UsersGrpc.getGetS3SecretMethod(), request),
+                channels::close);
     }
 
     /**
@@ -69,18 +75,22 @@ this.secrets = secrets;
     }
 
     /** The secret of an S3 key; empty if the key has just been revoked. */
-Optional<String> s3Secret(String user, String id) {
- try {
-  return Optional.of(secrets.apply(GetS3SecretRequest.newBuilder().setName(user).setId(id).build()).getSecret());
- } catch (FsException e) {
-  if (e.errno() == Errno.ENOENT) {
-   return Optional.empty();
-  }
-  throw e;
- }
-}
+    Optional<String> s3Secret(String user, String id) {
+        try {
+            return Optional.of(secrets.apply(GetS3SecretRequest.newBuilder()
+                            .setName(user)
+                            .setId(id)
+                            .build())
+                    .getSecret());
+        } catch (FsException e) {
+            if (e.errno() == Errno.ENOENT) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
 
-private ListUsersReply page(ByteString after) {
+    private ListUsersReply page(ByteString after) {
         return supernode.apply(ListUsersRequest.newBuilder().setAfter(after).build());
     }
 

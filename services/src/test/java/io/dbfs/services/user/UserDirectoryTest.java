@@ -1,6 +1,5 @@
 package io.dbfs.services.user;
 
-import io.dbfs.proto.GetS3SecretReply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -8,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.security.BearerToken;
+import io.dbfs.proto.GetS3SecretReply;
 import io.dbfs.proto.ListUsersReply;
 import io.dbfs.proto.ListUsersRequest;
 import io.dbfs.proto.UserInfo;
@@ -30,8 +30,15 @@ final class UserDirectoryTest {
     private int requests;
     private long nanos;
     private Instant now = Instant.ofEpochSecond(1000);
-    private final UserDirectory directory =
-            new UserDirectory(new UserSource(this::list, request -> GetS3SecretReply.newBuilder().setSecret("secret of " + request.getId()).build(), () -> {}), () -> nanos, () -> now);
+    private final UserDirectory directory = new UserDirectory(
+            new UserSource(
+                    this::list,
+                    request -> GetS3SecretReply.newBuilder()
+                            .setSecret("secret of " + request.getId())
+                            .build(),
+                    () -> {}),
+            () -> nanos,
+            () -> now);
 
     private ListUsersReply list(ListUsersRequest request) {
         requests++;

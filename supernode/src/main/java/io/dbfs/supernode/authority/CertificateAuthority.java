@@ -1,9 +1,7 @@
 package io.dbfs.supernode.authority;
 
-import io.dbfs.common.crypto.SecretBox;
-import org.bouncycastle.util.IPAddress;
-import java.util.stream.Stream;
 import com.google.common.collect.Comparators;
+import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.PeerIdentity;
@@ -20,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x500.RDN;
@@ -41,6 +40,7 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
 
 /**
  * A key that certifies who belongs to a system, and its certificate by itself. Keys are on P-256, signatures are ECDSA with SHA-256.
@@ -58,7 +58,7 @@ public final class CertificateAuthority {
     private static final Instant NO_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
 
     private static final String SIGNATURE = "SHA256withECDSA";
-private static final int RANDOM_SERIAL_BYTES = 16;
+    private static final int RANDOM_SERIAL_BYTES = 16;
 
     /**
      * A host name in the certificate of each process that serves files, whatever its host: other languages' TLS compares names, and
@@ -149,35 +149,44 @@ private static final int RANDOM_SERIAL_BYTES = 16;
     }
 
     /**
- * Certifies a TLS server for clients that compare host names. The certificate has no identity, so no member accepts it.
- *
- * @param hosts IP addresses, and host names, each of which also covers the names directly below it
- */
-X509Certificate issueForHosts(PublicKey holder, List<String> hosts, Instant now, Duration lifetime) {
- GeneralName[] names = hosts.stream().flatMap(CertificateAuthority::namesOf).toArray(GeneralName[]::new);
- ExtensionsGenerator extensions = new ExtensionsGenerator();
- add(extensions, Extension.basicConstraints, true, new BasicConstraints(false));
- add(extensions, Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
- add(extensions, Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
- add(extensions, Extension.subjectAlternativeName, false, new GeneralNames(names));
- X500Name name = new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.O, system()).addRDN(BCStyle.CN, "S3 endpoint").build();
- // A random number of this length cannot collide with the consecutive ones of members.
- BigInteger serial = new BigInteger(1, SecretBox.random(RANDOM_SERIAL_BYTES));
- Subject subject = new Subject(name, holder, serial, now.minus(BACKDATED), now.plus(lifetime));
- return sign(nameOf(certificate), certificate.getPublicKey(), key, subject, extensions);
-}
+     * Certifies a TLS server for clients that compare host names. The certificate has no identity, so no member accepts it.
+     *
+     * @param hosts IP addresses, and host names, each of which also covers the names directly below it
+     */
+    X509Certificate issueForHosts(PublicKey holder, List<String> hosts, Instant now, Duration lifetime) {
+        GeneralName[] names =
+                hosts.stream().flatMap(CertificateAuthority::namesOf).toArray(GeneralName[]::new);
+        ExtensionsGenerator extensions = new ExtensionsGenerator();
+        add(extensions, Extension.basicConstraints, true, new BasicConstraints(false));
+        add(extensions, Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+        add(extensions, Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
+        add(extensions, Extension.subjectAlternativeName, false, new GeneralNames(names));
+        X500Name name = new X500NameBuilder(BCStyle.INSTANCE)
+                .addRDN(BCStyle.O, system())
+                .addRDN(BCStyle.CN, "S3 endpoint")
+                .build();
+        // A random number of this length cannot collide with the consecutive ones of members.
+        BigInteger serial = new BigInteger(1, SecretBox.random(RANDOM_SERIAL_BYTES));
+        Subject subject = new Subject(name, holder, serial, now.minus(BACKDATED), now.plus(lifetime));
+        return sign(nameOf(certificate), certificate.getPublicKey(), key, subject, extensions);
+    }
 
-private static Stream<GeneralName> namesOf(String host) {
- if (IPAddress.isValid(host)) {
-  return Stream.of(new GeneralName(GeneralName.iPAddress, host));
- }
- // A certificate for GATEWAY_NAME would pass for a gateway, and could not be revoked.
- RequestChecks.require(host.matches("[a-z0-9][a-z0-9._-]{0,250}") && !host.equals(GATEWAY_NAME) && !host.endsWith("."), "name: " + host, "an IP address, or a host name in lower case other than " + GATEWAY_NAME);
- GeneralName exact = new GeneralName(GeneralName.dNSName, host);
- return GATEWAY_NAME.endsWith("." + host) ? Stream.of(exact) : Stream.of(exact, new GeneralName(GeneralName.dNSName, "*." + host));
-}
+    private static Stream<GeneralName> namesOf(String host) {
+        if (IPAddress.isValid(host)) {
+            return Stream.of(new GeneralName(GeneralName.iPAddress, host));
+        }
+        // A certificate for GATEWAY_NAME would pass for a gateway, and could not be revoked.
+        RequestChecks.require(
+                host.matches("[a-z0-9][a-z0-9._-]{0,250}") && !host.equals(GATEWAY_NAME) && !host.endsWith("."),
+                "name: " + host,
+                "an IP address, or a host name in lower case other than " + GATEWAY_NAME);
+        GeneralName exact = new GeneralName(GeneralName.dNSName, host);
+        return GATEWAY_NAME.endsWith("." + host)
+                ? Stream.of(exact)
+                : Stream.of(exact, new GeneralName(GeneralName.dNSName, "*." + host));
+    }
 
-/** Certifies another authority of the system, for those who know only this one, however long they have been absent. */
+    /** Certifies another authority of the system, for those who know only this one, however long they have been absent. */
     X509Certificate certify(CertificateAuthority successor) {
         X509Certificate other = successor.certificate;
         Subject subject = new Subject(

@@ -1,26 +1,26 @@
 package io.dbfs.supernode.authority;
 
-import io.dbfs.proto.SecurityCommand;
-import io.dbfs.proto.S3KeyInfo;
-import io.dbfs.proto.CertifyS3EndpointRequest;
-import java.util.HexFormat;
-import java.security.PublicKey;
-import io.dbfs.proto.ChangeS3KeysCommand;
-import java.nio.charset.StandardCharsets;
-import io.dbfs.common.crypto.SecretBox;
-import io.dbfs.common.FsException;
-import java.util.ArrayList;
-import java.time.Instant;
-import java.util.List;
-import io.dbfs.common.Errno;
-import io.dbfs.machine.FeatureLevel;
 import com.google.protobuf.ByteString;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.crypto.SecretBox;
+import io.dbfs.machine.FeatureLevel;
+import io.dbfs.proto.CertifyS3EndpointRequest;
+import io.dbfs.proto.ChangeS3KeysCommand;
 import io.dbfs.proto.CreateS3KeyReply;
-import java.util.concurrent.CompletableFuture;
+import io.dbfs.proto.S3KeyInfo;
+import io.dbfs.proto.SecurityCommand;
 import io.dbfs.proto.SecurityOutcome;
-import java.time.Duration;
-import java.util.Base64;
+import java.nio.charset.StandardCharsets;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Creates and revokes S3 keys, and serves S3 endpoints. A hash cannot verify a signature, so unlike tokens the secrets are stored
@@ -30,6 +30,7 @@ public final class S3Requests {
     private static final int ID_BYTES = 8;
     /** In Base64, these are the 40 characters that some clients expect. */
     private static final int SECRET_BYTES = 30;
+
     private static final int NAMES_MAX = 32;
     /** An endpoint's certificate cannot be revoked, so it expires soon after its gateway has lost the right to renew it. */
     private static final Duration ENDPOINT_LIFETIME = Duration.ofDays(7);
@@ -47,11 +48,20 @@ public final class S3Requests {
         RequestChecks.requireName(user);
         String id = "DBFS" + HexFormat.of().withUpperCase().formatHex(SecretBox.random(ID_BYTES));
         // With only letters and digits, a secret can be pasted into any command line or URL.
-        String secret = Base64.getUrlEncoder().encodeToString(SecretBox.random(SECRET_BYTES)).replace('-', 'A').replace('_', 'B');
-        S3KeyInfo info = S3KeyInfo.newBuilder().setId(id).setCreated(authority.now()).build();
+        String secret = Base64.getUrlEncoder()
+                .encodeToString(SecretBox.random(SECRET_BYTES))
+                .replace('-', 'A')
+                .replace('_', 'B');
+        S3KeyInfo info =
+                S3KeyInfo.newBuilder().setId(id).setCreated(authority.now()).build();
         ByteString sealed = keys.sealSecret(secret.getBytes(StandardCharsets.US_ASCII), purpose(user, id));
-        return change(ChangeS3KeysCommand.newBuilder().setName(user).setAdd(info.toBuilder().setSealedSecret(sealed)))
-                .thenApply(added -> CreateS3KeyReply.newBuilder().setInfo(info).setSecret(secret).build());
+        return change(ChangeS3KeysCommand.newBuilder()
+                        .setName(user)
+                        .setAdd(info.toBuilder().setSealedSecret(sealed)))
+                .thenApply(added -> CreateS3KeyReply.newBuilder()
+                        .setInfo(info)
+                        .setSecret(secret)
+                        .build());
     }
 
     /** Revokes a key; ENOENT. */
@@ -77,7 +87,8 @@ public final class S3Requests {
                 .findFirst()
                 .flatMap(key -> keys.openSecret(key.getSealedSecret(), purpose(user, id)))
                 .map(secret -> new String(secret, StandardCharsets.US_ASCII))
-                .orElseThrow(() -> new FsException(Errno.ENOENT, "the S3 key was revoked, or encrypted with a group key that is lost")));
+                .orElseThrow(() -> new FsException(
+                        Errno.ENOENT, "the S3 key was revoked, or encrypted with a group key that is lost")));
     }
 
     private static ByteString purpose(String user, String id) {
@@ -87,7 +98,8 @@ public final class S3Requests {
     /** Issues the certificate of an endpoint, and completes with its chain. */
     public CompletableFuture<List<ByteString>> certify(CertifyS3EndpointRequest request) {
         List<String> names = request.getNamesList();
-        RequestChecks.require(!names.isEmpty() && names.size() <= NAMES_MAX, names.size() + " names", "1 to " + NAMES_MAX);
+        RequestChecks.require(
+                !names.isEmpty() && names.size() <= NAMES_MAX, names.size() + " names", "1 to " + NAMES_MAX);
         PublicKey holder = Der.publicKey(request.getPublicKey());
         return authority.authorities().thenApply(authorities -> {
             X509Certificate issued = keys.open(authorities.getAuthorities(0))

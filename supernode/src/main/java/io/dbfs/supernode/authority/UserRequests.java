@@ -1,6 +1,5 @@
 package io.dbfs.supernode.authority;
 
-import io.dbfs.proto.S3KeyInfo;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.security.BearerToken;
@@ -14,6 +13,7 @@ import io.dbfs.proto.CreateUserTokenRequest;
 import io.dbfs.proto.ListUsersReply;
 import io.dbfs.proto.ListUsersRequest;
 import io.dbfs.proto.RemoveUserCommand;
+import io.dbfs.proto.S3KeyInfo;
 import io.dbfs.proto.SecurityCommand;
 import io.dbfs.proto.SecurityOutcome;
 import io.dbfs.proto.UserInfo;
@@ -90,9 +90,9 @@ public final class UserRequests {
             page.setNext(users.get(PAGE - 1).getNameBytes());
         }
         for (UserInfo user : users) {
- page.addUsersBuilder().mergeFrom(user).getS3KeysBuilderList().forEach(S3KeyInfo.Builder::clearSealedSecret);
-}
-return page.build();
+            page.addUsersBuilder().mergeFrom(user).getS3KeysBuilderList().forEach(S3KeyInfo.Builder::clearSealedSecret);
+        }
+        return page.build();
     }
 
     /** Makes a token; ENOENT, EUSERS. */

@@ -1,7 +1,5 @@
 package io.dbfs.supernode.gateway;
 
-import io.dbfs.proto.ReadSortedReply;
-import io.dbfs.proto.ReadSortedRequest;
 import com.google.protobuf.MessageLite;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.refusal.Refusals;
@@ -28,6 +26,8 @@ import io.dbfs.proto.ReadDirectoryReply;
 import io.dbfs.proto.ReadDirectoryRequest;
 import io.dbfs.proto.ReadLinkReply;
 import io.dbfs.proto.ReadLinkRequest;
+import io.dbfs.proto.ReadSortedReply;
+import io.dbfs.proto.ReadSortedRequest;
 import io.dbfs.proto.SetStorageClassReply;
 import io.dbfs.proto.SetStorageClassRequest;
 import io.dbfs.proto.StatFilesystemReply;
@@ -209,12 +209,12 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
     }
 
     @Override
-public void readSorted(ReadSortedRequest request, StreamObserver<ReadSortedReply> client) {
- service.readSorted(request, client);
-}
+    public void readSorted(ReadSortedRequest request, StreamObserver<ReadSortedReply> client) {
+        service.readSorted(request, client);
+    }
 
-@Override
-public void listOwned(ListOwnedRequest request, StreamObserver<ListOwnedReply> client) {
+    @Override
+    public void listOwned(ListOwnedRequest request, StreamObserver<ListOwnedReply> client) {
         service.listOwned(request, client);
     }
 

@@ -1,14 +1,12 @@
 package io.dbfs.supernode.gateway;
 
-import io.dbfs.proto.ReadSortedReply;
-import io.dbfs.proto.ReadSortedRequest;
-import io.dbfs.names.SortedReads;
-import io.dbfs.machine.FeatureLevel;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.names.NameReads;
+import io.dbfs.names.SortedReads;
 import io.dbfs.names.operation.HomeChoice;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.FindNamesReply;
@@ -34,6 +32,8 @@ import io.dbfs.proto.ReadDirectoryReply;
 import io.dbfs.proto.ReadDirectoryRequest;
 import io.dbfs.proto.ReadLinkReply;
 import io.dbfs.proto.ReadLinkRequest;
+import io.dbfs.proto.ReadSortedReply;
+import io.dbfs.proto.ReadSortedRequest;
 import io.dbfs.proto.SetStorageClassReply;
 import io.dbfs.proto.SetStorageClassRequest;
 import io.dbfs.proto.StatFilesystemReply;
@@ -117,19 +117,22 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
             throw new FsException(Errno.ENOSPC, "the supernode's disk is full");
         }
         if (isConditional(request) && namespace.featureLevel() < FeatureLevel.RELEASE_0_3) {
- // A follower's feature level may be out of date.
- if (!namespace.leads()) {
-  throw namespace.notLeader();
- }
- throw new FsException(Errno.EOPNOTSUPP, "conditional changes require a finalized upgrade: dbfs upgrade finalize");
-}
-if (!createsRegularFile(request)) {
+            // A follower's feature level may be out of date.
+            if (!namespace.leads()) {
+                throw namespace.notLeader();
+            }
+            throw new FsException(
+                    Errno.EOPNOTSUPP, "conditional changes require a finalized upgrade: dbfs upgrade finalize");
+        }
+        if (!createsRegularFile(request)) {
             return HomeChoice.NONE;
         }
         if (!namespace.leads()) {
             throw namespace.notLeader();
         }
-        int wanted = request.hasCreate() ? request.getCreate().getHomeCluster() : request.getCreateUnnamed().getHomeCluster();
+        int wanted = request.hasCreate()
+                ? request.getCreate().getHomeCluster()
+                : request.getCreateUnnamed().getHomeCluster();
         if (wanted != 0) {
             return requestedHome(wanted);
         }
@@ -158,10 +161,11 @@ if (!createsRegularFile(request)) {
     }
 
     private static boolean isConditional(NameOperation request) {
- return request.getRename().getExpectedTarget() != 0 || request.getUnlink().getExpectedInode() != 0;
-}
+        return request.getRename().getExpectedTarget() != 0
+                || request.getUnlink().getExpectedInode() != 0;
+    }
 
-private static boolean grows(NameOperation request) {
+    private static boolean grows(NameOperation request) {
         return request.hasCreate() || request.hasCreateUnnamed() || request.hasLink() || request.hasSetXattr();
     }
 
@@ -227,12 +231,18 @@ private static boolean grows(NameOperation request) {
     }
 
     @Override
-public void readSorted(ReadSortedRequest request, StreamObserver<ReadSortedReply> client) {
- namespace.replies().send(() -> "list " + request.getDirectory(), namespace.readAt(request.getEpoch(), 0, names -> SortedReads.read(names, request)), ReadSortedReply.getDefaultInstance(), client);
-}
+    public void readSorted(ReadSortedRequest request, StreamObserver<ReadSortedReply> client) {
+        namespace
+                .replies()
+                .send(
+                        () -> "list " + request.getDirectory(),
+                        namespace.readAt(request.getEpoch(), 0, names -> SortedReads.read(names, request)),
+                        ReadSortedReply.getDefaultInstance(),
+                        client);
+    }
 
-@Override
-public void getXattr(GetXattrRequest request, StreamObserver<GetXattrReply> client) {
+    @Override
+    public void getXattr(GetXattrRequest request, StreamObserver<GetXattrReply> client) {
         namespace
                 .replies()
                 .send(

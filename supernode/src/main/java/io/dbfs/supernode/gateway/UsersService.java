@@ -1,27 +1,27 @@
 package io.dbfs.supernode.gateway;
 
-import io.dbfs.proto.GetS3SecretRequest;
-import io.dbfs.proto.CertifyS3EndpointReply;
-import io.dbfs.proto.CertifyS3EndpointRequest;
-import io.dbfs.supernode.authority.S3Requests;
-import io.dbfs.supernode.authority.AuthorityKeys;
-import io.dbfs.proto.GetS3SecretReply;
-import io.dbfs.proto.CreateS3KeyRequest;
-import io.dbfs.proto.CreateS3KeyReply;
-import io.dbfs.proto.RevokeS3KeyReply;
-import io.dbfs.proto.RevokeS3KeyRequest;
 import io.dbfs.proto.AddUserReply;
 import io.dbfs.proto.AddUserRequest;
+import io.dbfs.proto.CertifyS3EndpointReply;
+import io.dbfs.proto.CertifyS3EndpointRequest;
+import io.dbfs.proto.CreateS3KeyReply;
+import io.dbfs.proto.CreateS3KeyRequest;
 import io.dbfs.proto.CreateUserTokenReply;
 import io.dbfs.proto.CreateUserTokenRequest;
+import io.dbfs.proto.GetS3SecretReply;
+import io.dbfs.proto.GetS3SecretRequest;
 import io.dbfs.proto.ListUsersReply;
 import io.dbfs.proto.ListUsersRequest;
 import io.dbfs.proto.RemoveUserReply;
 import io.dbfs.proto.RemoveUserRequest;
+import io.dbfs.proto.RevokeS3KeyReply;
+import io.dbfs.proto.RevokeS3KeyRequest;
 import io.dbfs.proto.RevokeUserTokenReply;
 import io.dbfs.proto.RevokeUserTokenRequest;
 import io.dbfs.proto.UsersGrpc;
 import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.supernode.authority.AuthorityKeys;
+import io.dbfs.supernode.authority.S3Requests;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.UserRequests;
 import io.dbfs.supernode.replica.Namespace;
@@ -32,13 +32,13 @@ public final class UsersService extends UsersGrpc.UsersImplBase {
     private final Namespace namespace;
     private final UserRequests users;
     private final S3Requests s3;
-private final AuditedReplies replies;
+    private final AuditedReplies replies;
 
     public UsersService(Namespace namespace, SystemAuthority authority, AuthorityKeys keys, AuditLog audit) {
         this.namespace = namespace;
         this.users = new UserRequests(authority);
         this.s3 = new S3Requests(authority, keys);
-this.replies = new AuditedReplies(namespace, authority, audit);
+        this.replies = new AuditedReplies(namespace, authority, audit);
     }
 
     @Override
@@ -80,24 +80,41 @@ this.replies = new AuditedReplies(namespace, authority, audit);
                         .thenApply(revoked -> RevokeUserTokenReply.getDefaultInstance()));
     }
 
+    @Override
+    public void createS3Key(CreateS3KeyRequest request, StreamObserver<CreateS3KeyReply> client) {
+        replies.answer(UsersGrpc.getCreateS3KeyMethod(), request, client, caller -> s3.createKey(request.getName()));
+    }
 
-@Override
-public void createS3Key(CreateS3KeyRequest request, StreamObserver<CreateS3KeyReply> client) {
- replies.answer(UsersGrpc.getCreateS3KeyMethod(), request, client, caller -> s3.createKey(request.getName()));
-}
+    @Override
+    public void revokeS3Key(RevokeS3KeyRequest request, StreamObserver<RevokeS3KeyReply> client) {
+        replies.answer(
+                UsersGrpc.getRevokeS3KeyMethod(),
+                request,
+                client,
+                caller -> s3.revokeKey(request.getName(), request.getId())
+                        .thenApply(revoked -> RevokeS3KeyReply.getDefaultInstance()));
+    }
 
-@Override
-public void revokeS3Key(RevokeS3KeyRequest request, StreamObserver<RevokeS3KeyReply> client) {
- replies.answer(UsersGrpc.getRevokeS3KeyMethod(), request, client, caller -> s3.revokeKey(request.getName(), request.getId()).thenApply(revoked -> RevokeS3KeyReply.getDefaultInstance()));
-}
+    @Override
+    public void getS3Secret(GetS3SecretRequest request, StreamObserver<GetS3SecretReply> client) {
+        replies.answer(
+                UsersGrpc.getGetS3SecretMethod(),
+                request,
+                client,
+                caller -> s3.secret(request.getName(), request.getId())
+                        .thenApply(secret ->
+                                GetS3SecretReply.newBuilder().setSecret(secret).build()));
+    }
 
-@Override
-public void getS3Secret(GetS3SecretRequest request, StreamObserver<GetS3SecretReply> client) {
- replies.answer(UsersGrpc.getGetS3SecretMethod(), request, client, caller -> s3.secret(request.getName(), request.getId()).thenApply(secret -> GetS3SecretReply.newBuilder().setSecret(secret).build()));
-}
-
-@Override
-public void certifyS3Endpoint(CertifyS3EndpointRequest request, StreamObserver<CertifyS3EndpointReply> client) {
- replies.answer(UsersGrpc.getCertifyS3EndpointMethod(), request, client, caller -> s3.certify(request).thenApply(chain -> CertifyS3EndpointReply.newBuilder().addAllChain(chain).build()));
-}
+    @Override
+    public void certifyS3Endpoint(CertifyS3EndpointRequest request, StreamObserver<CertifyS3EndpointReply> client) {
+        replies.answer(
+                UsersGrpc.getCertifyS3EndpointMethod(),
+                request,
+                client,
+                caller -> s3.certify(request)
+                        .thenApply(chain -> CertifyS3EndpointReply.newBuilder()
+                                .addAllChain(chain)
+                                .build()));
+    }
 }

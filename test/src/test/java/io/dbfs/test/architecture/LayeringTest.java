@@ -23,6 +23,7 @@ final class LayeringTest {
 
     private static final String SDK = "io.dbfs.services.client..";
 
+    private static final String S3 = "io.dbfs.s3..";
     private static final String FUSE = "io.dbfs.fuse..";
 
     @ArchTest
@@ -58,6 +59,8 @@ final class LayeringTest {
             .definedBy(SDK)
             .layer("services")
             .definedBy(resideInAPackage("io.dbfs.services..").and(not(resideInAPackage(SDK))))
+            .layer("s3")
+            .definedBy(S3)
             .layer("admin")
             .definedBy("io.dbfs.admin..")
             .layer("host")
@@ -92,6 +95,8 @@ final class LayeringTest {
             .mayOnlyAccessLayers("proto", "common", "rpc")
             .whereLayer("services")
             .mayOnlyAccessLayers("proto", "common", "rpc", "native", "client", "sdk")
+            .whereLayer("s3")
+            .mayOnlyAccessLayers("proto", "common", "rpc", "client", "services")
             .whereLayer("console")
             .mayOnlyAccessLayers("proto", "common", "rpc", "admin", "sdk")
             .whereLayer("admin")
@@ -120,6 +125,14 @@ final class LayeringTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("picocli..");
+
+    @ArchTest
+    static final ArchRule onlyS3KnowsJetty = noClasses()
+            .that()
+            .resideOutsideOfPackage(S3)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.eclipse.jetty..");
 
     @ArchTest
     static final ArchRule onePackageKnowsJRaft = noClasses()

@@ -77,6 +77,7 @@ final class JsonFacts {
         system.output("user add alice --uid 1000 --gid 1000 --groups 100");
         system.output("export create docs --path /docs");
         add("user token", "alice", "admin.security.UserViews$Token");
+        add("user s3-key", "alice", "admin.security.UserViews$NewS3Key");
         add("user list", "", "admin.security.UserViews$Account");
         add("export list", "", "admin.security.ExportRow");
         add("token create", "--role mount", "admin.security.HostViews$Token");

@@ -2,15 +2,26 @@ package io.dbfs.admin.security;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.GatewayName;
+import io.dbfs.common.security.Certificates;
+import io.dbfs.common.security.Pem;
 import io.dbfs.proto.AddUserRequest;
+import io.dbfs.proto.CreateS3KeyReply;
+import io.dbfs.proto.CreateS3KeyRequest;
 import io.dbfs.proto.CreateUserTokenReply;
 import io.dbfs.proto.CreateUserTokenRequest;
+import io.dbfs.proto.GetTrustRequest;
 import io.dbfs.proto.ListUsersReply;
 import io.dbfs.proto.ListUsersRequest;
 import io.dbfs.proto.RemoveUserRequest;
+import io.dbfs.proto.RevokeS3KeyRequest;
 import io.dbfs.proto.RevokeUserTokenRequest;
+import io.dbfs.proto.SecurityGrpc;
+import io.dbfs.proto.Trust;
 import io.dbfs.proto.UserInfo;
 import io.dbfs.proto.UsersGrpc;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +72,44 @@ public record UserAdmin(SystemAccess access) {
         access.supernode(
                 UsersGrpc.getRevokeUserTokenMethod(),
                 RevokeUserTokenRequest.newBuilder()
+                        .setName(UserViews.requireName(name))
+                        .setId(id)
+                        .build());
+    }
+
+    /** Creates an S3 key. The result is the only place where its secret appears. */
+    public UserViews.NewS3Key createS3Key(String name) {
+        // The key comes last, so that no failure can lose its secret.
+        List<String> endpoints = access.statusFromLeader().getMountsList().stream()
+                .flatMap(mount -> GatewayName.s3Url(mount.getMountPoint()).stream())
+                .distinct()
+                .sorted()
+                .toList();
+        String authorities = authorities();
+        CreateS3KeyReply reply = access.supernode(
+                UsersGrpc.getCreateS3KeyMethod(),
+                CreateS3KeyRequest.newBuilder()
+                        .setName(UserViews.requireName(name))
+                        .build());
+        return new UserViews.NewS3Key(name, reply.getInfo().getId(), reply.getSecret(), endpoints, authorities);
+    }
+
+    /** Returns the certificates that S3 clients have to trust, in PEM. */
+    public String authorities() {
+        Trust trust = access.supernode(SecurityGrpc.getGetTrustMethod(), GetTrustRequest.getDefaultInstance())
+                .getTrust();
+        try {
+            return Pem.of(Certificates.decode(trust.getAuthoritiesList()));
+        } catch (IOException e) {
+            throw CommandFailure.failed("the supernode has sent " + e.getMessage());
+        }
+    }
+
+    /** Revokes one S3 key of a user. */
+    public void revokeS3Key(String name, String id) {
+        access.supernode(
+                UsersGrpc.getRevokeS3KeyMethod(),
+                RevokeS3KeyRequest.newBuilder()
                         .setName(UserViews.requireName(name))
                         .setId(id)
                         .build());

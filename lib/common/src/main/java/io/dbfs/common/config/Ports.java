@@ -8,7 +8,7 @@ public final class Ports {
 
     public static final int GATEWAY = 7600;
     public static final int CONSOLE = 7443;
-public static final int S3 = 7900;
+    public static final int S3 = 7900;
     public static final int METRICS = 9400;
 
     private Ports() {}

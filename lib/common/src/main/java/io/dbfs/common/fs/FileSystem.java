@@ -287,11 +287,11 @@ public interface FileSystem extends AutoCloseable {
     }
 
     /** Returns the operations for object storage. ENOSYS if not supported. */
-default ObjectAccess objects() {
- throw new FsException(Errno.ENOSYS);
-}
+    default ObjectAccess objects() {
+        throw new FsException(Errno.ENOSYS);
+    }
 
-/** Returns the access to snapshots. ENOSYS if not supported. */
+    /** Returns the access to snapshots. ENOSYS if not supported. */
     default SnapshotAccess snapshots() {
         throw new FsException(Errno.ENOSYS);
     }

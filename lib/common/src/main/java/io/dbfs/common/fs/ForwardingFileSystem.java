@@ -307,12 +307,12 @@ public abstract class ForwardingFileSystem implements FileSystem {
     }
 
     @Override
-public ObjectAccess objects() {
-return delegate.get().objects();
-}
+    public ObjectAccess objects() {
+        return delegate.get().objects();
+    }
 
-@Override
-public SnapshotAccess snapshots() {
+    @Override
+    public SnapshotAccess snapshots() {
         return delegate.get().snapshots();
     }
 

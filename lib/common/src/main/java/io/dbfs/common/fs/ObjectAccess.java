@@ -1,11 +1,11 @@
 package io.dbfs.common.fs;
 
-import java.util.Map;
-import io.dbfs.common.InodeId;
-import java.util.List;
-import io.dbfs.common.Name;
-import io.dbfs.common.Caller;
 import io.dbfs.common.Attributes;
+import io.dbfs.common.Caller;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.Name;
+import java.util.List;
+import java.util.Map;
 
 /**
  * What object storage needs of a {@link FileSystem} beyond POSIX: sorted listings, conditional changes, and fewer round trips.
@@ -40,10 +40,12 @@ public interface ObjectAccess {
     /** Announces that a handle will not be read from this offset on, so that nothing beyond it is prefetched. */
     void limitReadAhead(HandleId handle, long end);
 
-    /** @param end whether this is the last page */
+    /** Entries in the order of their keys; {@code end} is set on the last page. */
     record SortedPage(List<SortedEntry> entries, boolean end) {}
 
     /**
+     * An entry of a directory.
+     *
      * @param contentsVersion see {@link FileSystem#contentsVersion}; 0 for anything but a regular file
      * @param xattrValues one for each requested name; empty if the inode has no such attribute
      */

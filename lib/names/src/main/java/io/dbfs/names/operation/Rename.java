@@ -32,7 +32,7 @@ public record Rename(RenameOperation request, Caller caller) implements Operatio
         EntryRecord source = transaction.requireEntry(parent, Names.checked(request.getName()));
         Optional<EntryRecord> target = transaction.reader().entry(newParent, newName);
         requireFlags(target);
- requireExpected(target);
+        requireExpected(target);
         requireNoLoop(transaction, source, target);
         if (target.isPresent() && target.get().getInode() == source.getInode()) {
             return Result.of(transaction.get(new InodeId(source.getInode())));
@@ -54,13 +54,14 @@ public record Rename(RenameOperation request, Caller caller) implements Operatio
     }
 
     private void requireExpected(Optional<EntryRecord> target) {
- long expected = request.getExpectedTarget();
- if (expected != 0 && target.filter(entry -> entry.getInode() == expected).isEmpty()) {
-  throw new FsException(Errno.ESTALE, "the target has been replaced or removed");
- }
-}
+        long expected = request.getExpectedTarget();
+        if (expected != 0
+                && target.filter(entry -> entry.getInode() == expected).isEmpty()) {
+            throw new FsException(Errno.ESTALE, "the target has been replaced or removed");
+        }
+    }
 
-/** A directory must not be moved into its own subtree or onto one of its ancestors. */
+    /** A directory must not be moved into its own subtree or onto one of its ancestors. */
     private void requireNoLoop(NamesTransaction transaction, EntryRecord source, Optional<EntryRecord> target) {
         if (request.getParent() == request.getNewParent()) {
             return;

@@ -20,9 +20,9 @@ public record Unlink(UnlinkOperation request) implements Operation {
         Inode.Builder parent = transaction.editDirectory(directory);
         EntryRecord entry = transaction.requireEntry(directory, Names.checked(request.getName()));
         if (request.getExpectedInode() != 0 && request.getExpectedInode() != entry.getInode()) {
- throw new FsException(Errno.ESTALE, "the file has been replaced");
-}
-if (entry.getType() == InodeType.DIRECTORY) {
+            throw new FsException(Errno.ESTALE, "the file has been replaced");
+        }
+        if (entry.getType() == InodeType.DIRECTORY) {
             throw new FsException(Errno.EISDIR);
         }
         Protection.requireRemovable(transaction, directory, entry);

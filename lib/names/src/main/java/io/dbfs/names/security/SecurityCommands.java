@@ -31,7 +31,7 @@ public final class SecurityCommands {
                 UserAccounts.remove(state, command.getRemoveUser().getName());
             case CHANGE_USER_TOKENS -> UserAccounts.changeTokens(state, command.getChangeUserTokens());
             case CHANGE_S3_KEYS -> UserAccounts.changeS3Keys(state, command.getChangeS3Keys());
-case ADD_CAPABILITY_KEY ->
+            case ADD_CAPABILITY_KEY ->
                 SharedKeys.add(state, command.getAddCapabilityKey().getKey());
             case ADD_EXPORT -> ExportCommands.add(state, command.getAddExport());
             case REMOVE_EXPORT ->

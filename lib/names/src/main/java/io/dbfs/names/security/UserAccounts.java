@@ -1,7 +1,5 @@
 package io.dbfs.names.security;
 
-import io.dbfs.proto.ChangeS3KeysCommand;
-import io.dbfs.proto.S3KeyInfo;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -9,7 +7,9 @@ import io.dbfs.machine.Transaction;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.SecurityTables;
 import io.dbfs.proto.AddUserCommand;
+import io.dbfs.proto.ChangeS3KeysCommand;
 import io.dbfs.proto.ChangeUserTokensCommand;
+import io.dbfs.proto.S3KeyInfo;
 import io.dbfs.proto.UserInfo;
 import io.dbfs.proto.UserListRecord;
 import io.dbfs.proto.UserTokenInfo;
@@ -23,7 +23,7 @@ final class UserAccounts {
     private static final int USERS_MAX = 10_000;
 
     private static final int TOKENS_MAX = 100;
-private static final int S3_KEYS_MAX = 10;
+    private static final int S3_KEYS_MAX = 10;
 
     private UserAccounts() {}
 
@@ -45,7 +45,8 @@ private static final int S3_KEYS_MAX = 10;
         UserInfo after = added.toBuilder()
                 .setCreated(present.getCreated())
                 .clearTokens()
-                .addAllTokens(present.getTokensList()).addAllS3Keys(present.getS3KeysList())
+                .addAllTokens(present.getTokensList())
+                .addAllS3Keys(present.getS3KeysList())
                 .build();
         if (after.equals(present)) {
             return;
@@ -99,21 +100,26 @@ private static final int S3_KEYS_MAX = 10;
     }
 
     static void changeS3Keys(Transaction state, ChangeS3KeysCommand command) {
- UserInfo user = require(state, command.getName());
- List<S3KeyInfo> keys = new ArrayList<>(user.getS3KeysList());
- if (command.hasAdd()) {
-  if (keys.size() >= S3_KEYS_MAX) {
-   throw new FsException(Errno.EUSERS, "user " + user.getName() + " has " + keys.size() + " S3 keys, which is the limit; revoke one");
-  }
-  keys.add(command.getAdd());
- } else if (!keys.removeIf(key -> key.getId().equals(command.getRemove()))) {
-  throw new FsException(Errno.ENOENT, "user " + user.getName() + " has no such S3 key");
- }
- SecurityTables.USERS.put(state, user.getNameBytes(), user.toBuilder().clearS3Keys().addAllS3Keys(keys).build());
- changeList(state, 0);
-}
+        UserInfo user = require(state, command.getName());
+        List<S3KeyInfo> keys = new ArrayList<>(user.getS3KeysList());
+        if (command.hasAdd()) {
+            if (keys.size() >= S3_KEYS_MAX) {
+                throw new FsException(
+                        Errno.EUSERS,
+                        "user " + user.getName() + " has " + keys.size() + " S3 keys, which is the limit; revoke one");
+            }
+            keys.add(command.getAdd());
+        } else if (!keys.removeIf(key -> key.getId().equals(command.getRemove()))) {
+            throw new FsException(Errno.ENOENT, "user " + user.getName() + " has no such S3 key");
+        }
+        SecurityTables.USERS.put(
+                state,
+                user.getNameBytes(),
+                user.toBuilder().clearS3Keys().addAllS3Keys(keys).build());
+        changeList(state, 0);
+    }
 
-/** Tells gateways that they have to read the list again. */
+    /** Tells gateways that they have to read the list again. */
     private static void changeList(Transaction state, int added) {
         UserListRecord before = new NamesReader(state).security().userList();
         SecurityTables.USER_LIST.put(

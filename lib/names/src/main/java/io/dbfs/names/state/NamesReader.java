@@ -1,6 +1,5 @@
 package io.dbfs.names.state;
 
-import java.util.function.Predicate;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
@@ -38,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Reads the namespace from a state. As thread-safe as the state, which the caller closes. */
 public final class NamesReader {
@@ -165,11 +165,11 @@ public final class NamesReader {
     }
 
     /** Visits the entries of a directory by name, from {@code name} on, until the visitor returns false. The directory is not checked. */
-public void entriesFrom(InodeId directory, ByteString name, Predicate<EntryRecord> visitor) {
- NamesTables.ENTRIES.scan(state, Name.of(directory, name), 1, (key, entry) -> visitor.test(entry));
-}
+    public void entriesFrom(InodeId directory, ByteString name, Predicate<EntryRecord> visitor) {
+        NamesTables.ENTRIES.scan(state, Name.of(directory, name), 1, (key, entry) -> visitor.test(entry));
+    }
 
-/** Visits the entries of all directories, by directory and name. */
+    /** Visits the entries of all directories, by directory and name. */
     public void entries(EntryVisitor visitor) {
         NamesTables.ENTRIES.scan(state, (key, entry) -> visit(visitor, key, entry));
     }

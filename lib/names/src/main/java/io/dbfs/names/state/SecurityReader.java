@@ -99,11 +99,11 @@ public final class SecurityReader {
     }
 
     /** The user of this name. */
-public Optional<UserInfo> user(String name) {
- return SecurityTables.USERS.get(state, ByteString.copyFromUtf8(name));
-}
+    public Optional<UserInfo> user(String name) {
+        return SecurityTables.USERS.get(state, ByteString.copyFromUtf8(name));
+    }
 
-/** Up to {@code limit} users whose names follow {@code after}, by name. */
+    /** Up to {@code limit} users whose names follow {@code after}, by name. */
     public List<UserInfo> usersAfter(ByteString after, int limit) {
         List<UserInfo> users = new ArrayList<>();
         SecurityTables.USERS.scan(state, following(after), 0, (name, user) -> {

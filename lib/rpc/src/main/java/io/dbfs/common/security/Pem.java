@@ -1,6 +1,5 @@
 package io.dbfs.common.security;
 
-import java.security.spec.InvalidKeySpecException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +12,7 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
@@ -71,12 +71,13 @@ public final class Pem {
     public static PrivateKey key(Path file) throws IOException {
         String base64 = Files.readString(file).replaceAll("-----[A-Z ]+-----", "");
         try {
- PKCS8EncodedKeySpec encoded = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(base64));
- try {
-  return KeyFactory.getInstance("EC").generatePrivate(encoded);
- } catch (InvalidKeySpecException notEc) {
-  return KeyFactory.getInstance("RSA").generatePrivate(encoded);
- }
+            PKCS8EncodedKeySpec encoded =
+                    new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(base64));
+            try {
+                return KeyFactory.getInstance("EC").generatePrivate(encoded);
+            } catch (InvalidKeySpecException notEc) {
+                return KeyFactory.getInstance("RSA").generatePrivate(encoded);
+            }
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             // Without the cause, which may quote the key.
             throw new IOException(file + " is damaged (expected: a PEM file of an EC or RSA private key, PKCS #8)");

@@ -1,6 +1,5 @@
 package io.dbfs.common.security;
 
-import java.util.function.Supplier;
 import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.SettingType;
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A host's certificates: one directory for each role, with the files of {@link Credentials}.
@@ -78,19 +78,19 @@ public record SecurityDirectory(Path path) {
      */
     public TransportSecurity openForBrowsers(Role role) throws IOException {
         Optional<Supplier<Credentials>> own = foreign(BROWSERS);
- return own.isPresent() ? TransportSecurity.on(own.get()) : open(role);
-}
+        return own.isPresent() ? TransportSecurity.on(own.get()) : open(role);
+    }
 
-/**
- * Returns the certificate of another CA in a folder, which is reloaded when it changes; empty if the folder has none.
- *
- * @throws IOException if it cannot be read; the message is one line for the user
- */
-public Optional<Supplier<Credentials>> foreign(String folder) throws IOException {
- return Files.exists(path.resolve(folder).resolve(Credentials.CHAIN_FILE))
-   ? Optional.of(new CredentialFiles(path.resolve(folder), Credentials::loadForeign, System::nanoTime))
-   : Optional.empty();
-}
+    /**
+     * Returns the certificate of another CA in a folder, which is reloaded when it changes; empty if the folder has none.
+     *
+     * @throws IOException if it cannot be read; the message is one line for the user
+     */
+    public Optional<Supplier<Credentials>> foreign(String folder) throws IOException {
+        return Files.exists(path.resolve(folder).resolve(Credentials.CHAIN_FILE))
+                ? Optional.of(new CredentialFiles(path.resolve(folder), Credentials::loadForeign, System::nanoTime))
+                : Optional.empty();
+    }
 
     /** As {@link #open}, without encryption if the setting is empty. */
     public static TransportSecurity open(Optional<Path> setting, Role role) throws IOException {

@@ -1,0 +1,94 @@
+package io.dbfs.s3.operation;
+
+import com.google.common.io.BaseEncoding;
+import io.dbfs.s3.protocol.S3Exception;
+import io.dbfs.s3.protocol.S3Request;
+import io.dbfs.s3.protocol.Validators;
+import io.dbfs.s3.protocol.XmlWriter;
+import io.dbfs.s3.store.KeyListing;
+import io.dbfs.s3.store.KeyPage;
+import io.dbfs.s3.store.KeyQuery;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The two versions of the listing of objects. Both continue after a key, so any gateway can serve the next page. */
+record ObjectListings(S3Call call) {
+    private static final BaseEncoding TOKENS = BaseEncoding.base64Url().omitPadding();
+
+    void listVersion1() {
+        ListedKeys keys = ListedKeys.of(call.request());
+        KeyQuery query = query(call.request().parameter("marker").orElse(""));
+        KeyPage page = KeyListing.read(call.bucket(), query);
+        XmlWriter result = begin(query, page, keys).add("Marker", keys.encode(query.after()));
+        page.next().ifPresent(next -> result.add("NextMarker", keys.encode(next)));
+        send(result, page, keys, true);
+    }
+
+    void listVersion2() {
+        S3Request request = call.request();
+        ListedKeys keys = ListedKeys.of(request);
+        Optional<String> token = request.parameter("continuation-token");
+        Optional<String> start = request.parameter("start-after");
+        KeyQuery query = query(token.filter(text -> !text.isEmpty())
+                .map(ObjectListings::keyOf)
+                .or(() -> start)
+                .orElse(""));
+        KeyPage page = KeyListing.read(call.bucket(), query);
+        XmlWriter result = begin(query, page, keys)
+                .add("KeyCount", page.objects().size() + page.prefixes().size());
+        token.ifPresent(text -> result.add("ContinuationToken", text));
+        start.ifPresent(key -> result.add("StartAfter", keys.encode(key)));
+        page.next()
+                .ifPresent(next ->
+                        result.add("NextContinuationToken", TOKENS.encode(next.getBytes(StandardCharsets.UTF_8))));
+        send(
+                result,
+                page,
+                keys,
+                request.parameter("fetch-owner").filter("true"::equals).isPresent());
+    }
+
+    private static String keyOf(String token) {
+        if (!TOKENS.canDecode(token)) {
+            throw S3Exception.invalid("continuation-token", token, "the NextContinuationToken of the previous page");
+        }
+        return new String(TOKENS.decode(token), StandardCharsets.UTF_8);
+    }
+
+    private KeyQuery query(String after) {
+        S3Request request = call.request();
+        return new KeyQuery(
+                request.parameter("prefix").orElse(""),
+                request.parameter("delimiter").orElse(""),
+                after,
+                request.pageSize("max-keys", KeyListing.PAGE_MAX));
+    }
+
+    private XmlWriter begin(KeyQuery query, KeyPage page, ListedKeys keys) {
+        XmlWriter result =
+                new XmlWriter("ListBucketResult").add("Name", call.request().bucket());
+        keys.describe(result, query);
+        return result.add("MaxKeys", query.limit())
+                .add("IsTruncated", page.next().isPresent());
+    }
+
+    private void send(XmlWriter result, KeyPage page, ListedKeys keys, boolean withOwners) {
+        for (KeyPage.Item object : page.objects()) {
+            result.open("Contents")
+                    .add("Key", keys.encode(object.key()))
+                    .addTime(
+                            "LastModified",
+                            Instant.EPOCH.plusNanos(object.attributes().mtimeNanos()))
+                    .add("ETag", Validators.quote(object.record().getEtag()))
+                    .add("Size", object.record().getSize())
+                    .add("StorageClass", "STANDARD");
+            if (withOwners) {
+                result.addUser("Owner", object.attributes().uid());
+            }
+            result.close();
+        }
+        keys.addPrefixes(result, page.prefixes());
+        call.reply().send(result);
+    }
+}

@@ -1,0 +1,52 @@
+package io.dbfs.s3.store;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.dbfs.common.Attributes;
+import io.dbfs.common.InodeId;
+import io.dbfs.proto.S3ObjectRecord;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes the extended attribute that holds an object's ETag and checksum. */
+final class ObjectRecords {
+    static final String XATTR = "trusted.dbfs.s3";
+
+    /** Marks a directory that was created only because a key leads through it. */
+    static final S3ObjectRecord IMPLICIT =
+            S3ObjectRecord.newBuilder().setImplicit(true).build();
+
+    /** Marks a directory that was put as an object. Its ETag is the MD5 of no bytes. */
+    static final S3ObjectRecord MARKER = S3ObjectRecord.newBuilder()
+            .setEtag("d41d8cd98f00b204e9800998ecf8427e")
+            .build();
+
+    private ObjectRecords() {}
+
+    /** Parses the attribute. One that is missing or damaged yields the empty record, which describes no file. */
+    static S3ObjectRecord parse(byte @Nullable [] value) {
+        try {
+            return value == null ? S3ObjectRecord.getDefaultInstance() : S3ObjectRecord.parseFrom(value);
+        } catch (InvalidProtocolBufferException overwrittenByRoot) {
+            return S3ObjectRecord.getDefaultInstance();
+        }
+    }
+
+    static S3ObjectRecord read(UserTree tree, InodeId inode) {
+        return parse(tree.xattrs(inode).get(XATTR));
+    }
+
+    /**
+     * Returns the stored record of a file if it describes these contents. Otherwise, the file was written through a mount, and gets an
+     * ETag that changes with its contents. That one ends with "-1", so that clients do not take it for an MD5.
+     */
+    static S3ObjectRecord current(UserTree tree, S3ObjectRecord stored, Attributes file, long version) {
+        long inode = tree.fileSystem().snapshots().original(file.inode()).value();
+        if (stored.getInode() == inode && stored.getVersion() == version && stored.getSize() == file.sizeBytes()) {
+            return stored;
+        }
+        return S3ObjectRecord.newBuilder()
+                .setSize(file.sizeBytes())
+                .setEtag(HexFormat.of().toHexDigits(inode) + HexFormat.of().toHexDigits(version) + "-1")
+                .build();
+    }
+}

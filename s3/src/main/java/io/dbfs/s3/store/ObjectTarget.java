@@ -1,0 +1,16 @@
+package io.dbfs.s3.store;
+
+/**
+ * Where a new object goes.
+ *
+ * @param ownerOnly whether only its owner may read it
+ */
+public record ObjectTarget(Bucket bucket, ObjectKey key, WriteCondition condition, boolean ownerOnly) {
+    /** Follows the key, and fails if the object could not be stored now. */
+    KeyPlace requirePlace() {
+        KeyPlace place = bucket.locate(key);
+        place.requireWritable(bucket.tree());
+        condition.require(bucket.tree(), place);
+        return place;
+    }
+}
