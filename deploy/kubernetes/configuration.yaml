@@ -18,6 +18,8 @@ data:
       - dbfs-supernode-2.dbfs-supernode.dbfs.svc:7400
     data: /var/lib/dbfs/disk1
     security: /etc/dbfs/security
+    s3: 0.0.0.0:7900
+    s3_names: [dbfs-s3.dbfs.svc, dbfs-s3.dbfs.svc.cluster.local]
   # The first supernode process begins the system, with its certificate authority: then there is no token yet. All others join it, and so
   # does the first one if it has lost its volume. Each of them has to be added once.
   supernode.sh: |

@@ -7,6 +7,7 @@ resources:
   - configuration.yaml
   - supernode.yaml
   - node.yaml
+  - s3.yaml
   - host.yaml
   - controller.yaml
   - storage.yaml

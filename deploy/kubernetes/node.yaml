@@ -99,6 +99,8 @@ spec:
               containerPort: 7500
             - name: wire
               containerPort: 7501
+            - name: s3
+              containerPort: 7900
           startupProbe:
             tcpSocket:
               port: api

@@ -128,6 +128,7 @@ final class KubernetesManifestsTest {
         Schema schema = Roles.check(file);
         assertEquals("node", schema.role());
         assertTrue(template.contains("listen: 0.0.0.0:" + port("dbfs-node")), template);
+        assertTrue(template.contains("s3: 0.0.0.0:" + port("dbfs-s3")), template);
         assertTrue(template.contains("svc:" + port("dbfs-supernode")), template);
         String help = CommandRun.of("init", "--help").out();
         assertTrue(help.contains("(default: " + port("dbfs-supernode") + ")"), help);

@@ -95,7 +95,7 @@ final class ObjectExpiry {
     }
 
     private Buckets bucketsOf(ServiceUser user) {
-        return new Buckets(new UserTree(files.get().store(), user), root);
+        return new Buckets(new UserTree(files.get(), user), root);
     }
 
     private static boolean continues() {

@@ -180,7 +180,7 @@ final class S3Handler extends Handler.Abstract {
             operation = action.label();
             GatewayFiles gateway = files.get();
             ServiceUser ids = signed.user().ids();
-            Buckets buckets = new Buckets(new UserTree(gateway.store(), ids), config.root());
+            Buckets buckets = new Buckets(new UserTree(gateway, ids), config.root());
             S3Operations.run(
                     action,
                     new S3Call(

@@ -194,10 +194,13 @@ final class BoundariesTest extends BucketFixture {
         ObjectExpiry expiry =
                 new ObjectExpiry(() -> system.mount, path("").parent(), new S3Audit(AuditLog.NONE), () -> later);
         expiry.run();
-        assertTrue(
-                files.fileSystem().objects().xattrs(stat("").inode()).containsKey("trusted.dbfs.s3.lifecycle.applied"));
+        assertTrue(system.mount
+                .fileSystem()
+                .objects()
+                .xattrs(stat("").inode())
+                .containsKey("trusted.dbfs.s3.lifecycle.applied"));
         S3LifecycleRecord rules = new BucketLifecycle(
-                        new Buckets(new UserTree(files, ServiceUser.ROOT), path("").parent()).get(bucket))
+                        new Buckets(new UserTree(system.mount, ServiceUser.ROOT), path("").parent()).get(bucket))
                 .get()
                 .orElseThrow();
         expiry.apply(bucket, rules, later.minus(Duration.ofDays(2)));

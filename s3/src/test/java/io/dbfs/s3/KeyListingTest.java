@@ -49,7 +49,7 @@ final class KeyListingTest extends BucketFixture {
             }
         }
         assertEquals(List.copyOf(model), keys(""));
-        Bucket listed = new Buckets(new UserTree(files, S3System.ALICE), path("").parent()).get(bucket);
+        Bucket listed = new Buckets(new UserTree(system.mount, S3System.ALICE), path("").parent()).get(bucket);
         for (int round = 0; round < 100; round++) {
             KeyQuery query = new KeyQuery(
                     text(random, 2),

@@ -201,6 +201,7 @@ final class MultipartTest extends BucketFixture {
                 List.of(),
                 s3.listMultipartUploads(request -> request.bucket(bucket)).uploads());
         assertEquals(
-                Optional.empty(), DirectoryWalk.lookup(files.fileSystem(), InodeId.TRANSFERS, Name.of("s3-" + id)));
+                Optional.empty(),
+                DirectoryWalk.lookup(system.mount.fileSystem(), InodeId.TRANSFERS, Name.of("s3-" + id)));
     }
 }

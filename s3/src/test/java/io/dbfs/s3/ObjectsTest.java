@@ -66,7 +66,7 @@ final class ObjectsTest extends BucketFixture {
         assertEquals(List.of("a", "a/b ü+%;?.bin"), tree());
         try (Download file = files.download(S3System.ALICE, path("a/b ü+%;?.bin"))) {
             assertArrayEquals(bytes, file.read(0, 2 * MIB).toByteArray());
-            Map<String, byte[]> xattrs = files.fileSystem().objects().xattrs(file.inode());
+            Map<String, byte[]> xattrs = system.mount.fileSystem().objects().xattrs(file.inode());
             assertEquals(
                     Set.of(
                             "trusted.dbfs.s3",
@@ -159,7 +159,7 @@ final class ObjectsTest extends BucketFixture {
         String stored = put("k", "one").eTag();
         writeFile("other", "two");
         byte[] name = "trusted.dbfs.s3".getBytes(UTF_8);
-        FileSystem raw = files.fileSystem();
+        FileSystem raw = system.mount.fileSystem();
         raw.setXattr(
                 Caller.ROOT,
                 stat("other").inode(),
@@ -258,7 +258,7 @@ final class ObjectsTest extends BucketFixture {
     void aConditionalChangeFailsIfTheNameLeadsToAnotherInode() {
         put("a", "a");
         put("b", "b");
-        ObjectAccess objects = files.fileSystem().objects();
+        ObjectAccess objects = system.mount.fileSystem().objects();
         InodeId directory = stat("").inode();
         InodeId other = stat("a").inode();
         assertEquals(

@@ -161,7 +161,7 @@ public final class GatewayServices implements AutoCloseable {
     /** Returns the parts that another protocol needs. Connects if this is the first request, and fails with ETIMEDOUT if it cannot. */
     public GatewayFiles files() {
         Backend connected = backend();
-        return new GatewayFiles(connected.files(), connected.transfers(), connected.users());
+        return new GatewayFiles(connected.fileSystem(), connected.files(), connected.transfers(), connected.users());
     }
 
     /** Shows the URL of an S3 endpoint with this gateway's session. Has no effect once the gateway is connected. */

@@ -159,7 +159,7 @@ public final class UserCommand extends BaseCommand {
                 "Creates an S3 key for a user, and prints a profile for ~/.aws/config.",
                 "Any program that has the key can act as the user at an S3 endpoint. The secret is shown only once."
             },
-            footer = "dbfs user s3-key alice --ca-file ~/.aws/dbfs-ca.pem >> ~/.aws/config")
+            footer = "dbfs user s3-key alice --ca-file ~/.aws/dbfs-ca.pem")
     void s3Key(
             @Mixin SystemOptions system,
             @Mixin Output.Document output,

@@ -31,7 +31,8 @@ public final class Buckets {
         this.tree = tree;
         this.rootPath = rootPath;
         try (References references = new References(tree.fileSystem())) {
-            root = tree.store()
+            root = tree.gateway()
+                    .store()
                     .paths()
                     .place(tree.user(), rootPath, true, references)
                     .entry()

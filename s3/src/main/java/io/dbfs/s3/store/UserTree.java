@@ -15,7 +15,7 @@ import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.XattrMode;
 import io.dbfs.common.fs.ObjectAccess.SortedEntry;
 import io.dbfs.common.fs.ObjectAccess.SortedPage;
-import io.dbfs.services.file.FileStore;
+import io.dbfs.services.GatewayFiles;
 import io.dbfs.services.path.Permissions;
 import io.dbfs.services.path.References;
 import io.dbfs.services.path.ServiceUser;
@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** The filesystem as one user may use it. It never follows a symbolic link, so no path leaves the directory that it starts in. */
-public record UserTree(FileStore store, ServiceUser user) {
+public record UserTree(GatewayFiles gateway, ServiceUser user) {
     /** Unless a default ACL applies, new files get the mode 0644, and new directories 0755. */
     private static final int UMASK = 022;
     /** For buckets, which S3 clients expect to be private, and for objects with the ACL "private". */
@@ -37,11 +37,11 @@ public record UserTree(FileStore store, ServiceUser user) {
     private static final int PAGE_ENTRIES = 1000;
 
     FileSystem fileSystem() {
-        return store.fileSystem();
+        return gateway.fileSystem();
     }
 
     Permissions permissions() {
-        return store.permissions();
+        return new Permissions(fileSystem());
     }
 
     Caller creator(boolean ownerOnly) {

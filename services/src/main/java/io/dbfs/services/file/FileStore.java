@@ -60,8 +60,7 @@ public final class FileStore {
         return new VisiblePaths(fileSystem.owners(), permissions, user, top, path);
     }
 
-    /** The filesystem itself, which checks no permissions. */
-    public FileSystem fileSystem() {
+    FileSystem fileSystem() {
         return fileSystem;
     }
 
@@ -70,7 +69,7 @@ public final class FileStore {
         return streams ? file : new StoredFile(file);
     }
 
-    public Permissions permissions() {
+    Permissions permissions() {
         return permissions;
     }
 

@@ -33,6 +33,12 @@ public final class MetricNames {
             "dbfs_quota_used_inodes",
             "dbfs_rpc_client_errors_total",
             "dbfs_rpc_server_errors_total",
+            "dbfs_s3_expired_objects_total",
+            "dbfs_s3_received_bytes_total",
+            "dbfs_s3_request_errors_total",
+            "dbfs_s3_request_seconds",
+            "dbfs_s3_requests_running",
+            "dbfs_s3_sent_bytes_total",
             "dbfs_scrub_last_begin_timestamp_seconds");
 
     private static final Pattern ROW = Pattern.compile("\\| `(dbfs_[a-z0-9_]+)` \\| .* \\|");

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record Setting<T>(String key, SettingType<T> type, Optional<String> defaultText, String documentation) {
     public Setting {
-        if (!key.matches("[a-z][a-z_]*")) {
+        if (!key.matches("[a-z][a-z0-9_]*")) {
             throw new IllegalArgumentException("key: " + key + " (expected: lower case words joined by _)");
         }
         if (defaultText.isPresent() && type.parse(defaultText.get()).isEmpty()) {
