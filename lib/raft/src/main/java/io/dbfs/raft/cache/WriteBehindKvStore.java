@@ -99,7 +99,7 @@ public final class WriteBehindKvStore extends ForwardingKvStore {
         }
     }
 
-    /** Writes the pending commits if they are old or large enough. The committing thread calls it after each commit. */
+    /** Writes the pending commits if they are old or large enough. Thread-safe. */
     public synchronized void writeIfDue() {
         long now = nanoTime.getAsLong();
         if (now - writtenNanos >= GATHER_NANOS || pending.bytes() >= PENDING_BYTES_MAX) {

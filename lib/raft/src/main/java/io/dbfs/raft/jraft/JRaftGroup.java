@@ -191,8 +191,11 @@ final class JRaftGroup implements ReplicatedGroup {
         return snapshots.transfer();
     }
 
-    /** Takes a snapshot if one is due, and cleans up after transfers. */
-    void checkSnapshots() {
+    /** Writes pending commits, takes a snapshot if one is due, and cleans up after transfers. Called about once a second. */
+    void checkStorage() {
+        if (!closed.get()) {
+            replica.writePending();
+        }
         try {
             snapshots.check(node);
         } catch (IOException | UncheckedIOException e) {

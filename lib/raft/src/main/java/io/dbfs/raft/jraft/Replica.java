@@ -78,6 +78,16 @@ final class Replica extends StateMachineAdapter {
         return applier.featureLevel();
     }
 
+    /** Writes the commits that no later commit has followed, so that a failed disk is noticed on an idle replica too. Thread-safe. */
+    void writePending() {
+        try {
+            store.writeIfDue();
+        } catch (IllegalStateException e) {
+            LOG.error("write the state of {}: halted", name, e);
+            leadership.fail("writing the state failed", e);
+        }
+    }
+
     @Override
     public void onApply(Iterator entries) {
         if (!leadership.now().leads()) {

@@ -143,14 +143,14 @@ final class Supervisor {
         openedNanos = nanoTime.getAsLong();
         group.use(opened[0]);
         files.storeMembers(opened[0].members());
-        checkSnapshots(opened[0]);
+        checkStorage(opened[0]);
     }
 
     /** Repeats until this replica is closed. */
-    private void checkSnapshots(JRaftGroup replica) {
+    private void checkStorage(JRaftGroup replica) {
         if (replica == open) {
-            replica.checkSnapshots();
-            later(spec.config().snapshots().checkPeriod(), () -> checkSnapshots(replica));
+            replica.checkStorage();
+            later(spec.config().snapshots().checkPeriod(), () -> checkStorage(replica));
         }
     }
 
