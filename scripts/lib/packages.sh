@@ -47,7 +47,7 @@ use_java() {
 
 has_libfuse2() { [[ -n $(compgen -G '/lib/*/libfuse.so.2' || compgen -G '/usr/lib/*/libfuse.so.2' || compgen -G '/usr/lib*/libfuse.so.2') ]]; }
 
-# missing_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: prints the names of missing packages, one per line.
+# missing_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|openssl|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: prints the names of missing packages, one per line.
 missing_packages() {
   local need
   for need in "$@"; do
@@ -127,6 +127,7 @@ missing_packages() {
         ;;
       browser) command -v chromium >/dev/null || echo chromium ;;
       python) command -v python3 >/dev/null || echo python3 ;;
+      openssl) command -v openssl >/dev/null || echo openssl ;;
       search)
         command -v plocate >/dev/null || echo plocate
         ;;
@@ -165,7 +166,7 @@ missing_programs() {
   compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || echo postgresql
 }
 
-# require_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: installs missing packages, or prints what to install.
+# require_packages [run|build|test|programs|bench|hosts|nfs|machines|packages|python|openssl|wheel|zip|rpm|browser|containers|kubernetes|search|clocks|lint]...: installs missing packages, or prints what to install.
 # Sets JAVA_HOME, with a compiler if something is to be built.
 require_packages() {
   local missing compiler=''
