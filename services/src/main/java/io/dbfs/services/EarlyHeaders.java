@@ -23,12 +23,16 @@ final class EarlyHeaders {
 
     private EarlyHeaders() {}
 
-    /** The service, whose calls of one method can use {@link #ofCurrentCall}. */
+    /**
+     * The service, whose calls of one method can use {@link #ofCurrentCall}.
+     *
+     * @param method replaces the service's descriptor of the same name, and so may have other marshallers
+     */
     static ServerServiceDefinition allow(BindableService service, MethodDescriptor<?, ?> method) {
         ServerServiceDefinition bound = service.bindService();
         List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
         for (ServerMethodDefinition<?, ?> one : bound.getMethods()) {
-            methods.add(one.getMethodDescriptor() == method ? withHeaders(one) : one);
+            methods.add(one.getMethodDescriptor().getFullMethodName().equals(method.getFullMethodName()) ? withHeaders(one, method) : one);
         }
         ServiceDescriptor described = bound.getServiceDescriptor();
         ServiceDescriptor.Builder descriptor =
@@ -44,8 +48,9 @@ final class EarlyHeaders {
         return SEND.get();
     }
 
-    private static <Q, A> ServerMethodDefinition<Q, A> withHeaders(ServerMethodDefinition<Q, A> method) {
-        MethodDescriptor<Q, A> descriptor = method.getMethodDescriptor().toBuilder()
+    @SuppressWarnings("unchecked") // Both describe the same method.
+    private static <Q, A> ServerMethodDefinition<Q, A> withHeaders(ServerMethodDefinition<Q, A> method, MethodDescriptor<?, ?> described) {
+        MethodDescriptor<Q, A> descriptor = ((MethodDescriptor<Q, A>) described).toBuilder()
                 .setType(MethodType.BIDI_STREAMING)
                 .build();
         return ServerMethodDefinition.create(descriptor, (call, headers) -> {

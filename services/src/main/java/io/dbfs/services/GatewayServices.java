@@ -11,7 +11,6 @@ import io.dbfs.common.Version;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.metrics.Metrics;
-import io.dbfs.files.FilesGrpc;
 import io.dbfs.rpc.Channels;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
@@ -95,7 +94,7 @@ public final class GatewayServices implements AutoCloseable {
                         queue,
                         HeapBudget.ofProcess(),
                         GatewayServices::wallNanos),
-                FilesGrpc.getUploadMethod()));
+                UploadStream.METHOD));
         ServiceJars.load(config.servicesDirectory())
                 .forEach(service ->
                         services.add(service.bind(() -> backend().files()).bindService()));

@@ -1,5 +1,8 @@
 package io.dbfs.services;
 
+import io.grpc.MethodDescriptor;
+import io.dbfs.files.FilesGrpc;
+import io.dbfs.rpc.AliasingMarshaller;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -25,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * client is no faster than the disks, and a gateway holds one message of each.
  */
 final class UploadStream implements StreamObserver<UploadMessage>, SlowClients.Served {
+    static final MethodDescriptor<UploadMessage, FileInfo> METHOD = FilesGrpc.getUploadMethod().toBuilder()
+            .setRequestMarshaller(new AliasingMarshaller<>(FilesGrpc.getUploadMethod().getRequestMarshaller(), UploadMessage.parser()))
+            .build();
+
     private final Supplier<Backend> backend;
     private final RequestQueue queue;
     private final ServerCallStreamObserver<FileInfo> client;

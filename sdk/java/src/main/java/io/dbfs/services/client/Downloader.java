@@ -1,5 +1,10 @@
 package io.dbfs.services.client;
 
+import io.grpc.MethodDescriptor;
+import io.dbfs.files.FilesGrpc;
+import io.dbfs.rpc.AliasingMarshaller;
+import io.grpc.stub.ClientCalls;
+import java.nio.ByteBuffer;
 import io.dbfs.files.DownloadMessage;
 import io.dbfs.files.DownloadRequest;
 import io.dbfs.files.FileInfo;
@@ -14,11 +19,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives one file, from another gateway from where it stands when one is lost. Used by one thread. */
 final class Downloader {
+    private static final MethodDescriptor<DownloadRequest, DownloadMessage> DOWNLOAD = FilesGrpc.getDownloadMethod().toBuilder()
+            .setResponseMarshaller(new AliasingMarshaller<>(FilesGrpc.getDownloadMethod().getResponseMarshaller(), DownloadMessage.parser()))
+            .build();
+    /** Small enough for the CPU's cache, and for the direct buffer that the JDK keeps for a thread's writes to files. */
+    private static final int WRITE_BYTES = 128 << 10;
+
+
     private final Gateways gateways;
     private final FileLocation file;
     private final Range range;
     private final OutputStream target;
     private final TransferProgress progress;
+    private byte[] piece = new byte[0];
     private long received;
     private @Nullable FileInfo info;
 
@@ -63,7 +76,8 @@ final class Downloader {
         CancellableContext call = Context.current().withCancellation();
         Context before = call.attach();
         try {
-            Iterator<DownloadMessage> messages = gateways.stream(gateway).download(request);
+            FilesGrpc.FilesBlockingStub stub = gateways.stream(gateway);
+Iterator<DownloadMessage> messages = ClientCalls.blockingServerStreamingCall(stub.getChannel(), DOWNLOAD, stub.getCallOptions(), request);
             while (messages.hasNext()) {
                 accept(messages.next());
             }
@@ -83,9 +97,21 @@ final class Downloader {
             requireSame(message.getInfo());
             info = message.getInfo();
         }
-        message.getData().writeTo(target);
+        write(message.getData().asReadOnlyByteBuffer());
         received += message.getData().size();
         progress.copied(received);
+    }
+
+    /** {@code ByteString.writeTo} would allocate a copy of each message. */
+    private void write(ByteBuffer data) throws IOException {
+        if (piece.length < Math.min(data.remaining(), WRITE_BYTES)) {
+            piece = new byte[Math.min(data.remaining(), WRITE_BYTES)];
+        }
+        while (data.hasRemaining()) {
+            int bytes = Math.min(data.remaining(), piece.length);
+            data.get(piece, 0, bytes);
+            target.write(piece, 0, bytes);
+        }
     }
 
     /** A download that goes on at another gateway must not mix two versions. */
