@@ -97,7 +97,7 @@ class Directory:
     def get(self, key: str, size: int) -> None:
         with open(self.path / key, 'rb', buffering=0) as file:
             os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
-            assert sum(iter(lambda: file.readinto(self.buffer), 0)) == size, key
+            assert sum(iter(lambda: file.readinto(self.buffer) or 0, 0)) == size, key
 
     def delete(self, key: str) -> None:
         (self.path / key).unlink()
@@ -184,7 +184,8 @@ def pages(ports: dict[str, int], directory: pathlib.Path, table: Table) -> None:
             os.mknod(f'{directory}/{size}/{number:09}')
     for turn, size in itertools.product(range(ROUNDS + 1), sizes):
         # Each page starts elsewhere, so that the large directory is not read from a cache.
-        speed = pages_per_second(ports['DBFS'], 1, f'{size}/', lambda n: f'{(turn * 48 + n) * 104_729 % (size - PAGE_KEYS):09}')
+        speed = pages_per_second(ports['DBFS'], 1, f'{size}/',
+                                 lambda number: f'{(turn * 48 + number) * 104_729 % (size - PAGE_KEYS):09}')
         table.add(turn, f'a page among {size:,} files, ms', 'DBFS', 1000 / speed)
 
 
