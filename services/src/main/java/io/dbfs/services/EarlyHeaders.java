@@ -32,7 +32,10 @@ final class EarlyHeaders {
         ServerServiceDefinition bound = service.bindService();
         List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
         for (ServerMethodDefinition<?, ?> one : bound.getMethods()) {
-            methods.add(one.getMethodDescriptor().getFullMethodName().equals(method.getFullMethodName()) ? withHeaders(one, method) : one);
+            methods.add(
+                    one.getMethodDescriptor().getFullMethodName().equals(method.getFullMethodName())
+                            ? withHeaders(one, method)
+                            : one);
         }
         ServiceDescriptor described = bound.getServiceDescriptor();
         ServiceDescriptor.Builder descriptor =
@@ -49,10 +52,10 @@ final class EarlyHeaders {
     }
 
     @SuppressWarnings("unchecked") // Both describe the same method.
-    private static <Q, A> ServerMethodDefinition<Q, A> withHeaders(ServerMethodDefinition<Q, A> method, MethodDescriptor<?, ?> described) {
-        MethodDescriptor<Q, A> descriptor = ((MethodDescriptor<Q, A>) described).toBuilder()
-                .setType(MethodType.BIDI_STREAMING)
-                .build();
+    private static <Q, A> ServerMethodDefinition<Q, A> withHeaders(
+            ServerMethodDefinition<Q, A> method, MethodDescriptor<?, ?> described) {
+        MethodDescriptor<Q, A> descriptor = ((MethodDescriptor<Q, A>) described)
+                .toBuilder().setType(MethodType.BIDI_STREAMING).build();
         return ServerMethodDefinition.create(descriptor, (call, headers) -> {
             Call<Q, A> early = new Call<>(call);
             Context context = Context.current().withValue(SEND, () -> early.sendHeaders(new Metadata()));

@@ -1,20 +1,20 @@
 package io.dbfs.services;
 
-import io.grpc.MethodDescriptor;
-import io.dbfs.files.FilesGrpc;
-import io.dbfs.rpc.AliasingMarshaller;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.files.FileInfo;
+import io.dbfs.files.FilesGrpc;
 import io.dbfs.files.UploadHeader;
 import io.dbfs.files.UploadMessage;
+import io.dbfs.rpc.AliasingMarshaller;
 import io.dbfs.services.file.FileEntry;
 import io.dbfs.services.file.Messages;
 import io.dbfs.services.file.RequestFields;
 import io.dbfs.services.file.Upload;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
+import io.grpc.MethodDescriptor;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class UploadStream implements StreamObserver<UploadMessage>, SlowClients.Served {
     static final MethodDescriptor<UploadMessage, FileInfo> METHOD = FilesGrpc.getUploadMethod().toBuilder()
-            .setRequestMarshaller(new AliasingMarshaller<>(FilesGrpc.getUploadMethod().getRequestMarshaller(), UploadMessage.parser()))
+            .setRequestMarshaller(new AliasingMarshaller<>(
+                    FilesGrpc.getUploadMethod().getRequestMarshaller(), UploadMessage.parser()))
             .build();
 
     private final Supplier<Backend> backend;

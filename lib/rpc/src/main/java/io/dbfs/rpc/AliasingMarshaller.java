@@ -1,8 +1,8 @@
 package io.dbfs.rpc;
 
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
@@ -35,13 +35,17 @@ public final class AliasingMarshaller<M extends MessageLite> implements MethodDe
             // gRPC has checked the length against its limit.
             byte[] bytes = new byte[message.available()];
             int read = message.readNBytes(bytes, 0, bytes.length);
-            CodedInputStream fields = UnsafeByteOperations.unsafeWrap(bytes, 0, read).newCodedInput();
+            CodedInputStream fields =
+                    UnsafeByteOperations.unsafeWrap(bytes, 0, read).newCodedInput();
             fields.enableAliasing(true);
             M parsed = parser.parseFrom(fields);
             fields.checkLastTagWas(0);
             return parsed;
         } catch (IOException e) {
-            throw Status.INTERNAL.withDescription("Invalid protobuf byte sequence").withCause(e).asRuntimeException();
+            throw Status.INTERNAL
+                    .withDescription("Invalid protobuf byte sequence")
+                    .withCause(e)
+                    .asRuntimeException();
         }
     }
 

@@ -1,30 +1,31 @@
 package io.dbfs.services.client;
 
-import io.grpc.MethodDescriptor;
-import io.dbfs.files.FilesGrpc;
-import io.dbfs.rpc.AliasingMarshaller;
-import io.grpc.stub.ClientCalls;
-import java.nio.ByteBuffer;
 import io.dbfs.files.DownloadMessage;
 import io.dbfs.files.DownloadRequest;
 import io.dbfs.files.FileInfo;
+import io.dbfs.files.FilesGrpc;
+import io.dbfs.rpc.AliasingMarshaller;
 import io.grpc.Context;
 import io.grpc.Context.CancellableContext;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /** Receives one file, from another gateway from where it stands when one is lost. Used by one thread. */
 final class Downloader {
-    private static final MethodDescriptor<DownloadRequest, DownloadMessage> DOWNLOAD = FilesGrpc.getDownloadMethod().toBuilder()
-            .setResponseMarshaller(new AliasingMarshaller<>(FilesGrpc.getDownloadMethod().getResponseMarshaller(), DownloadMessage.parser()))
-            .build();
+    private static final MethodDescriptor<DownloadRequest, DownloadMessage> DOWNLOAD =
+            FilesGrpc.getDownloadMethod().toBuilder()
+                    .setResponseMarshaller(new AliasingMarshaller<>(
+                            FilesGrpc.getDownloadMethod().getResponseMarshaller(), DownloadMessage.parser()))
+                    .build();
     /** Small enough for the CPU's cache, and for the direct buffer that the JDK keeps for a thread's writes to files. */
     private static final int WRITE_BYTES = 128 << 10;
-
 
     private final Gateways gateways;
     private final FileLocation file;
@@ -77,7 +78,8 @@ final class Downloader {
         Context before = call.attach();
         try {
             FilesGrpc.FilesBlockingStub stub = gateways.stream(gateway);
-Iterator<DownloadMessage> messages = ClientCalls.blockingServerStreamingCall(stub.getChannel(), DOWNLOAD, stub.getCallOptions(), request);
+            Iterator<DownloadMessage> messages = ClientCalls.blockingServerStreamingCall(
+                    stub.getChannel(), DOWNLOAD, stub.getCallOptions(), request);
             while (messages.hasNext()) {
                 accept(messages.next());
             }
@@ -95,7 +97,8 @@ Iterator<DownloadMessage> messages = ClientCalls.blockingServerStreamingCall(stu
         }
         if (message.hasInfo()) {
             requireSame(message.getInfo());
-            info = message.getInfo();
+            // A copy, because the caller may keep it, and the original holds on to the message's data.
+            info = FileInfo.parseFrom(message.getInfo().toByteArray());
         }
         write(message.getData().asReadOnlyByteBuffer());
         received += message.getData().size();
