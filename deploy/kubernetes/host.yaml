@@ -52,7 +52,7 @@ spec:
       containers:
         - name: mount
           image: dbfs
-          args: [mount, /var/lib/kubelet/plugins/csi.dbfs.io/mount]
+          args: [mount, --keeper, /var/lib/kubelet/plugins/csi.dbfs.io/mount]
           readinessProbe:
             exec:
               command: [mountpoint, -q, /var/lib/kubelet/plugins/csi.dbfs.io/mount]

@@ -45,6 +45,7 @@ getent passwd dbfs >/dev/null || useradd --system --home-dir /var/lib/dbfs --she
 rm -f /var/cache/dbfs/*.jsa
 /usr/share/dbfs/scripts/lib/archive-classes ||
   echo "dbfs: the class archives could not be built; DBFS works, but starts more slowly" >&2
+[ "$1" = 1 ] || /usr/share/dbfs/scripts/lib/reload-mounts
 
 %preun
 # An upgrade stops nothing: administrators restart processes one by one, so that programs go on.

@@ -31,7 +31,7 @@ build_image() {
 # build_dbfs_image NAME: the image of deploy/container, on a base of its own, unless it has been made of the same build before.
 build_dbfs_image() {
   local contents file=$root/deploy/container/Dockerfile
-  contents=$({ echo "$build" && cat "$file" "$root"/scripts/{dbfs,{,u}mount.dbfs,lib/{packages,jvm,supervisor}.sh}; } | sha256sum | cut -c 1-32)
+  contents=$({ echo "$build" && cat "$file" "$root"/scripts/{dbfs,{,u}mount.dbfs,lib/{packages,jvm,keeper}.sh}; } | sha256sum | cut -c 1-32)
   [[ $(podman image inspect --format '{{index .Labels "contents"}}' "$1" 2>/dev/null) != "$contents" ]] || return 0
   if ! podman image exists "$base"; then
     fetch_debian bookworm "$place/base"

@@ -129,7 +129,7 @@ role_of() {
     csi) role=mount ;;
   esac
   for argument in "$@"; do
-    case $argument in -h | --help | -d | --daemon | --persistent) role=tool ;; esac
+    case $argument in -h | --help | -d | --daemon | --persistent | --reload) role=tool ;; esac
   done
   echo "$role"
 }

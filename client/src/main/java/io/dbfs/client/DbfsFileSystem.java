@@ -2,6 +2,7 @@ package io.dbfs.client;
 
 import io.dbfs.client.handle.OpenFlags;
 import io.dbfs.client.inflight.TrackedFileSystem;
+import io.dbfs.client.model.Restarts;
 import io.dbfs.client.snapshot.SnapshotFileSystem;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
@@ -21,6 +22,8 @@ import io.dbfs.common.fs.OwnerIndex;
 import io.dbfs.common.fs.QuotaAccess;
 import io.dbfs.common.fs.RequestOrder;
 import io.dbfs.common.fs.SnapshotNames;
+import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.kept.RecordKind;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.rpc.Channels;
 import java.nio.ByteBuffer;
@@ -34,10 +37,12 @@ import java.util.concurrent.atomic.LongAdder;
 public final class DbfsFileSystem implements FileSystem {
     private final MountConnection connection;
     private final MountParts parts;
+    private final Takeover takeover;
     private final LongAdder readBytes = new LongAdder();
     private final LongAdder writtenBytes = new LongAdder();
 
-    private DbfsFileSystem(MountConnection connection, MountParts parts) {
+    private DbfsFileSystem(MountConnection connection, MountParts parts, Takeover takeover) {
+        this.takeover = takeover;
         this.connection = connection;
         this.parts = parts;
     }
@@ -57,10 +62,43 @@ public final class DbfsFileSystem implements FileSystem {
     }
 
     static DbfsFileSystem connect(MountConfig config, Channels channels, HeapBudget budget) {
-        MountConnection connection = MountConnection.open(config, channels);
-        MountParts parts = new MountParts(connection.services(config, budget), config);
+        return connect(config, channels, budget, KeptStore.NONE, Optional.empty());
+    }
+
+    /**
+     * Connects a mount that keeps its state in a store. If an earlier daemon has used the store, this continues its session, and {@link
+     * #takeOver} must follow. After a failure, the store can be used for another attempt.
+     *
+     * @param restarts is reported to the supernode; empty if the mount has no keeper
+     */
+    public static DbfsFileSystem connect(
+            MountConfig config, Channels channels, KeptStore store, Optional<Restarts> restarts) {
+        return connect(config, channels, HeapBudget.ofProcess(), store, restarts);
+    }
+
+    private static DbfsFileSystem connect(
+            MountConfig config, Channels channels, HeapBudget budget, KeptStore store, Optional<Restarts> restarts) {
+        MountConnection connection = MountConnection.open(config, channels, store, restarts);
+        MountServices services = connection.services(config, budget);
+        MountParts parts = new MountParts(services, config);
+        parts.inheriting = store.newest(RecordKind.SESSION).isPresent();
         connection.start(config, parts);
-        return new DbfsFileSystem(connection, parts);
+        return new DbfsFileSystem(connection, parts, new Takeover(config, connection, services, parts));
+    }
+
+    /**
+     * Ships the journal of the previous daemon, commits its writes, and restores its handles and locks. Must precede all operations, and
+     * blocks for as long as the supernode is unavailable.
+     */
+    public void takeOver() {
+        takeover.run();
+    }
+
+    /** Leaves a successor as little as possible to recover. Nothing depends on this, so the process may exit at any point of it. */
+    public void prepareHandover() {
+        parts.flusher.commitAllNow();
+        parts.stats.atimes().flush();
+        parts.names.returnLeases();
     }
 
     /** Returns the components, for tests. */
@@ -156,6 +194,8 @@ public final class DbfsFileSystem implements FileSystem {
         parts.notices.attach(cache);
         parts.nameNotices.attach(cache);
         parts.locks.attach(cache);
+        // Only a successor has open files by now. It does not know which changes of them the kernel has missed.
+        parts.open.forEach(file -> parts.notices.pages(file.inode()));
     }
 
     @Override

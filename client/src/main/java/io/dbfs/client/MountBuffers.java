@@ -2,7 +2,9 @@ package io.dbfs.client;
 
 import io.dbfs.client.read.BlockCache;
 import io.dbfs.client.read.ReadAhead;
+import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.common.buffer.BufferPool;
+import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.metrics.Metrics;
 
 /**
@@ -11,25 +13,27 @@ import io.dbfs.common.metrics.Metrics;
  * @param written data that no node has stored yet
  * @param readAhead prefetched data
  * @param blocks data cached from random reads
+ * @param store has the memory for written data if the mount has a keeper; {@code written} then only limits it
  */
-record MountBuffers(BufferPool written, BufferPool readAhead, BlockCache blocks) {
-    static MountBuffers of(MountConfig config) {
+record MountBuffers(BufferPool written, BufferPool readAhead, BlockCache blocks, KeptStore store) {
+    static MountBuffers of(MountConfig config, KeptStore store) {
         return new MountBuffers(
                 BufferPool.of(config.writeBufferBytes()),
                 BufferPool.forDirectIo(config.readAheadBytes(), ReadAhead.UNITS_AT_ONCE),
-                new BlockCache(config.blockCacheBytes()));
+                new BlockCache(config.blockCacheBytes()),
+                store);
     }
 
     /** Releases buffers that were not used since the last call. Returns their size in bytes. */
     long trim() {
-        return written.trim() + readAhead.trim() + blocks.trim();
+        return written.trim() + store.trim() + readAhead.trim() + blocks.trim();
     }
 
     /** Registers the memory of each part. */
     void describe(Metrics metrics) {
         metrics.gauges(
                 "dbfs_buffer_bytes", "Off-heap memory allocated for file data, whether in use or not.", values -> {
-                    values.add(written.allocatedBytes(), "use", "written");
+                    values.add(writtenBytes(), "use", "written");
                     values.add(readAhead.allocatedBytes(), "use", "read_ahead");
                     values.add(blocks.allocatedBytes(), "use", "block_cache");
                 });
@@ -38,6 +42,12 @@ record MountBuffers(BufferPool written, BufferPool readAhead, BlockCache blocks)
 
     /** Bytes of all buffers, in use or not. */
     long allocatedBytes() {
-        return written.allocatedBytes() + readAhead.allocatedBytes() + blocks.allocatedBytes();
+        return writtenBytes() + readAhead.allocatedBytes() + blocks.allocatedBytes();
+    }
+
+    private long writtenBytes() {
+        return written.allocatedBytes()
+                + store.allocatedBytes(ChunkBuffer.SMALL_SEGMENT_BYTES)
+                + store.allocatedBytes(ChunkBuffer.LARGE_SEGMENT_BYTES);
     }
 }

@@ -5,11 +5,13 @@ import io.dbfs.client.chunk.ChunkTransport;
 import io.dbfs.client.chunk.ChunkTransportOptions;
 import io.dbfs.client.chunk.WireChunkTransport;
 import io.dbfs.client.connection.Connection;
-import io.dbfs.client.connection.MountIdentity;
 import io.dbfs.client.inflight.OperationsInFlight;
 import io.dbfs.client.lease.DirectoryLeases;
 import io.dbfs.client.lease.LeaseOptions;
+import io.dbfs.client.lease.MountCaches;
 import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.MountIdentity;
+import io.dbfs.client.model.Restarts;
 import io.dbfs.client.operations.RemoteInvalidations;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.ClusterId;
@@ -17,11 +19,16 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.buffer.HeapBudget;
+import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.kept.RecordKind;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.leader.RetryPolicy;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,31 +43,39 @@ final class MountConnection implements AutoCloseable {
     private final ConcurrentLinkedQueue<ChunkTransport> transports = new ConcurrentLinkedQueue<>();
 
     private final @Nullable DirectoryLeases leases;
+    private final KeptStore store;
 
-    private MountConnection(MountConfig config, Channels channels, Connection connection) {
+    private MountConnection(MountConfig config, Channels channels, Connection connection, KeptStore store) {
         // Clusters would want a capability for each new file, which only the supernode can give.
         this.leases = config.shipDelay().isZero() || channels.isLimited()
                 ? null
-                : new DirectoryLeases(
-                        connection, new LeaseOptions(config.shipDelay(), config.operationTimeout(), TimeSource.SYSTEM));
+                : leases(connection, config.shipDelay(), config, store);
+        this.store = store;
         this.channels = channels;
         this.connection = connection;
     }
 
+    private static DirectoryLeases leases(
+            Connection connection, Duration shipDelay, MountConfig config, KeptStore store) {
+        return new DirectoryLeases(
+                connection, new LeaseOptions(shipDelay, config.operationTimeout(), TimeSource.SYSTEM), store);
+    }
+
     /** Opens the session of a mount. On failure, closes the channels. */
-    static MountConnection open(MountConfig config, Channels channels) {
+    static MountConnection open(MountConfig config, Channels channels, KeptStore store, Optional<Restarts> restarts) {
         Connection connection;
         try {
             connection = Connection.open(
                     channels,
                     config.supernodes(),
-                    new MountIdentity(config.host(), config.mountPoint(), config.version()),
-                    RetryPolicy.of(config.operationTimeout()));
+                    new MountIdentity(config.host(), config.mountPoint(), config.version(), restarts),
+                    RetryPolicy.of(config.operationTimeout()),
+                    store);
         } catch (FsException e) {
             channels.close();
             throw e;
         }
-        return new MountConnection(config, channels, connection);
+        return new MountConnection(config, channels, connection, store);
     }
 
     Connection system() {
@@ -75,7 +90,8 @@ final class MountConnection implements AutoCloseable {
                 cluster -> transport(config, cluster),
                 TimeSource.SYSTEM,
                 threads,
-                budget);
+                budget,
+                store);
     }
 
     /** Starts the background tasks of the mount. */
@@ -132,6 +148,22 @@ final class MountConnection implements AutoCloseable {
             });
         } catch (RejectedExecutionException e) {
             LOG.debug("mount is closing: bad replica of chunk {} on node {} not reported", chunk, node);
+        }
+    }
+
+    /**
+     * See {@link DirectoryLeases#recover}. That is also needed if the configuration has disabled leases since the previous daemon.
+     *
+     * @param retrying runs a step until it succeeds
+     */
+    void recoverJournal(MountConfig config, MountCaches caches, Consumer<Runnable> retrying) {
+        if (leases != null) {
+            retrying.accept(leases::recover);
+        } else if (store.newest(RecordKind.JOURNAL).isPresent()) {
+            try (DirectoryLeases temporary = leases(connection, MountConfig.SHIP_DELAY, config, store)) {
+                temporary.start(caches);
+                retrying.accept(temporary::recover);
+            }
         }
     }
 

@@ -17,6 +17,7 @@ import io.dbfs.client.handle.FileTable;
 import io.dbfs.client.handle.KernelView;
 import io.dbfs.client.handle.OpenFiles;
 import io.dbfs.client.inflight.OperationsInFlight;
+import io.dbfs.client.kept.HandleRecords;
 import io.dbfs.client.lease.MountCaches;
 import io.dbfs.client.lock.FileLocks;
 import io.dbfs.client.namespace.Directories;
@@ -83,13 +84,16 @@ final class MountParts {
     final CacheEviction eviction;
 
     private final MountThreads threads;
-    private final HomeClusters homes;
-    private final Flusher flusher;
+    final HomeClusters homes;
+    final Flusher flusher;
     private final Duration operationTimeout;
     private final ReadSources sources = new ReadSources();
-    private final OpenFiles open = new OpenFiles();
+    final OpenFiles open = new OpenFiles();
     private final InodeCache inodes;
     private final NameCaches nameCaches;
+
+    /** The files that an earlier daemon had open are not known yet. */
+    volatile boolean inheriting;
 
     MountParts(MountServices services, MountConfig config) {
         this.threads = services.threads();
@@ -103,7 +107,7 @@ final class MountParts {
         this.validity = new CacheValidity(
                 nanoTime, config.attributeValidity(), config.entryValidity(), watches.names(), watches::contents);
         this.inodes = new InodeCache(validity);
-        this.buffers = MountBuffers.of(config);
+        this.buffers = MountBuffers.of(config, services.store());
         KernelPages kernelPages = new KernelPages();
         this.flusher = new Flusher(threads.workers(), threads.timer(), nanoTime, config.commitDelay());
         this.notices = new KernelNotices(threads.notices(), threads.urgentNotices());
@@ -118,13 +122,14 @@ final class MountParts {
                 services.time().wallClock(),
                 tree.readOnly() ? AtimePolicy.NEVER : new AtimePolicy(config.accessTimes(), config.directoryTimes()));
         this.locks = new FileLocks(
-                session.id(),
+                session.lockHolder(),
                 nanoTime,
                 threads.workers(),
                 DaemonThreads.factory("dbfs-locks"),
                 stats,
                 kernelPages,
-                eofPages);
+                eofPages,
+                services.store());
         operations.reportAlso(locks::slow);
         this.statistics = new StatfsCache(supernode, nanoTime);
         this.homes = homeClusters(services);
@@ -141,10 +146,11 @@ final class MountParts {
         this.xattrs = new XattrOperations(supernode, names, stats);
         KernelView kernel = new KernelView(kernelPages, notices, eofPages);
         this.eviction = new CacheEviction(supernode, watches, stats, buffers.blocks(), kernel);
+        HandleRecords handles = HandleRecords.live(services.store());
         this.files = new FileOperations(
                 names,
                 stats,
-                new FileTable(open, factory, services.budget(), session::releaseOrphan),
+                new FileTable(open, factory, services.budget(), handles, session::releaseOrphan),
                 kernel,
                 statistics,
                 locks,
@@ -152,12 +158,11 @@ final class MountParts {
                 quotas);
         this.changes = new AttributeChanges(names, files, stats, services.time().wallClock());
         this.directories = new Directories(
-                supernode, nameCaches, stats, services.budget(), threads.listings(), session::releaseOrphan);
+                supernode, nameCaches, stats, services.budget(), threads.listings(), handles, session::releaseOrphan);
         this.flags = new FlagOperations(names, files, stats, notices);
         this.objects = new ObjectOperations(supernode, services.clusters(), names, files, stats);
         this.snapshots = snapshotServices(services, factory);
         this.owned = new OwnedNames(supernode, stats);
-
         this.remoteInvalidations = new RemoteInvalidations(open, notices, nameNotices, eofPages, nameCaches);
     }
 
@@ -180,12 +185,19 @@ final class MountParts {
                 services.budget(),
                 threads.timer(),
                 threads.workers(),
-                services.time().wallClock());
+                services.time().wallClock(),
+                services.store());
     }
 
     private FileServices fileServices(MountConfig config, KernelPages kernelPages, MountServices services) {
         return new FileServices(
-                buffers.written(), services.budget(), config.writeLimits(), kernelPages, inodes, services.time());
+                buffers.written(),
+                services.budget(),
+                config.writeLimits(),
+                kernelPages,
+                inodes,
+                services.time(),
+                services.store());
     }
 
     private ReadServices readServices(MountConfig config) {
@@ -204,6 +216,9 @@ final class MountParts {
      * again.
      */
     boolean tryRelease(InodeId inode) {
+        if (inheriting) {
+            return false;
+        }
         // Check this first: once a create has finished, its file shows up among the open files.
         boolean mayBeCreating = files.mayBeCreating(inode);
         return stats.tryRelease(inode) && !mayBeCreating && !directories.holds(inode);

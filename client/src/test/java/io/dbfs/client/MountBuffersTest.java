@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.client.read.BlockCache;
 import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.common.buffer.BufferPool;
+import io.dbfs.common.kept.KeptStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,8 +40,8 @@ final class MountBuffersTest {
 
     @Test
     void whatIsUsedStaysAndWhatIsNotGoes() {
-        MountBuffers buffers =
-                new MountBuffers(BufferPool.of(LIMIT), BufferPool.forDirectIo(LIMIT, 4), new BlockCache(LIMIT));
+        MountBuffers buffers = new MountBuffers(
+                BufferPool.of(LIMIT), BufferPool.forDirectIo(LIMIT, 4), new BlockCache(LIMIT), KeptStore.NONE);
         for (int round = 0; round < 3; round++) {
             ByteBuffer lent = buffers.readAhead().poll(UNIT);
             assertNotNull(lent);

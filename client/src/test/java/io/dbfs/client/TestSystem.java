@@ -348,8 +348,25 @@ public final class TestSystem implements AutoCloseable {
             Duration shipDelay,
             ClientInterceptor... interceptors) {
         RpcCounter counter = new RpcCounter();
+        MountConfig config = config(validity, commitDelay, operationTimeout, writeBufferBytes, shipDelay);
+        BackgroundCalls background = new BackgroundCalls();
+        Channels channels = channels(
+                identity,
+                Stream.concat(Stream.of(counter, background), Stream.of(interceptors))
+                        .toArray(ClientInterceptor[]::new));
+        DbfsFileSystem fileSystem = DbfsFileSystem.connect(config, channels, budget);
+        mounts.add(fileSystem);
+        return new TestMount(fileSystem, counter, background, channels.wire());
+    }
+
+    MountConfig config(
+            Duration validity,
+            Duration commitDelay,
+            Duration operationTimeout,
+            long writeBufferBytes,
+            Duration shipDelay) {
         MountConfig defaults = MountConfig.of(List.of(supernode.address()), "/mnt", "localhost", "test");
-        MountConfig config = new MountConfig(
+        return new MountConfig(
                 defaults.supernodes(),
                 defaults.mountPoint(),
                 defaults.host(),
@@ -366,14 +383,6 @@ public final class TestSystem implements AutoCloseable {
                 AccessTimes.RELATIVE,
                 AccessTimes.RELATIVE,
                 shipDelay);
-        BackgroundCalls background = new BackgroundCalls();
-        Channels channels = channels(
-                identity,
-                Stream.concat(Stream.of(counter, background), Stream.of(interceptors))
-                        .toArray(ClientInterceptor[]::new));
-        DbfsFileSystem fileSystem = DbfsFileSystem.connect(config, channels, budget);
-        mounts.add(fileSystem);
-        return new TestMount(fileSystem, counter, background, channels.wire());
     }
 
     /** Sets the budget of the mounts that are started from now on. */

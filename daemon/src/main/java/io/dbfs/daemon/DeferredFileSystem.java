@@ -34,6 +34,7 @@ final class DeferredFileSystem extends ForwardingFileSystem {
     private static final int ROOT_MODE = 0755;
 
     private final MountTraits traits;
+    private final boolean inUse;
     private final CompletableFuture<FileSystem> target;
     private final List<Consumer<FileSystem>> attachments = new CopyOnWriteArrayList<>();
 
@@ -46,13 +47,16 @@ final class DeferredFileSystem extends ForwardingFileSystem {
     /** Whether this thread's last stat of the root returned placeholders, which the kernel must not cache. */
     private final ThreadLocal<Boolean> returnedPlaceholder = ThreadLocal.withInitial(() -> false);
 
-    DeferredFileSystem(MountTraits traits, Duration timeout) {
-        this(traits, timeout, new CompletableFuture<>());
+    /** @param inUse whether an earlier daemon has served the mount, so that not even calls on the root can be answered at once */
+    DeferredFileSystem(MountTraits traits, boolean inUse, Duration timeout) {
+        this(traits, inUse, timeout, new CompletableFuture<>());
     }
 
-    private DeferredFileSystem(MountTraits traits, Duration timeout, CompletableFuture<FileSystem> target) {
+    private DeferredFileSystem(
+            MountTraits traits, boolean inUse, Duration timeout, CompletableFuture<FileSystem> target) {
         super(() -> await(target, timeout));
         this.traits = traits;
+        this.inUse = inUse;
         this.target = target;
     }
 
@@ -85,6 +89,31 @@ final class DeferredFileSystem extends ForwardingFileSystem {
         return target.isDone() && !target.isCompletedExceptionally();
     }
 
+    private boolean answersAtOnce() {
+        return !inUse && !isConnected();
+    }
+
+    /** The kernel never repeats a release, so one that arrives before the connection is not refused, but waits for it. */
+    private void whenConnected(Runnable release) {
+        if (isConnected()) {
+            release.run();
+        } else {
+            CompletableFuture<Void> unused = target.thenRunAsync(release);
+        }
+    }
+
+    @Override
+    public void closing(HandleId handle) {
+        if (isConnected()) {
+            super.closing(handle);
+        }
+    }
+
+    @Override
+    public void release(InodeId inode, HandleId handle) {
+        whenConnected(() -> super.release(inode, handle));
+    }
+
     @Override
     public InodeId root() {
         return traits.root();
@@ -113,7 +142,7 @@ final class DeferredFileSystem extends ForwardingFileSystem {
     @Override
     public Attributes getAttributes(Caller caller, InodeId inode, Optional<HandleId> handle) {
         if (inode.equals(root())) {
-            boolean waiting = !isConnected();
+            boolean waiting = answersAtOnce();
             returnedPlaceholder.set(waiting);
             if (waiting) {
                 return new Attributes(inode, InodeType.DIRECTORY, ROOT_MODE, 0, 0, 2, 0, 0, 0, 0, 0, 0, 0);
@@ -136,14 +165,14 @@ final class DeferredFileSystem extends ForwardingFileSystem {
 
     @Override
     public void sync(Caller caller) {
-        if (isConnected()) {
+        if (!answersAtOnce()) {
             super.sync(caller);
         }
     }
 
     @Override
     public HandleId openDirectory(Caller caller, InodeId directory) {
-        return isConnected() || !directory.equals(root())
+        return !answersAtOnce() || !directory.equals(root())
                 ? super.openDirectory(caller, directory)
                 : new HandleId(lastEarlyHandle.decrementAndGet());
     }
@@ -155,7 +184,7 @@ final class DeferredFileSystem extends ForwardingFileSystem {
 
     @Override
     public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
-        if (isConnected()) {
+        if (!answersAtOnce()) {
             super.fsyncDirectory(directory, resolve(Caller.ROOT, handle), dataOnly);
         }
     }
@@ -164,7 +193,7 @@ final class DeferredFileSystem extends ForwardingFileSystem {
     public void releaseDirectory(InodeId directory, HandleId handle) {
         HandleId opened = isEarly(handle) ? reopened.remove(handle) : handle;
         if (opened != null) {
-            super.releaseDirectory(directory, opened);
+            whenConnected(() -> super.releaseDirectory(directory, opened));
         }
     }
 

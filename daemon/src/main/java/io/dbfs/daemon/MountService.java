@@ -5,6 +5,7 @@ import io.dbfs.client.export.SquashedFileSystem;
 import io.dbfs.client.membership.CertificateDiagnosis;
 import io.dbfs.client.membership.CertificateKeeper;
 import io.dbfs.client.membership.CertificateRenewal;
+import io.dbfs.client.model.Restarts;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -12,6 +13,7 @@ import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.access.ExportedTree;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.fs.FileSystem;
+import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.Role;
@@ -32,6 +34,9 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +48,22 @@ public final class MountService {
 
     private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(20);
 
-    private MountService() {}
+    private static final int METRICS_ATTEMPTS = 30;
+
+    private final MountPlan plan;
+    private final Run run;
+    private final ShutdownSequence lifetime;
+    private final Metrics metrics;
+    private final KeeperLink keeper;
+
+    /** @param metrics of this process */
+    public MountService(MountPlan plan, Run run, ShutdownSequence lifetime, Metrics metrics, KeeperLink keeper) {
+        this.plan = plan;
+        this.run = run.withKeeper(keeper.address());
+        this.lifetime = lifetime;
+        this.metrics = metrics;
+        this.keeper = keeper;
+    }
 
     /** Checks the mount point before anything is started; prints a message if a dead mount was removed. */
     public static void prepare(MountPlan plan, PrintWriter out) {
@@ -57,26 +77,19 @@ public final class MountService {
      * Connects and mounts. The shutdown sequence ends the mount first, so that programs can no longer write, and then the
      * filesystem, which writes back.
      *
-     * @param metrics of this process
      * @return where the mount finds the supernode
      */
-    public static SupernodeAddresses start(MountPlan plan, Run run, ShutdownSequence lifetime, Metrics metrics)
-            throws IOException {
-        return start(plan, security(plan), run, lifetime, metrics);
-    }
-
-    /** As {@link #start(MountPlan, Run, ShutdownSequence, Metrics)}, with the given protection instead of the plan's. */
-    public static SupernodeAddresses start(
-            MountPlan plan, TransportSecurity protection, Run run, ShutdownSequence lifetime, Metrics metrics)
-            throws IOException {
+    public SupernodeAddresses start(TransportSecurity protection) throws IOException {
         lifetime.add("metrics", MetricsEndpoint.start(plan.metrics(), protection, metrics));
-        ProcessMetrics.describe(metrics);
-        Metrics own = metrics.with("role", Role.MOUNT.text());
+        Metrics own = describe();
         TransportSecurity security = protection.identified();
-        DbfsFileSystem fileSystem = lifetime.add("write-back", connect(plan, security, own));
-        keepCertificate(plan, fileSystem.supernodes(), security, lifetime);
+        keeper.createStore(plan);
+        DbfsFileSystem fileSystem = lifetime.add("write-back", connect(security, own));
+        keepCertificate(fileSystem.supernodes(), security);
         awaitStatistics(fileSystem, plan);
-        Mount mount = lifetime.add("mount " + plan.mountPoint(), mount(fileSystem, plan, own));
+        Mount mount = lifetime.add("mount " + plan.mountPoint(), mount(fileSystem, own));
+        keeper.keep(mount, plan.mountPoint(), MountTraits.of(fileSystem.tree()));
+        keeper.onRetire(() -> Retirement.run(mount, fileSystem));
         lifetime.add("idle memory", IdleMemory.start(fileSystem::trimBuffers));
         lifetime.add("run record", RunRecord.write(RunDirectory.ofThisUser(), run, fileSystem.supernodes()));
         watch(mount, plan.mountPoint(), lifetime);
@@ -84,49 +97,141 @@ public final class MountService {
     }
 
     /** Mounts at once, and connects as soon as the servers allow it. */
-    public static WaitingMount startWaiting(MountPlan plan, Run run, ShutdownSequence lifetime, Metrics metrics)
-            throws IOException {
-        TransportSecurity protection = security(plan);
+    public WaitingMount startWaiting(TransportSecurity protection) throws IOException {
         lifetime.add("metrics", MetricsEndpoint.start(plan.metrics(), protection, metrics));
-        ProcessMetrics.describe(metrics);
-        Metrics own = metrics.with("role", Role.MOUNT.text());
+        Metrics own = describe();
         TransportSecurity security = protection.identified();
+        keeper.createStore(plan);
         SupernodeAddresses supernodes = new SupernodeAddresses(plan.config().supernodes());
+        WaitingMount mount = newWaitingMount(supernodes, security, own, true);
+        mount.start(() -> connectWithStatistics(security, own));
+        return register(mount, supernodes);
+    }
+
+    /**
+     * Ends the previous daemon, if it still runs, and takes its mount over.
+     *
+     * @param persistent whether the mount was started with {@link #startWaiting}
+     */
+    public WaitingMount takeOver(TransportSecurity protection, boolean persistent)
+            throws IOException, InterruptedException {
+        TransportSecurity security = protection.identified();
+        if (keeper.isReload()) {
+            Rehearsal.run(connect(plan, security, new Channels(security), KeptStore.NONE, Optional.empty()), plan);
+        }
+        Metrics own = describe();
+        // Waiting for statistics would prolong the pause whenever a node is down.
+        return resume(keeper.inherit(plan), protection, own, persistent, () -> connect(security, own));
+    }
+
+    /**
+     * As {@link #takeOver}, for a daemon that also runs the servers, and has started them again.
+     *
+     * @param descriptor from {@link KeeperLink#inherit}
+     */
+    public WaitingMount takeOverWithServers(int descriptor, TransportSecurity protection)
+            throws IOException, InterruptedException {
+        Metrics own = describe();
+        return resume(descriptor, protection, own, false, () -> connectWithStatistics(protection.identified(), own));
+    }
+
+    private WaitingMount resume(
+            int descriptor,
+            TransportSecurity protection,
+            Metrics own,
+            boolean persistent,
+            WaitingMount.Connector connector)
+            throws IOException, InterruptedException {
+        SupernodeAddresses supernodes = new SupernodeAddresses(plan.config().supernodes());
+        WaitingMount mount = newWaitingMount(supernodes, protection.identified(), own, persistent);
+        try {
+            mount.resume(descriptor, connector);
+            DaemonThreads.start("metrics", () -> serveMetricsWhenFree(protection));
+            return register(mount, supernodes);
+        } catch (IOException | RuntimeException e) {
+            // An orderly exit would unmount.
+            keeper.abort(e);
+            throw e;
+        }
+    }
+
+    /** Before Linux 5.9, a previous daemon that is stuck keeps its port until this one has answered the requests for which it waits. */
+    private void serveMetricsWhenFree(TransportSecurity protection) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                lifetime.add("metrics", MetricsEndpoint.start(plan.metrics(), protection, metrics));
+                return;
+            } catch (IOException e) {
+                if (attempt == METRICS_ATTEMPTS) {
+                    LOG.error("{}: metrics are not served: {}", plan.mountPoint(), e.getMessage());
+                    return;
+                }
+                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+            }
+        }
+    }
+
+    private WaitingMount newWaitingMount(
+            SupernodeAddresses supernodes, TransportSecurity security, Metrics own, boolean persistent)
+            throws IOException {
         // Started before the connection, which may need a renewed certificate.
-        keepCertificate(plan, supernodes, security, lifetime);
-        WaitingMount mount =
-                lifetime.add("mount " + plan.mountPoint(), new WaitingMount(plan, operations(own), lifetime::askToEnd));
+        keepCertificate(supernodes, security);
+        WaitingMount mount = lifetime.add(
+                "mount " + plan.mountPoint(),
+                new WaitingMount(plan, operations(own), lifetime::askToEnd, keeper, persistent));
         mount.onConnected(current -> current.listen(supernodes::learn));
-        mount.start(() -> {
-            DbfsFileSystem fileSystem = connect(plan, security, own);
-            awaitStatistics(fileSystem, plan);
-            return fileSystem;
-        });
+        return mount;
+    }
+
+    private WaitingMount register(WaitingMount mount, SupernodeAddresses supernodes) throws IOException {
         lifetime.add("idle memory", IdleMemory.start(mount::trimBuffers));
         lifetime.add("run record", RunRecord.write(RunDirectory.ofThisUser(), run, supernodes));
         return mount;
     }
 
-    /** Connects and disconnects, and fails as {@link #start} would if the system is unreachable or refuses this host. */
-    public static void probe(MountPlan plan) throws IOException {
-        connect(plan, security(plan).identified(), new Metrics()).close();
+    /** Registers the metrics of the process, and returns those of the mount. */
+    private Metrics describe() {
+        ProcessMetrics.describe(metrics);
+        Metrics own = metrics.with("role", Role.MOUNT.text());
+        keeper.describe(own);
+        return own;
     }
 
-    private static void keepCertificate(
-            MountPlan plan, SupernodeAddresses supernodes, TransportSecurity security, ShutdownSequence lifetime)
-            throws IOException {
+    private DbfsFileSystem connectWithStatistics(TransportSecurity security, Metrics own) throws IOException {
+        DbfsFileSystem fileSystem = connect(security, own);
+        awaitStatistics(fileSystem, plan);
+        return fileSystem;
+    }
+
+    private DbfsFileSystem connect(TransportSecurity security, Metrics own) throws IOException {
+        Channels channels = new Channels(security);
+        DbfsFileSystem fileSystem = connect(plan, security, channels, keeper.store(), keeper.restarts());
+        channels.describe(own);
+        fileSystem.describe(own);
+        return fileSystem;
+    }
+
+    /** Connects and disconnects, and fails as {@link #start} would if the system is unreachable or refuses this host. */
+    public static void probe(MountPlan plan) throws IOException {
+        TransportSecurity security = security(plan).identified();
+        connect(plan, security, new Channels(security), KeptStore.NONE, Optional.empty())
+                .close();
+    }
+
+    private void keepCertificate(SupernodeAddresses supernodes, TransportSecurity security) throws IOException {
         if (plan.security().isPresent()) {
             SecurityDirectory host = new SecurityDirectory(plan.security().get());
             lifetime.add("certificate", CertificateKeeper.start(host, Role.MOUNT, supernodes, security.system()));
         }
     }
 
-    private static Mount mount(DbfsFileSystem fileSystem, MountPlan plan, Metrics metrics) {
+    private Mount mount(DbfsFileSystem fileSystem, Metrics own) {
         return Mounts.mount(
                 forKernel(fileSystem, plan),
                 plan.mountPoint(),
                 fileSystem.tree().readOnly() ? plan.options().asReadOnly() : plan.options(),
-                operations(metrics));
+                operations(own),
+                keeper.store());
     }
 
     static FileSystem forKernel(DbfsFileSystem fileSystem, MountPlan plan) {
@@ -157,19 +262,20 @@ public final class MountService {
         }
     }
 
-    private static TransportSecurity security(MountPlan plan) throws IOException {
+    /** The protection that a plan configures. */
+    public static TransportSecurity security(MountPlan plan) throws IOException {
         return SecurityDirectory.open(plan.security(), Role.MOUNT);
     }
 
-    private static DbfsFileSystem connect(MountPlan plan, TransportSecurity security, Metrics metrics)
+    private static DbfsFileSystem connect(
+            MountPlan plan, TransportSecurity security, Channels channels, KeptStore store, Optional<Restarts> restarts)
             throws IOException {
         try {
             renewIfInvalid(plan, security);
-            Channels channels = new Channels(security);
-            DbfsFileSystem fileSystem = DbfsFileSystem.connect(plan.config(), channels);
-            channels.describe(metrics);
-            fileSystem.describe(metrics);
-            return fileSystem;
+            return DbfsFileSystem.connect(plan.config(), channels, store, restarts);
+        } catch (IOException e) {
+            channels.close();
+            throw e;
         } catch (FsException e) {
             if (e.errno() != Errno.ETIMEDOUT) {
                 throw e;

@@ -5,10 +5,14 @@ import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.common.FsException;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.kept.RecordKind;
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.daemon.process.SystemdNotifier;
 import io.dbfs.fuse.Mount;
 import io.dbfs.fuse.MountOptions;
+import io.dbfs.fuse.kernel.KernelMount;
+import io.dbfs.fuse.kernel.KernelMounter;
 import io.dbfs.fuse.mount.Mounts;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A mount that exists before its servers are reachable. It tries to connect until it is unmounted, whatever the failure: a refusal can end
- * too, for example when an expired certificate has been renewed. Thread-safe.
+ * too, for example when an expired certificate has been renewed. Every mount that is taken over from an earlier daemon is of this kind. Thread-safe.
  */
 public final class WaitingMount implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WaitingMount.class);
@@ -34,18 +38,20 @@ public final class WaitingMount implements AutoCloseable {
     private final MountPlan plan;
     private final CallTimes operations;
     private final Runnable onUnmount;
+    private final KeeperLink keeper;
+    private final boolean persistent;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final CountDownLatch serving = new CountDownLatch(1);
     private final CompletableFuture<SupernodeAddresses> addresses = new CompletableFuture<>();
     private volatile String obstacle = "";
 
     @GuardedBy("this")
-    private @Nullable KernelMount kernel;
+    private @Nullable Mounted kernel;
 
     @GuardedBy("this")
     private @Nullable DbfsFileSystem connected;
 
-    private record KernelMount(Mount mount, DeferredFileSystem fileSystem, MountTraits traits) {
+    private record Mounted(Mount mount, DeferredFileSystem fileSystem, MountTraits traits) {
         void close() {
             fileSystem.close();
             mount.close();
@@ -58,8 +64,13 @@ public final class WaitingMount implements AutoCloseable {
         DbfsFileSystem connect() throws IOException;
     }
 
-    /** @param onUnmount runs when the mount has ended by other means than {@link #close} */
-    WaitingMount(MountPlan plan, CallTimes operations, Runnable onUnmount) {
+    /**
+     * @param onUnmount runs when the mount has ended by other means than {@link #close}
+     * @param persistent whether the mount is remembered across reboots, and expected by the health checks
+     */
+    WaitingMount(MountPlan plan, CallTimes operations, Runnable onUnmount, KeeperLink keeper, boolean persistent) {
+        this.keeper = keeper;
+        this.persistent = persistent;
         this.plan = plan;
         this.operations = operations;
         this.onUnmount = onUnmount;
@@ -75,6 +86,28 @@ public final class WaitingMount implements AutoCloseable {
                 .map(PersistentMountRecord::traits)
                 .orElse(MountTraits.WHOLE_TREE));
         DaemonThreads.start("connect", () -> run(connector));
+    }
+
+    /**
+     * Takes the mount of an earlier daemon over, and connects in the background. Programs wait in the kernel, where a signal can end
+     * them, until that has succeeded or the operation timeout has passed.
+     */
+    void resume(int descriptor, Connector connector) throws InterruptedException {
+        KeptStore store = keeper.store();
+        MountTraits traits = MountTraits.inherit(store);
+        boolean inUse = store.newest(RecordKind.SESSION).isPresent();
+        DeferredFileSystem fileSystem =
+                new DeferredFileSystem(traits, inUse, plan.config().operationTimeout());
+        KernelMount mount =
+                KernelMounter.adopt(descriptor, store, fileSystem, plan.mountPoint(), plan.options(), operations);
+        synchronized (this) {
+            kernel = watched(mount, fileSystem, traits);
+        }
+        DaemonThreads.start("connect", () -> run(connector));
+        if (inUse) {
+            String unused = awaitStatus(plan.config().operationTimeout());
+        }
+        mount.start();
     }
 
     /** Waits a limited time for the connection, and returns one line that describes the state of the mount. */
@@ -101,18 +134,28 @@ public final class WaitingMount implements AutoCloseable {
         return "mounted, and waiting for the supernode at " + supernodes + (obstacle.isEmpty() ? "" : ": " + obstacle);
     }
 
-    private KernelMount mount(MountTraits traits) {
+    private Mounted mount(MountTraits traits) {
         DeferredFileSystem fileSystem =
-                new DeferredFileSystem(traits, plan.config().operationTimeout());
+                new DeferredFileSystem(traits, false, plan.config().operationTimeout());
         MountOptions options = traits.readOnly() ? plan.options().asReadOnly() : plan.options();
-        Mount mount = Mounts.mountPersistently(fileSystem, plan.mountPoint(), options, operations);
+        Mount mount = Mounts.mountPersistently(fileSystem, plan.mountPoint(), options, operations, keeper.store());
+        keeper.keep(mount, plan.mountPoint(), traits);
+        return watched(mount, fileSystem, traits);
+    }
+
+    private Mounted watched(Mount mount, DeferredFileSystem fileSystem, MountTraits traits) {
+        keeper.onRetire(() -> Retirement.run(mount, connected()));
         DaemonThreads.start("watch " + plan.mountPoint(), () -> {
             mount.awaitUnmounted();
             if (isCurrent(mount)) {
                 onUnmount.run();
             }
         });
-        return new KernelMount(mount, fileSystem, traits);
+        return new Mounted(mount, fileSystem, traits);
+    }
+
+    private synchronized @Nullable DbfsFileSystem connected() {
+        return connected;
     }
 
     private synchronized boolean isCurrent(Mount mount) {
@@ -122,15 +165,23 @@ public final class WaitingMount implements AutoCloseable {
     private void run(Connector connector) {
         try {
             Optional<DbfsFileSystem> fileSystem = connect(connector);
+            if (keeper.inherits()) {
+                fileSystem.ifPresent(DbfsFileSystem::takeOver);
+            }
             if (fileSystem.isPresent() && serve(fileSystem.get())) {
                 SystemdNotifier.status(status());
                 LOG.info("{}: {}", plan.mountPoint(), status());
                 addresses.complete(fileSystem.get().supernodes());
-                register(fileSystem.get());
+                if (persistent) {
+                    register(fileSystem.get());
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
+            if (keeper.inherits() && serving.getCount() > 0) {
+                keeper.abort(e);
+            }
             LOG.error("{}: the mount cannot continue", plan.mountPoint(), e);
             onUnmount.run();
         }
@@ -155,14 +206,18 @@ public final class WaitingMount implements AutoCloseable {
 
     /** Returns false if the mount was closed in the meantime. */
     private synchronized boolean serve(DbfsFileSystem fileSystem) {
-        KernelMount current = kernel;
+        Mounted current = kernel;
         if (current == null) {
             fileSystem.close();
             return false;
         }
         connected = fileSystem;
         MountTraits traits = MountTraits.of(fileSystem.tree());
-        fileSystem.supernodes().listen(supernodes -> record(supernodes, traits).store());
+        if (persistent) {
+            fileSystem
+                    .supernodes()
+                    .listen(supernodes -> record(supernodes, traits).store());
+        }
         if (!traits.equals(current.traits())) {
             LOG.info("{}: mounting again, because the export is new or has changed", plan.mountPoint());
             current.close();
@@ -170,6 +225,7 @@ public final class WaitingMount implements AutoCloseable {
             kernel = current;
         }
         current.fileSystem().connect(MountService.forKernel(fileSystem, plan));
+        keeper.store().settle();
         serving.countDown();
         return true;
     }

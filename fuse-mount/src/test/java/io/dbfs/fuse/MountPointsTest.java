@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.fuse.libfuse.Unmounter;
@@ -61,7 +62,11 @@ final class MountPointsTest {
         for (Adapter adapter : Adapter.values()) {
             MountOptions options = MountOptions.DEFAULTS.withAdapter(adapter);
             try (Mount mount = Mounts.mountPersistently(
-                    new MemoryFileSystem(0, false), temporary, options, new CallTimes(System::nanoTime))) {
+                    new MemoryFileSystem(0, false),
+                    temporary,
+                    options,
+                    new CallTimes(System::nanoTime),
+                    KeptStore.NONE)) {
                 assertEquals(Optional.of(MountPoints.DBFS), MountPoints.typeAt(temporary));
                 Mounts.unmount(temporary, false);
                 mount.awaitUnmounted();

@@ -3,6 +3,7 @@ package io.dbfs.fuse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.fuse.jnr.JnrMounter;
 import io.dbfs.fuse.kernel.KernelMounter;
@@ -19,8 +20,8 @@ final class RefusedMountTest {
     void aRefusalIsPassedOnInItsWords() {
         Path missing = directory.resolve("missing");
         MountOptions options = MountOptions.DEFAULTS;
-        refused(() ->
-                KernelMounter.mount(new MemoryFileSystem(0, false), missing, options, new CallTimes(System::nanoTime)));
+        refused(() -> KernelMounter.mount(
+                new MemoryFileSystem(0, false), missing, options, new CallTimes(System::nanoTime), KeptStore.NONE));
         refused(() ->
                 JnrMounter.mount(new MemoryFileSystem(0, false), missing, options, new CallTimes(System::nanoTime)));
     }

@@ -222,13 +222,16 @@ public record StatusText(Ansi colours) {
         if (mounts.isEmpty()) {
             return "  none\n";
         }
-        AlignedTable table = new AlignedTable("HOST", "MOUNT POINT", "LAST SEEN", "VERSION", "LEASES");
+        AlignedTable table =
+                new AlignedTable("HOST", "MOUNT POINT", "LAST SEEN", "VERSION", "LEASES", "CRASHES", "RELOADS");
         mounts.forEach(mount -> table.row(
                 mount.getHost(),
                 mount.getMountPoint(),
                 led ? ago(mount.getSilentMillis()) : "unknown",
                 mount.getVersion(),
-                Integer.toString(mount.getLeases())));
+                Integer.toString(mount.getLeases()),
+                mount.hasRestarts() ? Integer.toString(mount.getRestarts().getCrashes()) : "-",
+                mount.hasRestarts() ? Integer.toString(mount.getRestarts().getReloads()) : "-"));
         return table.toString();
     }
 

@@ -6,9 +6,13 @@ import io.dbfs.cli.log.Logs;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.metrics.Metrics;
+import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.daemon.KeeperLink;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.daemon.MountService;
 import io.dbfs.daemon.WaitingMount;
+import io.dbfs.daemon.keeper.Keeper;
+import io.dbfs.daemon.keeper.ReloadRequest;
 import io.dbfs.daemon.process.ClientFile;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.ShutdownSequence;
@@ -24,6 +28,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,16 +46,16 @@ import picocli.CommandLine.Parameters;
         footer = {
             "dbfs mount /mnt/dbfs --daemon",
             "dbfs mount /mnt/dbfs --persistent",
+            "dbfs mount --reload /mnt/dbfs",
             "dbfs mount host1:7400,host2:7400,host3:7400 /mnt/dbfs -o ro,read_ahead=96MiB"
         },
         customSynopsis = {
             "dbfs mount [SUPERNODES] DIR [--daemon] [--wait] [-o OPTION[,...]]",
             "       dbfs mount [SUPERNODES] DIR --persistent [-o OPTION[,...]]",
-            "       dbfs mount -c FILE [--daemon] [--wait] [-o OPTION[,...]]"
+            "       dbfs mount -c FILE [--daemon] [--wait] [-o OPTION[,...]]",
+            "       dbfs mount --reload DIR | -c FILE"
         })
 public final class MountCommand extends BaseCommand {
-    /** Set by scripts/lib/supervisor.sh for a daemon that replaces one that has died. */
-    private static final String SUCCESSOR_VARIABLE = "DBFS_SUCCESSOR";
     /** With --wait, the mount is reported as waiting if it has not connected after this time. */
     private static final Duration CONNECT_GRACE = Duration.ofSeconds(3);
 
@@ -88,23 +93,57 @@ public final class MountCommand extends BaseCommand {
                             + " directory stays locked while it is unmounted. Mounts at boot use this option.")
     private boolean waits;
 
+    @Option(
+            names = "--reload",
+            description =
+                    "Hand a mount to a new daemon of this installation, which reads its configuration again. Programs keep"
+                            + " their open files and locks. If the new daemon cannot start, the old one continues.")
+    private boolean reload;
+
     @Mixin
     private MountFlags flags;
 
     @Override
     protected void run() throws IOException {
         PrintWriter out = out();
-        if (persistent) {
+        if (persistent && !reload) {
             setUp(out);
             return;
         }
-        MountPlan plan = plan();
+        if (reload) {
+            reload(out);
+            return;
+        }
+        KeeperLink keeper = KeeperLink.connect();
+        try {
+            start(plan(), keeper, out);
+        } catch (RuntimeException e) {
+            keeper.failed(e);
+            throw e;
+        }
+    }
+
+    private void reload(PrintWriter out) throws IOException {
+        if (directory != null
+                || (file == null) == (supernodes == null)
+                || persistent
+                || !flags.options().isEmpty()) {
+            throw CommandFailure.usage(
+                    "mount --reload: specify either DIR or -c FILE, and no mount options (see: dbfs mount --help)");
+        }
+        Path mountPoint = file != null
+                ? MountPlan.mountPointOf(file)
+                : MountPoints.locate(Path.of(Objects.requireNonNull(supernodes)));
+        out.println(mountPoint + ": reloaded, and now served by process " + ReloadRequest.send(mountPoint));
+    }
+
+    private void start(MountPlan plan, KeeperLink keeper, PrintWriter out) {
         try {
             if (flags.daemon()) {
                 prepare(plan, out);
                 long unused = Background.start(MountFlags.foregroundArguments(spec()), errors(plan), out);
-            } else if (!isNeedlessSuccessor(plan)) {
-                serve(plan, out);
+            } else if (keeper.inherits() || !isNeedlessSuccessor(plan)) {
+                serve(plan, keeper, out);
             }
         } catch (IOException e) {
             throw CommandFailure.failed(plan.mountPoint() + ": " + e.getMessage());
@@ -159,39 +198,50 @@ public final class MountCommand extends BaseCommand {
 
     /** Whether the mount of the daemon that has died was unmounted or replaced in the meantime. */
     private static boolean isNeedlessSuccessor(MountPlan plan) {
-        return System.getenv(SUCCESSOR_VARIABLE) != null
+        return System.getenv(Keeper.SUCCESSOR_VARIABLE) != null
                 && !(MountPoints.typeAt(plan.mountPoint()).isPresent() && MountPoints.isDead(plan.mountPoint()));
     }
 
-    private void serve(MountPlan plan, PrintWriter out) throws IOException, InterruptedException {
+    private void serve(MountPlan plan, KeeperLink keeper, PrintWriter out) throws IOException, InterruptedException {
         SystemdNotifier.starting();
         boolean background = Background.isBackground();
         Path log = background ? log(plan) : Path.of("");
         if (background) {
             Logs.toFile(log, verbose(), plan.logs());
+        } else if (keeper.inherits()) {
+            Logs.ofServer(verbose(), plan.logs());
         }
-        prepare(plan, out);
+        if (!keeper.inherits()) {
+            prepare(plan, out);
+        }
         Run run = Run.ofThisProcess(Run.MOUNT, plan.mountPoint(), plan.config().supernodes(), "", log.toString());
         try (ShutdownSequence lifetime = ShutdownSequence.begin()) {
-            String status;
-            if (waits) {
-                WaitingMount mount = MountService.startWaiting(plan, run, lifetime, new Metrics());
-                mount.onConnected(supernode -> keepClientFile(plan, supernode));
-                status = mount.awaitStatus(CONNECT_GRACE);
-            } else {
-                keepClientFile(plan, MountService.start(plan, run, lifetime, new Metrics()));
-                status = "mounted from " + String.join(",", plan.config().supernodes());
-            }
+            String status =
+                    mount(plan, new MountService(plan, run, lifetime, new Metrics(), keeper), keeper.inherits());
             if (!background) {
                 // Not earlier: the command itself reports why a mount failed.
                 Logs.ofServer(verbose(), plan.logs());
             }
             out.println(plan.mountPoint() + ": " + status);
             SystemdNotifier.ready(waits ? status : "serving " + plan.mountPoint());
+            keeper.serving();
             Background.released();
             lifetime.awaitEnd();
             SystemdNotifier.stopping();
         }
+    }
+
+    /** Returns a line that describes the state of the mount. */
+    private String mount(MountPlan plan, MountService service, boolean inherits)
+            throws IOException, InterruptedException {
+        TransportSecurity security = MountService.security(plan);
+        if (!inherits && !waits) {
+            keepClientFile(plan, service.start(security));
+            return "mounted from " + String.join(",", plan.config().supernodes());
+        }
+        WaitingMount mount = inherits ? service.takeOver(security, waits) : service.startWaiting(security);
+        mount.onConnected(supernode -> keepClientFile(plan, supernode));
+        return mount.awaitStatus(CONNECT_GRACE);
     }
 
     private static void keepClientFile(MountPlan plan, SupernodeAddresses supernode) {

@@ -23,6 +23,15 @@ final class MountFlags {
             })
     private List<String> options = List.of();
 
+    @Option(
+            names = "--keeper",
+            negatable = true,
+            description =
+                    "Run under a keeper process, so that the mount survives a crash of its daemon and can be reloaded."
+                            + " This is the default in the background and with --wait.")
+    @SuppressWarnings("UnusedVariable") // The launcher acts on it.
+    private boolean keeper;
+
     boolean daemon() {
         return daemon;
     }

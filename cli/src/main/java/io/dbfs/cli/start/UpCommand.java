@@ -8,8 +8,10 @@ import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.config.Ports;
 import io.dbfs.common.config.SettingType;
 import io.dbfs.common.metrics.Metrics;
+import io.dbfs.daemon.KeeperLink;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.daemon.MountService;
+import io.dbfs.daemon.WaitingMount;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.ShutdownSequence;
 import io.dbfs.daemon.process.SystemdNotifier;
@@ -28,6 +30,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -118,10 +121,15 @@ public final class UpCommand extends BaseCommand {
         SystemdNotifier.starting();
         Instant began = processStart();
         MountPlan checked = plan(NOT_YET_KNOWN);
-        MountService.prepare(checked, out);
+        KeeperLink keeper = KeeperLink.connect();
+        if (!keeper.inherits()) {
+            MountService.prepare(checked, out);
+        }
         Path log = data.resolve(LOG);
         PrivateDirectory.prepareFor(log);
         Logs.toFile(log, verbose(), checked.logs());
+        // The previous daemon has the data directory until it has exited.
+        OptionalInt inherited = keeper.inherits() ? OptionalInt.of(keeper.inherit(checked)) : OptionalInt.empty();
         try (ShutdownSequence lifetime = ShutdownSequence.begin()) {
             LocalStorage storage = lifetime.add("data directory", LocalStorage.open(data, encrypt, keyFile, out));
             LocalSystem system = lifetime.add("servers", LocalSystem.start(storage.contents()));
@@ -130,7 +138,12 @@ public final class UpCommand extends BaseCommand {
                     Run.UP, plan.mountPoint(), List.of(system.supernode()), data.toString(), log.toString());
             Metrics metrics = new Metrics();
             system.describe(metrics);
-            SupernodeAddresses unused = MountService.start(plan, system.mountSecurity(), run, lifetime, metrics);
+            MountService service = new MountService(plan, run, lifetime, metrics, keeper);
+            if (inherited.isPresent()) {
+                WaitingMount unused = service.takeOverWithServers(inherited.getAsInt(), system.mountSecurity());
+            } else {
+                SupernodeAddresses unused = service.start(system.mountSecurity());
+            }
             system.awaitCertificates();
             lifetime.add("encryption reports", system.report(storage));
             Optional<String> url = system.startConsole(console);
@@ -142,6 +155,7 @@ public final class UpCommand extends BaseCommand {
             }
             report(system, run, url, s3Url, Duration.between(began, clock.instant()), out);
             SystemdNotifier.ready("serving " + plan.mountPoint());
+            keeper.serving();
             Background.released();
             lifetime.awaitEnd();
             SystemdNotifier.stopping();

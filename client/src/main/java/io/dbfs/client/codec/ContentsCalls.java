@@ -5,7 +5,6 @@ import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.model.ContentsOutcome;
 import io.dbfs.client.model.FileExtents;
-import io.dbfs.client.model.OperationId;
 import io.dbfs.client.model.PlacementOffer;
 import io.dbfs.client.model.RewrittenChunks;
 import io.dbfs.client.model.lock.LockFence;
@@ -37,21 +36,20 @@ public final class ContentsCalls {
     private ContentsCalls() {}
 
     /** {@code fence}: null when the data was not written under a lock. */
-    public static RemoteCall<ContentsOutcome> execute(
-            OperationId id,
-            ContentsCommand command,
-            int replicas,
-            @Nullable LockFence fence,
-            List<SignedCapability> capabilities) {
-        ContentsOperation.Builder operation = ContentsCodec.toProto(command, fence);
+    public static CommandCall<?, ContentsOutcome> execute(
+            ContentsCommand command, int replicas, @Nullable LockFence fence, List<SignedCapability> capabilities) {
+        ContentsOperation.Builder operation =
+                ContentsCodec.toProto(command, fence).addAllCapabilities(CapabilityCalls.all(capabilities));
         storageClass(replicas).ifPresent(operation::setStorageClass);
-        return RemoteCall.of(
+        return new CommandCall<>(
+                // Times and chunks differ between attempts. Only a clone takes several commands of one kind.
+                () -> operation.getClone().getTargetOffset() << Byte.SIZE
+                        | operation.getOperationCase().getNumber(),
+                id -> RemoteCall.of(
                         ContentsGrpc.getExecuteMethod(),
-                        operation
-                                .setOp(OperationCodec.toProto(id))
-                                .addAllCapabilities(CapabilityCalls.all(capabilities))
-                                .build())
-                .map(ContentsCodec::outcome);
+                        operation.setOp(OperationCodec.toProto(id)).build()),
+                io.dbfs.proto.ContentsOutcome.parser(),
+                ContentsCodec::outcome);
     }
 
     public static RemoteCall<FileExtents> open(

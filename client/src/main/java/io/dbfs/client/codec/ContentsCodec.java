@@ -4,16 +4,19 @@ import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.model.ContentsOutcome;
 import io.dbfs.client.model.lock.LockFence;
 import io.dbfs.common.AttributeChange.TimeChange;
+import io.dbfs.common.InodeId;
 import io.dbfs.proto.AppendOperation;
 import io.dbfs.proto.CloneOperation;
 import io.dbfs.proto.CommitOperation;
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.SetContentsOperation;
 import io.dbfs.proto.TouchOperation;
+import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Converts changes of files' contents. */
-final class ContentsCodec {
+public final class ContentsCodec {
     private ContentsCodec() {}
 
     static ContentsOutcome outcome(io.dbfs.proto.ContentsOutcome outcome) {
@@ -54,7 +57,21 @@ final class ContentsCodec {
         return operation;
     }
 
-    private static CommitOperation.Builder commit(ContentsCommand.Commit commit) {
+    /** The inverse of {@link #commit(ContentsCommand.Commit)}, for a commit of inline bytes with both times set. */
+    public static ContentsCommand.Commit inlineCommit(CommitOperation commit) {
+        return new ContentsCommand.Commit(
+                new InodeId(commit.getInode()),
+                new ContentsCommand.NewData(
+                        List.of(),
+                        ExtentCodec.extents(commit.getExtentsList(), List.of(), List.of()),
+                        commit.getTimeNanos(),
+                        ContentsCommand.Durability.NONE),
+                commit.getMinSize(),
+                OptionalLong.of(commit.getSetAtimeNanos()),
+                OptionalLong.of(commit.getSetMtimeNanos()));
+    }
+
+    public static CommitOperation.Builder commit(ContentsCommand.Commit commit) {
         ContentsCommand.NewData data = commit.data();
         CommitOperation.Builder operation = CommitOperation.newBuilder()
                 .setInode(commit.inode().value())

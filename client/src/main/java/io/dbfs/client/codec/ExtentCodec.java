@@ -40,8 +40,7 @@ final class ExtentCodec {
                 reply.getMinReplicas());
     }
 
-    private static List<Extent> extents(
-            List<io.dbfs.proto.Extent> extents, List<ChunkInfo> chunks, List<NodeAddress> nodes) {
+    static List<Extent> extents(List<io.dbfs.proto.Extent> extents, List<ChunkInfo> chunks, List<NodeAddress> nodes) {
         Map<Long, ExtentSource> sources = sources(chunks, nodes);
         List<Extent> translated = new ArrayList<>(extents.size());
         for (io.dbfs.proto.Extent extent : extents) {

@@ -1,6 +1,5 @@
 package io.dbfs.client.codec;
 
-import io.dbfs.client.model.OperationId;
 import io.dbfs.client.model.lock.LockNews;
 import io.dbfs.client.model.lock.LockOutcome;
 import io.dbfs.client.model.lock.LockRenewal;
@@ -9,6 +8,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.proto.KeepLocksRequest;
+import io.dbfs.proto.LockReply;
 import io.dbfs.proto.LocksGrpc;
 import io.dbfs.proto.SettledRequest;
 import io.dbfs.proto.TestLockReply;
@@ -22,15 +22,17 @@ import java.util.Optional;
 public final class LockCalls {
     private LockCalls() {}
 
-    public static RemoteCall<LockOutcome> execute(
-            OperationId id, LockRequest request, List<SignedCapability> capabilities) {
-        return RemoteCall.of(
+    public static CommandCall<?, LockOutcome> execute(LockRequest request, List<SignedCapability> capabilities) {
+        io.dbfs.proto.LockRequest.Builder message =
+                LockCodec.toProto(request).setCapability(CapabilityCalls.one(capabilities));
+        return new CommandCall<>(
+                // Negative, unlike the fingerprints of commands on contents.
+                () -> -message.getRequestCase().getNumber(),
+                id -> RemoteCall.of(
                         LocksGrpc.getExecuteMethod(),
-                        LockCodec.toProto(request)
-                                .setOp(OperationCodec.toProto(id))
-                                .setCapability(CapabilityCalls.one(capabilities))
-                                .build())
-                .map(LockCodec::outcome);
+                        message.setOp(OperationCodec.toProto(id)).build()),
+                LockReply.parser(),
+                LockCodec::outcome);
     }
 
     public static RemoteCall<Optional<Lock>> test(

@@ -7,7 +7,6 @@ import io.dbfs.client.model.FilesystemUsage;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
-import io.dbfs.client.model.OperationId;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
@@ -40,20 +39,26 @@ public final class NameCalls {
     }
 
     /** Applied exactly once, however often it is sent. */
-    public static RemoteCall<NameOutcome> execute(OperationId id, Caller caller, NameCommand command, Granted granted) {
-        return execute(NameCommandCodec.toProto(caller, command).setOp(OperationCodec.toProto(id)), granted);
+    public static CommandCall<?, NameOutcome> execute(Caller caller, NameCommand command, Granted granted) {
+        NameOperation.Builder operation = NameCommandCodec.toProto(caller, command);
+        return new CommandCall<>(
+                () -> CommandCall.fingerprintOf(operation.clearOp().build()),
+                id -> RemoteCall.of(
+                        NamesGrpc.getExecuteMethod(),
+                        operation.setOp(OperationCodec.toProto(id)).build()),
+                io.dbfs.proto.NameOutcome.parser(),
+                outcome -> {
+                    pass(outcome.getInode(), outcome.getCapability(), granted);
+                    return outcome(outcome);
+                });
     }
 
     /** For idempotent commands: sent without an operation id. */
     public static RemoteCall<NameOutcome> executeIdempotent(NameCommand command) {
-        return execute(NameCommandCodec.toProto(Caller.ROOT, command), (file, capability) -> {});
-    }
-
-    private static RemoteCall<NameOutcome> execute(NameOperation.Builder operation, Granted granted) {
-        return RemoteCall.of(NamesGrpc.getExecuteMethod(), operation.build()).map(outcome -> {
-            pass(outcome.getInode(), outcome.getCapability(), granted);
-            return outcome(outcome);
-        });
+        return RemoteCall.of(
+                        NamesGrpc.getExecuteMethod(),
+                        NameCommandCodec.toProto(Caller.ROOT, command).build())
+                .map(NameCalls::outcome);
     }
 
     /** Converts an outcome without a refusal. */

@@ -4,10 +4,14 @@ import io.dbfs.client.model.OperationId;
 import io.dbfs.proto.OpId;
 
 /** Converts operation ids. */
-final class OperationCodec {
+public final class OperationCodec {
     private OperationCodec() {}
 
-    static OpId toProto(OperationId id) {
+    public static OperationId id(OpId id) {
+        return new OperationId(id.getClient(), id.getSequence(), id.getAcknowledgedBelow());
+    }
+
+    public static OpId toProto(OperationId id) {
         return OpId.newBuilder()
                 .setClient(id.client())
                 .setSequence(id.sequence())

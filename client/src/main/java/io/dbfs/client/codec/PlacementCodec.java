@@ -29,7 +29,7 @@ public final class PlacementCodec {
                 Duration.ofMillis(reply.getRetryMillis()));
     }
 
-    private static PlacementOffer.Place place(Placement placement, int chunkSizeBytes) {
+    public static PlacementOffer.Place place(Placement placement, int chunkSizeBytes) {
         return new PlacementOffer.Place(
                 new ChunkPlacement(
                         new ChunkId(placement.getChunkId()),
@@ -38,6 +38,17 @@ public final class PlacementCodec {
                                 .toList(),
                         capability(placement.getCapability())),
                 placement.getMaxBytes() == 0 ? chunkSizeBytes : placement.getMaxBytes());
+    }
+
+    /** The inverse of {@link #place}. */
+    public static Placement toProto(ChunkPlacement chunk, int maxBytes) {
+        return Placement.newBuilder()
+                .setChunkId(chunk.chunk().value())
+                .addAllChain(
+                        chunk.replicas().stream().map(PlacementCodec::toProto).toList())
+                .setMaxBytes(maxBytes)
+                .setCapability(bytes(chunk.capability()))
+                .build();
     }
 
     static ChunkReplica replica(NodeAddress node) {

@@ -1,5 +1,7 @@
 package io.dbfs.client.codec;
 
+import io.dbfs.client.model.MountIdentity;
+import io.dbfs.client.model.Restarts;
 import io.dbfs.client.model.SessionLease;
 import io.dbfs.client.model.SessionRenewal;
 import io.dbfs.client.model.SessionRenewal.ProfileOrder;
@@ -8,6 +10,7 @@ import io.dbfs.common.access.ExportedTree;
 import io.dbfs.proto.Activity;
 import io.dbfs.proto.ActivitySample;
 import io.dbfs.proto.CloseSessionRequest;
+import io.dbfs.proto.DaemonRestarts;
 import io.dbfs.proto.ExpectMountRequest;
 import io.dbfs.proto.ExportRules;
 import io.dbfs.proto.ExportView;
@@ -17,6 +20,7 @@ import io.dbfs.proto.ProfileReport;
 import io.dbfs.proto.ProfileRequest;
 import io.dbfs.proto.SessionsGrpc;
 import io.dbfs.proto.SlowOperation;
+import io.dbfs.proto.Squash;
 import io.dbfs.rpc.leader.RemoteCall;
 import io.dbfs.rpc.process.OperationSample;
 import io.dbfs.rpc.process.OperationsReport;
@@ -25,6 +29,7 @@ import io.dbfs.rpc.process.ProfileResult;
 import io.dbfs.rpc.process.RecentOperations;
 import io.dbfs.rpc.process.SlowWait;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -48,7 +53,7 @@ public final class SessionCalls {
                         QuotaCalls.kinds(reply.getQuotas())));
     }
 
-    private static ExportedTree tree(ExportView export) {
+    public static ExportedTree tree(ExportView export) {
         ExportRules rules = export.getRules();
         ExportedTree.Squash squash = switch (rules.getSquash()) {
             case SQUASH_NONE -> ExportedTree.Squash.NONE;
@@ -70,23 +75,18 @@ public final class SessionCalls {
      * @param operations those of the mount
      */
     public static RemoteCall<SessionRenewal> keepAlive(
-            long session,
-            String host,
-            String mountPoint,
-            String version,
-            ProcessProbe process,
-            OperationsReport operations,
-            long quotaRevision) {
+            long session, MountIdentity mount, ProcessProbe process, OperationsReport operations, long quotaRevision) {
         KeepAliveRequest.Builder request = KeepAliveRequest.newBuilder()
                 .setSession(session)
-                .setHost(host)
-                .setMountPoint(mountPoint)
-                .setVersion(version)
+                .setHost(mount.host())
+                .setMountPoint(mount.mountPoint())
+                .setVersion(mount.version())
                 .setQuotaRevision(quotaRevision)
                 .setProcess(process.figures())
                 .addAllSlow(
                         operations.slow().stream().map(SessionCalls::toProto).toList())
                 .setActivity(toProto(operations.recent()));
+        mount.restarts().ifPresent(restarts -> request.setRestarts(toProto(restarts)));
         operations.profile().ifPresent(profile -> request.setProfile(toProto(profile)));
         return RemoteCall.of(SessionsGrpc.getKeepAliveMethod(), request.build())
                 .map(reply -> new SessionRenewal(
@@ -95,6 +95,33 @@ public final class SessionCalls {
                         reply.hasProfile() ? Optional.of(order(reply.getProfile())) : Optional.empty(),
                         reply.getSystemId(),
                         QuotaCalls.kinds(reply.getQuotas())));
+    }
+
+    public static ExportView toProto(ExportedTree tree) {
+        return ExportView.newBuilder()
+                .setRoot(tree.root().value())
+                .setRules(ExportRules.newBuilder()
+                        .setReadOnly(tree.readOnly())
+                        .setSquash(
+                                switch (tree.squash()) {
+                                    case NONE -> Squash.SQUASH_NONE;
+                                    case ROOT -> Squash.SQUASH_ROOT;
+                                    case ALL -> Squash.SQUASH_ALL;
+                                })
+                        .setAnonymousUid(tree.anonymousUid())
+                        .setAnonymousGid(tree.anonymousGid()))
+                .build();
+    }
+
+    private static DaemonRestarts toProto(Restarts restarts) {
+        DaemonRestarts.Builder message =
+                DaemonRestarts.newBuilder().setCrashes(restarts.crashes()).setReloads(restarts.reloads());
+        restarts.lastCrash()
+                .ifPresent(crash -> message.setMillisSinceCrash(Math.max(
+                        0,
+                        Duration.between(crash, InstantSource.system().instant())
+                                .toMillis())));
+        return message.build();
     }
 
     private static ProfileOrder order(ProfileRequest profile) {

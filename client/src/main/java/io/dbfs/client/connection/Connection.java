@@ -1,8 +1,12 @@
 package io.dbfs.client.connection;
 
+import io.dbfs.client.coherence.InvalidationTable;
 import io.dbfs.client.inflight.ThreadOperation;
+import io.dbfs.client.kept.OperationRecords;
+import io.dbfs.client.model.MountIdentity;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.SupernodeAddresses;
+import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.leader.GroupCalls;
@@ -24,13 +28,15 @@ public final class Connection implements AutoCloseable {
     private final NamesClient names;
     private final Watches watches;
     private final String host;
+    private final OperationRecords operations;
     private final FileCapabilities capabilities;
     private final ConcurrentMap<ClusterId, Home> clusters = new ConcurrentHashMap<>();
 
     /** The same cluster, in terms of files and of requests. */
     private record Home(GroupCalls calls, ContentsClient contents) {}
 
-    private Connection(Channels channels, List<String> supernodes, MountIdentity identity, RetryPolicy policy) {
+    private Connection(
+            Channels channels, List<String> supernodes, MountIdentity identity, RetryPolicy policy, KeptStore store) {
         this.policy = policy;
         this.host = identity.host();
         this.addresses = new SupernodeAddresses(supernodes);
@@ -43,9 +49,12 @@ public final class Connection implements AutoCloseable {
                 identity,
                 addresses,
                 channels.security().system(),
-                new ProcessProbe(channels.security(), InstantSource.system()));
+                new ProcessProbe(channels.security(), InstantSource.system()),
+                store);
+        this.operations = new OperationRecords(store);
         this.watches = new Watches(supernode, session::id, System::nanoTime);
-        this.names = new GrpcNamesClient(supernode, stamps(), watches.names()::watcher, capabilities);
+        this.names = new GrpcNamesClient(
+                supernode, stamps(OperationRecords.SUPERNODE, watches.names()), watches.names()::watcher, capabilities);
     }
 
     /**
@@ -57,7 +66,13 @@ public final class Connection implements AutoCloseable {
      */
     public static Connection open(
             Channels channels, List<String> supernodes, MountIdentity identity, RetryPolicy policy) {
-        return new Connection(channels, supernodes, identity, policy);
+        return open(channels, supernodes, identity, policy, KeptStore.NONE);
+    }
+
+    /** As above, but continues the session that is in the store, if there is one. After a failure, the store can be used again. */
+    public static Connection open(
+            Channels channels, List<String> supernodes, MountIdentity identity, RetryPolicy policy, KeptStore store) {
+        return new Connection(channels, supernodes, identity, policy, store);
     }
 
     /** Registers how often requests were sent again. */
@@ -119,11 +134,20 @@ public final class Connection implements AutoCloseable {
     private Home connect(ClusterId cluster) {
         GroupCalls calls = groups.cluster(cluster);
         LongSupplier watcher = () -> watches.contents(cluster).watcher();
-        return new Home(calls, new GrpcContentsClient(calls, stamps(), session::id, host, watcher, capabilities));
+        return new Home(
+                calls,
+                new GrpcContentsClient(
+                        calls,
+                        stamps(cluster.value(), watches.contents(cluster)),
+                        session::id,
+                        host,
+                        watcher,
+                        capabilities));
     }
 
-    private OpStamps stamps() {
-        return new OpStamps(session::id, policy.operationTimeout().toNanos());
+    private OpStamps stamps(long group, InvalidationTable cache) {
+        return new OpStamps(
+                session::id, policy.operationTimeout().toNanos(), operations, group, cache::everythingChanged);
     }
 
     /** Closes the streams and the session. */

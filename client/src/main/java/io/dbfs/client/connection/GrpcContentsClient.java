@@ -91,12 +91,13 @@ final class GrpcContentsClient implements ContentsClient {
     }
 
     private ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence, List<SignedCapability> rights) {
-        return stamps.with(id -> cluster.call(ContentsCalls.execute(id, command, replicas, fence, rights)));
+        return stamps.once(cluster, ContentsCalls.execute(command, replicas, fence, rights));
     }
 
     @Override
     public ContentsOutcome initialize(ContentsCommand.Initialize files, Duration timeout) {
-        return stamps.with(id -> cluster.call(ContentsCalls.execute(id, files, replicas, null, List.of()), timeout));
+        return stamps.with(id -> cluster.call(
+                ContentsCalls.execute(files, replicas, null, List.of()).with(id), timeout));
     }
 
     @Override

@@ -1,13 +1,17 @@
 package io.dbfs.client.connection;
 
 import io.dbfs.client.codec.LockCalls;
+import io.dbfs.client.model.lock.LockCommand;
 import io.dbfs.client.model.lock.LockNews;
 import io.dbfs.client.model.lock.LockOutcome;
 import io.dbfs.client.model.lock.LockRenewal;
 import io.dbfs.client.model.lock.LockRequest;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
+import io.dbfs.rpc.capability.SignedCapability;
 import io.dbfs.rpc.leader.GroupCalls;
 import java.time.Duration;
 import java.util.List;
@@ -31,9 +35,46 @@ final class GrpcLocksClient implements LocksClient {
 
     @Override
     public LockOutcome execute(LockRequest request) {
-        return capabilities.with(
-                () -> request.command().files(),
-                rights -> stamps.with(id -> cluster.call(LockCalls.execute(id, request, rights))));
+        return capabilities.with(() -> request.command().files(), rights -> {
+            if (request.command() instanceof LockCommand.Acquire acquire && acquire.waits()) {
+                cancelEarlierWaits(request, acquire.inode(), rights);
+                return stamps.once(cluster, LockCalls.execute(request, rights));
+            }
+            // Repeating any other command changes nothing.
+            return send(request, rights);
+        });
+    }
+
+    private LockOutcome send(LockRequest request, List<SignedCapability> rights) {
+        return stamps.with(id -> cluster.call(LockCalls.execute(request, rights).with(id)));
+    }
+
+    /**
+     * Removes from the queue what earlier daemons have put there for the same request. Their ticket cannot be adopted: if they have
+     * cancelled it, it looks like one that was granted. If the lock was granted, the new request finds that its owner has it.
+     */
+    private void cancelEarlierWaits(LockRequest request, InodeId inode, List<SignedCapability> rights) {
+        while (true) {
+            Optional<LockOutcome> earlier = stamps.earlier(cluster, LockCalls.execute(request, rights));
+            if (earlier.isEmpty()) {
+                return;
+            }
+            if (earlier.get().result() == LockOutcome.Result.WAITING) {
+                LockCommand cancel =
+                        new LockCommand.CancelWait(inode, earlier.get().ticket());
+                try {
+                    LockOutcome unused = send(
+                            new LockRequest(
+                                    request.holder(), earlier.get().lease().number(), cancel),
+                            rights);
+                } catch (FsException e) {
+                    // A lease that has ended has no waits.
+                    if (e.errno() != Errno.ESTALE) {
+                        throw e;
+                    }
+                }
+            }
+        }
     }
 
     @Override

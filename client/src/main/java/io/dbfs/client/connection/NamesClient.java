@@ -42,6 +42,11 @@ public interface NamesClient {
     /** Returns the mount's directory leases, if it has any, after committing the changes that were made under them. */
     default void returnLeases() {}
 
+    /** As {@link #syncOf}, for a handle that an earlier daemon has opened; {@code openedAt} is the order of its record. */
+    default Runnable syncOfInherited(InodeId inode, long openedAt) {
+        return syncOf(inode);
+    }
+
     Identity lookup(Caller caller, InodeId parent, Name name);
 
     /** The parent of a directory. */

@@ -1,9 +1,13 @@
 package io.dbfs.client.connection;
 
+import io.dbfs.client.kept.OperationRecords;
 import io.dbfs.client.model.OperationId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.kept.KeptRecord;
 import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -22,11 +26,23 @@ final class OpSequencer {
     /** Finished numbers from {@link #lowest} on, indexed by number modulo the window. */
     private final BitSet answered = new BitSet(WINDOW);
 
-    private long lowest = 1;
-    private long next = 1;
+    private long lowest;
+    private long next;
 
-    OpSequencer(long client) {
+    private final KeptRecord record;
+
+    /** The numbers of an earlier daemon that may be sent again. They hold the window only until it is needed, since some never are. */
+    private final Set<Long> inherited = new HashSet<>();
+
+    OpSequencer(long client, OperationRecords.Sequence sequence) {
         this.client = client;
+        this.record = sequence.record();
+        this.next = sequence.next();
+        sequence.unanswered().stream().filter(number -> next - number <= WINDOW).forEach(inherited::add);
+        this.lowest = inherited.stream().min(Long::compare).orElse(next);
+        for (long number = lowest; number < next; number++) {
+            answered.set(slot(number), !inherited.contains(number));
+        }
     }
 
     long client() {
@@ -43,12 +59,17 @@ final class OpSequencer {
         try {
             long left = timeoutNanos;
             while (next - lowest >= WINDOW) {
+                if (inherited.remove(lowest)) {
+                    finish(lowest);
+                    continue;
+                }
                 if (left <= 0) {
                     throw new FsException(
                             Errno.ETIMEDOUT, "operation " + lowest + " of client " + client + " has no reply yet");
                 }
                 left = advanced.awaitNanos(left);
             }
+            record.setKey(next + 1);
             return new OperationId(client, next++, lowest);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -62,15 +83,31 @@ final class OpSequencer {
     void answered(OperationId op) {
         lock.lock();
         try {
-            answered.set(slot(op.sequence()));
-            while (lowest < next && answered.get(slot(lowest))) {
-                answered.clear(slot(lowest));
-                lowest++;
-            }
-            advanced.signalAll();
+            finish(op.sequence());
         } finally {
             lock.unlock();
         }
+    }
+
+    /** As {@link #answered}, for an operation of an earlier daemon. */
+    void repeated(OperationId op) {
+        lock.lock();
+        try {
+            if (op.client() == client && inherited.remove(op.sequence())) {
+                finish(op.sequence());
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void finish(long number) {
+        answered.set(slot(number));
+        while (lowest < next && answered.get(slot(lowest))) {
+            answered.clear(slot(lowest));
+            lowest++;
+        }
+        advanced.signalAll();
     }
 
     private static int slot(long sequence) {

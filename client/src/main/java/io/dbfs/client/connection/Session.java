@@ -2,6 +2,8 @@ package io.dbfs.client.connection;
 
 import io.dbfs.client.codec.NameCalls;
 import io.dbfs.client.codec.SessionCalls;
+import io.dbfs.client.kept.SessionRecords;
+import io.dbfs.client.model.MountIdentity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
 import io.dbfs.client.model.QuotaKinds;
@@ -13,6 +15,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.access.ExportedTree;
+import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.rpc.leader.GroupCalls;
 import io.dbfs.rpc.process.OperationsReport;
@@ -52,6 +55,8 @@ public final class Session implements AutoCloseable {
     private final BlockingQueue<InodeId> releases = new ArrayBlockingQueue<>(RELEASES_QUEUED_MAX);
     private final long leaseMillis;
     private final ExportedTree tree;
+    private final long lockHolder;
+    private final SessionRecords records;
     private volatile long id;
     private volatile QuotaKinds quotas = QuotaKinds.NONE;
     private final ProcessProbe process;
@@ -65,26 +70,42 @@ public final class Session implements AutoCloseable {
             MountIdentity identity,
             SupernodeAddresses addresses,
             SystemIdentity system,
-            ProcessProbe process) {
+            ProcessProbe process,
+            SessionRecords records) {
+        this.records = records;
         this.system = system;
         this.process = process;
         this.supernode = supernode;
         this.identity = identity;
         this.addresses = addresses;
-        SessionLease lease = begin();
+        Optional<SessionRecords.Inherited> inherited = records.inherited();
+        SessionLease lease = inherited.map(SessionRecords.Inherited::lease).orElseGet(this::begin);
         this.id = lease.session();
         this.leaseMillis = lease.duration().toMillis();
         this.tree = lease.tree();
+        this.lockHolder = inherited.map(SessionRecords.Inherited::lockHolder).orElse(id);
+        if (inherited.isPresent()) {
+            addresses.learn(lease.supernodes());
+            // No orphan is released yet, because the handles of the previous daemon are still unknown.
+            List<InodeId> unused = renewLease();
+        }
+        record();
+        addresses.listen(current -> record());
     }
 
-    /** Opens a session; fails like every request to the supernode. Keeps {@code addresses} and {@code system} up to date. */
+    private void record() {
+        records.keep(id, lockHolder, leaseMillis, tree, addresses.get());
+    }
+
+    /** Opens a session, or continues that of the previous daemon; fails like every request to the supernode. Keeps {@code addresses} and {@code system} up to date. */
     static Session open(
             GroupCalls supernode,
             MountIdentity identity,
             SupernodeAddresses addresses,
             SystemIdentity system,
-            ProcessProbe process) {
-        return new Session(supernode, identity, addresses, system, process);
+            ProcessProbe process,
+            KeptStore store) {
+        return new Session(supernode, identity, addresses, system, process, new SessionRecords(store));
     }
 
     /**
@@ -111,6 +132,11 @@ public final class Session implements AutoCloseable {
     /** The session's id, never 0. Changes after the session has expired. */
     public long id() {
         return id;
+    }
+
+    /** Identifies the mount as a holder of file locks. Unlike {@link #id}, it never changes. */
+    public long lockHolder() {
+        return lockHolder;
     }
 
     /** What the mount got when it began. */
@@ -152,14 +178,8 @@ public final class Session implements AutoCloseable {
     /** Returns unlinked inodes that this session should release when they are not open. */
     private List<InodeId> renewLease() {
         try {
-            SessionRenewal renewal = supernode.call(SessionCalls.keepAlive(
-                    id,
-                    identity.host(),
-                    identity.mountPoint(),
-                    identity.version(),
-                    process,
-                    operations.get(),
-                    quotas.revision()));
+            SessionRenewal renewal =
+                    supernode.call(SessionCalls.keepAlive(id, identity, process, operations.get(), quotas.revision()));
             quotas = renewal.quotas();
             system.adopt(renewal.systemId());
             addresses.learn(renewal.supernodes());
@@ -171,6 +191,7 @@ public final class Session implements AutoCloseable {
             }
             long lost = id;
             id = begin().session();
+            record();
             LOG.warn(
                     "session {} timed out and was replaced by {}: files that were deleted while open here may be lost",
                     lost,

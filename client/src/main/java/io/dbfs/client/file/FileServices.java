@@ -4,6 +4,7 @@ import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.buffer.HeapBudget;
+import io.dbfs.common.kept.KeptStore;
 
 /**
  * Services shared by all open files of a mount.
@@ -12,6 +13,7 @@ import io.dbfs.common.buffer.HeapBudget;
  * @param budget memory for cached extents
  * @param kernelPages versions of the kernel's cached pages
  * @param contents cached attributes, updated together with an open file's state
+ * @param store keeps uncommitted writes for the next daemon
  */
 public record FileServices(
         BufferPool pool,
@@ -19,4 +21,5 @@ public record FileServices(
         WriteLimits limits,
         KernelPages kernelPages,
         ContentsCache contents,
-        TimeSource time) {}
+        TimeSource time,
+        KeptStore store) {}

@@ -29,13 +29,14 @@ public final class FileState {
     private final LocalWrites writes;
     private final LocalCommits commits;
     private final EofPages eofPages;
-    private final WriteErrors errors = new WriteErrors();
+    private final WriteErrors errors;
 
     public FileState(InodeId inode, UploadContext sender, FileServices services) {
         this.budget = services.budget();
+        this.errors = new WriteErrors(services.store(), inode);
         ExtentCache extents = new ExtentCache(budget.evictable(this::forgetExtents));
         this.contents = new FileContents(ContentsAttributes.none(inode), extents, errors);
-        this.writes = new LocalWrites(lock, contents, errors, sender, services);
+        this.writes = new LocalWrites(lock, contents, errors, inode, sender, services);
         this.commits = new LocalCommits(lock, contents, errors, inode, services);
         this.eofPages = new EofPages(lock, contents, inode, services.time().monotonic());
     }

@@ -94,7 +94,7 @@ public final class LocalCommits {
                 services.kernelPages().changed(inode, after.version());
             }
             contents.batches().remove(batch);
-            batch.refund(services.pool());
+            batch.end(services.pool());
             services.contents().update(after, stamp);
             contents.changed(after);
             return List.copyOf(batch.logs());
@@ -122,7 +122,7 @@ public final class LocalCommits {
             batch.close();
             contents.overlay().removeIf(batch::holds);
             contents.batches().remove(batch);
-            batch.refund(services.pool());
+            batch.end(services.pool());
             contents.updateSize();
             return List.copyOf(batch.logs());
         }

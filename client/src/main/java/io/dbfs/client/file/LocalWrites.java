@@ -2,6 +2,7 @@ package io.dbfs.client.file;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.client.extent.Buffered;
+import io.dbfs.client.kept.KeptBatch;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.Extent;
 import io.dbfs.client.model.Identity;
@@ -9,6 +10,7 @@ import io.dbfs.client.upload.UploadContext;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FileSize;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,7 @@ public final class LocalWrites {
     private final FileContents contents;
 
     private final WriteErrors errors;
+    private final InodeId inode;
     private final UploadContext sender;
     private final FileServices services;
 
@@ -37,7 +40,14 @@ public final class LocalWrites {
     @GuardedBy("lock")
     private long firstPartNanos;
 
-    LocalWrites(Object lock, FileContents contents, WriteErrors errors, UploadContext sender, FileServices services) {
+    LocalWrites(
+            Object lock,
+            FileContents contents,
+            WriteErrors errors,
+            InodeId inode,
+            UploadContext sender,
+            FileServices services) {
+        this.inode = inode;
         this.lock = lock;
         this.contents = contents;
         this.errors = errors;
@@ -78,7 +88,8 @@ public final class LocalWrites {
                         contents.size(),
                         services.time().monotonicNanos(),
                         services.time().epochNanos(),
-                        sender);
+                        sender,
+                        new KeptBatch(services.store(), inode, kind == WriteBatch.Kind.APPENDED));
                 contents.batches().addLast(last);
             }
             Buffered under = overwritten(last, position, source.remaining());
@@ -89,12 +100,13 @@ public final class LocalWrites {
             }
             last.charged(charge);
             long end = position + source.remaining();
+            long now = services.time().epochNanos();
             if (under != null) {
-                under.buffer().overwrite(under.from(), source);
+                last.overwrite(under, source, now);
             } else {
-                last.append(position, source, chunkSizeBytes, services.pool(), contents.overlay());
+                last.append(position, source, chunkSizeBytes, services.pool(), contents.overlay(), now);
             }
-            last.wrote(end, services.time().epochNanos());
+            last.wrote(end, now);
             contents.grow(end);
             lastMode = mode;
             if (mode == WriteMode.APPEND_FIRST_PART) {

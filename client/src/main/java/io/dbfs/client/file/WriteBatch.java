@@ -2,11 +2,13 @@ package io.dbfs.client.file;
 
 import io.dbfs.client.extent.Buffered;
 import io.dbfs.client.extent.RangeMap;
+import io.dbfs.client.kept.KeptBatch;
 import io.dbfs.client.model.Extent;
 import io.dbfs.client.model.ExtentSource;
 import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.client.upload.UploadContext;
 import io.dbfs.common.buffer.BufferPool;
+import io.dbfs.common.kept.Intent;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,7 @@ public final class WriteBatch {
 
     private final Kind kind;
     private final UploadContext sender;
+    private final KeptBatch kept;
     private final List<ChunkBuffer> logs = new ArrayList<>();
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     private final long begunNanos;
@@ -56,7 +59,8 @@ public final class WriteBatch {
      * {@code start}: the file's size when an appended batch begins. {@code begunNanos}: start of the batch by the monotonic
      * clock. {@code timeNanos}: the same moment since the epoch.
      */
-    WriteBatch(Kind kind, long start, long begunNanos, long timeNanos, UploadContext sender) {
+    WriteBatch(Kind kind, long start, long begunNanos, long timeNanos, UploadContext sender, KeptBatch kept) {
+        this.kept = kept;
         this.kind = kind;
         this.start = start;
         this.begunNanos = begunNanos;
@@ -133,6 +137,11 @@ public final class WriteBatch {
         return closed;
     }
 
+    /** The intent under which the batch is committed. Thread-safe. */
+    public Intent commitIntent() {
+        return kept.commit();
+    }
+
     /** Completes when the batch is committed or dropped. Thread-safe. */
     public CompletableFuture<Void> done() {
         return done;
@@ -168,8 +177,9 @@ public final class WriteBatch {
         unchargedExtents -= charge / EXTENT_CHARGE_BYTES;
     }
 
-    /** Returns the charges to the pool, after the extents have left the overlay. */
-    void refund(BufferPool pool) {
+    /** Ends the batch and returns its charges to the pool, after the extents have left the overlay. */
+    void end(BufferPool pool) {
+        kept.end();
         pool.unreserve(chargedBytes);
         chargedBytes = 0;
     }
@@ -183,21 +193,30 @@ public final class WriteBatch {
         return !closed && kind == Kind.POSITIONED && at >= log.frozen() && logs.contains(log);
     }
 
+    /** Replaces buffered bytes with all of {@code source}; see {@link #mayOverwrite}. */
+    void overwrite(Buffered under, ByteBuffer source, long now) {
+        under.buffer().overwrite(under.from(), source);
+        kept.overwrote(now);
+    }
+
     /** Appends all of {@code source}, using reserved memory, and maps it in the overlay. New chunks have this size. */
-    void append(long offset, ByteBuffer source, int chunkSizeBytes, BufferPool pool, RangeMap overlay) {
+    void append(long offset, ByteBuffer source, int chunkSizeBytes, BufferPool pool, RangeMap overlay, long now) {
         long position = offset;
+        long logPosition = -1;
         int extentsBefore = overlay.count();
         while (source.hasRemaining()) {
             if (logs.isEmpty() || last().room() == 0) {
                 int first = logs.isEmpty() ? ChunkBuffer.SMALL_SEGMENT_BYTES : ChunkBuffer.LARGE_SEGMENT_BYTES;
-                logs.add(new ChunkBuffer(chunkSizeBytes, first, sender));
+                logs.add(new ChunkBuffer(chunkSizeBytes, first, sender, kept.addChunk(chunkSizeBytes)));
             }
             int count = Math.min(source.remaining(), last().room());
             int from = last().append(source, pool);
+            logPosition = logPosition < 0 ? last().logPosition(from) : logPosition;
             overlay.put(position, count, new Buffered(last(), from));
             position += count;
             bytes += count;
         }
+        kept.wrote(logPosition, offset, (int) (position - offset), now);
         writes++;
         unchargedExtents += Math.max(0, overlay.count() - extentsBefore);
     }
@@ -246,6 +265,7 @@ public final class WriteBatch {
         if (mtimeNanos.isPresent()) {
             setMtimeNanos = mtimeNanos;
         }
+        kept.setTimes(setAtimeNanos, setMtimeNanos, now);
     }
 
     /** Records a truncation to {@code size} at {@code now}. */

@@ -1,5 +1,6 @@
 package io.dbfs.client.handle;
 
+import io.dbfs.client.kept.HandleRecords;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.read.ReadAhead;
 import io.dbfs.client.upload.HomeCluster;
@@ -30,10 +31,17 @@ public final class FileTable {
     private final OpenFiles open;
     private final FileFactory factory;
     private final HeapBudget budget;
+    private final HandleRecords records;
     private final Consumer<InodeId> orphanClosed;
 
     /** {@code orphanClosed} is called for each unlinked file after its last close. */
-    public FileTable(OpenFiles open, FileFactory factory, HeapBudget budget, Consumer<InodeId> orphanClosed) {
+    public FileTable(
+            OpenFiles open,
+            FileFactory factory,
+            HeapBudget budget,
+            HandleRecords records,
+            Consumer<InodeId> orphanClosed) {
+        this.records = records;
         this.open = open;
         this.factory = factory;
         this.budget = budget;
@@ -42,12 +50,26 @@ public final class FileTable {
 
     /** Creates the table of the handles of these files. */
     public Handles<FileHandle> newHandles() {
-        return new Handles<>(budget, HANDLE);
+        return new Handles<>(budget, HANDLE, records);
     }
 
     /** Opens the file, or adds a user. {@link #close} must follow. Sends no request. */
     public OpenFile open(Identity identity) {
         return open.acquire(identity.inode(), () -> factory.file(identity));
+    }
+
+    /** As {@link #open}, for a handle of an earlier daemon. The file's contents are unknown until they are loaded. */
+    public FileHandle reopen(Identity identity, HandleRecords.Inherited inherited, Runnable namesSync) {
+        OpenFile file = open(identity);
+        file.inherited(identity);
+        return new FileHandle(
+                file,
+                new OpenFlags(inherited.target().flags()),
+                inherited.target().directIo(),
+                readAhead(file),
+                file.errors().cursorOfInherited(inherited.record().order()),
+                namesSync,
+                new DropBehind());
     }
 
     /** Removes a user. Blocks until written data is committed. */
@@ -60,6 +82,7 @@ public final class FileTable {
             return;
         }
         file.forgetExtents();
+        file.errors().close();
         if (file.isOrphan()) {
             unsynced.remove(file.inode());
             orphanClosed.accept(file.inode());

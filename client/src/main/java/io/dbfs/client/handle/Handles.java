@@ -1,27 +1,34 @@
 package io.dbfs.client.handle;
 
+import io.dbfs.client.kept.HandleRecords;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.buffer.HeapBudget.Reservation;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.kept.KeptRecord;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Assigns numbers to handles, and charges their memory to the users who opened them. Thread-safe. */
 public final class Handles<H> {
-    private final AtomicLong last = new AtomicLong();
+    private final AtomicLong last;
     private final ConcurrentMap<Long, Charged<H>> handles = new ConcurrentHashMap<>();
     private final HeapBudget budget;
     private final HeapBudget.Use use;
+    private final HandleRecords records;
 
-    private record Charged<H>(H handle, Reservation memory) {}
+    private record Charged<H>(H handle, Reservation memory, KeptRecord record) {}
 
-    public Handles(HeapBudget budget, HeapBudget.Use use) {
+    public Handles(HeapBudget budget, HeapBudget.Use use, HandleRecords records) {
+        this.records = records;
+        this.last = new AtomicLong(records.firstNumber());
         this.budget = budget;
         this.use = use;
     }
@@ -40,10 +47,26 @@ public final class Handles<H> {
         }
     }
 
-    public HandleId add(H handle, Reservation memory) {
+    public HandleId add(H handle, Reservation memory, HandleRecords.Target target) {
         long id = last.incrementAndGet();
-        handles.put(id, new Charged<>(handle, memory));
+        handles.put(
+                id,
+                new Charged<>(
+                        handle, memory, records.opened(id, memory.account().uid(), target)));
         return new HandleId(id);
+    }
+
+    /**
+     * Adds a handle of an earlier daemon.
+     *
+     * @param open runs after the memory was reserved
+     * @param release closes the handle. If the kernel has never learned its number, that happens as soon as the repeated request has
+     *     opened another one
+     */
+    public void restore(HandleRecords.Inherited inherited, Supplier<H> open, Consumer<HandleId> release) {
+        Reservation memory = budget.account(inherited.uid()).reserve(use);
+        handles.put(inherited.id().value(), new Charged<>(open.get(), memory, inherited.record()));
+        inherited.unanswered().ifPresent(request -> request.atEnd(() -> release.accept(inherited.id())));
     }
 
     /** The handle with this number; EBADF if it is not open. */
@@ -59,7 +82,9 @@ public final class Handles<H> {
     private Charged<H> charged(HandleId id) {
         Charged<H> charged = handles.get(id.value());
         if (charged == null) {
-            throw new FsException(Errno.EBADF, "handle " + id.value() + " is not open");
+            throw id.value() > 0 && id.value() < records.firstNumber()
+                    ? new FsException(Errno.EIO, "handle " + id.value() + " was lost with an earlier daemon")
+                    : new FsException(Errno.EBADF, "handle " + id.value() + " is not open");
         }
         return charged;
     }
@@ -74,6 +99,8 @@ public final class Handles<H> {
         if (removed == null) {
             return null;
         }
+        removed.record().erase();
+        removed.record().release();
         removed.memory().close();
         return removed.handle();
     }

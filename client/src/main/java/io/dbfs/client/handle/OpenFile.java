@@ -28,6 +28,7 @@ public final class OpenFile {
     private volatile boolean named;
 
     private volatile boolean lacksMap;
+    private volatile boolean unknown;
 
     /** Guarded by {@link OpenFiles}. */
     private int handles;
@@ -124,6 +125,19 @@ public final class OpenFile {
     public void opened(FileExtents reply) {
         state.opened(reply);
         lacksMap = false;
+        unknown = false;
+    }
+
+    /** Records that an earlier daemon has opened the file, so that no reply to an open has described it here. */
+    void inherited(Identity current) {
+        update(current);
+        state.changedRemotely();
+        unknown = true;
+    }
+
+    /** Whether the file was inherited, and its size and extents have not been loaded since. */
+    public boolean isUnknown() {
+        return unknown;
     }
 
     /** Updates the attributes at an open that leaves the extents to the first read. */

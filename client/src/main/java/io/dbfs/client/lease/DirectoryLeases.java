@@ -7,7 +7,9 @@ import io.dbfs.client.connection.NamesClient;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.TimeSource;
 import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.common.kept.KeptStore;
 import io.dbfs.names.lease.LeaseHolder;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,7 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
     private static final long CLOSE_SECONDS = 20;
 
     private final Connection connection;
+    private final TimeSource time;
     private final NewFiles files;
     private final LostChanges lost;
     private final HeldLeases held;
@@ -45,11 +48,12 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
     }
 
     /** Sends no request before a lease is wanted. */
-    public DirectoryLeases(Connection connection, LeaseOptions options) {
+    public DirectoryLeases(Connection connection, LeaseOptions options, KeptStore store) {
+        this.time = options.time();
         this.connection = connection;
-        files = new NewFiles(connection::cluster, options.timeout());
-        lost = new LostChanges(connection.names());
-        held = new HeldLeases(files, lost, options);
+        files = new NewFiles(connection::cluster, options.timeout(), store);
+        lost = new LostChanges(connection.names(), store);
+        held = new HeldLeases(files, lost, options, store);
         shipper = new JournalShipper(held, files, connection, options.timeout());
         LeaseRequests requests = new LeaseRequests(held, shipper, connection, options.time());
         LeasedChanges changes = new LeasedChanges(
@@ -95,6 +99,26 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
     public ContentsClient of(ClusterId cluster) {
         ContentsClient direct = connection.cluster(cluster);
         return clusters.computeIfAbsent(cluster, id -> new LeasedContentsClient(id, direct, files, lost, 0));
+    }
+
+    /**
+     * Ships and ends the journal of the previous daemon, which returns its leases, so that no copy of a directory has to be kept. Must
+     * precede any operation. If it fails like a request, it can be called again.
+     */
+    public void recover() {
+        LeaseHolder holder =
+                Optional.ofNullable(held.current()).or(() -> held.inherit(time)).orElse(null);
+        while (holder != null && holder.equals(held.current())) {
+            if (shipper.flush() && holder.equals(held.current())) {
+                try {
+                    shipper.end(holder);
+                    held.drop(holder, "the journal of the previous daemon has ended");
+                } catch (FsException e) {
+                    // If it was revoked, the next flush ends it.
+                    held.failed(holder, e);
+                }
+            }
+        }
     }
 
     /** Ships the journal of a mount that ends. Gives up after 20 s, and logs what is lost. */

@@ -6,6 +6,8 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.TimeSource;
+import io.dbfs.common.kept.KeptStore;
 import io.dbfs.names.lease.LeaseHolder;
 import io.dbfs.names.lease.LeaseJournal;
 import io.dbfs.names.lease.NotLeasedException;
@@ -40,11 +42,14 @@ final class HeldLeases {
     private final long timeoutNanos;
     private @Nullable MountCaches caches;
     private @Nullable LeaseHolder holder;
+    private final KeptStore store;
+    private @Nullable JournalRecords records;
 
     /** What a holder's journal has up to an entry. */
     record Mark(LeaseHolder holder, long entry) {}
 
-    HeldLeases(NewFiles files, LostChanges lost, LeaseOptions options) {
+    HeldLeases(NewFiles files, LostChanges lost, LeaseOptions options, KeptStore store) {
+        this.store = store;
         this.files = files;
         this.lost = lost;
         nanoTime = options.nanoTime();
@@ -66,6 +71,31 @@ final class HeldLeases {
 
     synchronized void begin(LeaseHolder opened) {
         holder = opened;
+        if (store.isKept()) {
+            keep(opened, JournalRecords.of(store, opened.journal()));
+        }
+    }
+
+    private void keep(LeaseHolder of, JournalRecords kept) {
+        records = kept;
+        of.journal().observe(kept);
+    }
+
+    /** Makes the journal of the previous daemon the current one, with the contents that were deferred under it. */
+    synchronized Optional<LeaseHolder> inherit(TimeSource time) {
+        return JournalRecords.claim(store).map(kept -> {
+            LeaseHolder inherited = kept.restore(time);
+            files.restore(inherited.journal().pending());
+            keep(inherited, kept);
+            holder = inherited;
+            notifyAll();
+            return inherited;
+        });
+    }
+
+    /** Whether the mount has a keeper. */
+    boolean isKept() {
+        return store.isKept();
     }
 
     synchronized boolean covers(InodeId inode) {
@@ -263,6 +293,11 @@ final class HeldLeases {
         if (of.equals(holder)) {
             holder = null;
             lost.add(of.journal().pending(), why);
+            if (records != null) {
+                of.journal().observe(LeaseJournal.Observer.NONE);
+                records.close();
+                records = null;
+            }
             files.clear();
             caches().invalidateNames();
             notifyAll();

@@ -136,6 +136,7 @@ final class LeaseRequests {
         KeepLeasesRequest request = KeepLeasesRequest.newBuilder()
                 .setJournal(holder.journal().id())
                 .setWaits(hasTime)
+                .setRestartable(held.isKept())
                 .build();
         long sent = nanoTime.getAsLong();
         try {

@@ -10,6 +10,7 @@ import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.names.lease.NotLeasedException;
 import io.dbfs.proto.InodeType;
@@ -31,6 +32,9 @@ record LeasedChanges(
     private static final int FURTHER_LEASES_MAX = 2;
 
     NameOutcome execute(Caller caller, NameCommand command) {
+        if (Intent.current().hasEarlierEffects()) {
+            return repeat(caller, command);
+        }
         if (command instanceof NameCommand.TouchInodes touch) {
             return touch(caller, touch);
         }
@@ -46,6 +50,18 @@ record LeasedChanges(
             acquire(change.entry().parent(), command);
         }
         return subject(command).flatMap(inode -> decide(inode, caller, command)).orElseGet(() -> send(caller, command));
+    }
+
+    /** An earlier daemon may have decided the command, or sent it to the supernode, which then knows its outcome. */
+    private NameOutcome repeat(Caller caller, NameCommand command) {
+        return JournalRecords.earlierOutcome(
+                        NameCommandCodec.toProto(caller, command).build())
+                .map(outcome -> {
+                    // The outcome is too old to be cached.
+                    held.caches().invalidateNames();
+                    return NameCalls.outcome(outcome);
+                })
+                .orElseGet(() -> send(caller, command));
     }
 
     /** Trees are removed from below. Without the parent's lease, each rmdir would recall that of the child. */

@@ -57,6 +57,12 @@ record LeasedNamesClient(
         shipper.flush();
     }
 
+    @Override
+    public Runnable syncOfInherited(InodeId inode, long openedAt) {
+        LostChanges.Cursor cursor = lost.cursorOfInherited(openedAt);
+        return () -> sync(inode, cursor);
+    }
+
     private void sync(InodeId inode, LostChanges.Cursor cursor) {
         try {
             boolean shipped = shipper.flushChanges();

@@ -5,6 +5,9 @@ import io.dbfs.client.connection.NamesClient;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.KeptRecord;
+import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.kept.RecordKind;
 import io.dbfs.names.lease.LeaseJournal;
 import io.dbfs.proto.NameOperation;
 import java.util.Arrays;
@@ -33,6 +36,11 @@ final class LostChanges {
 
     private long losses;
 
+    private final KeptStore store;
+
+    /** The last loss. Which handles have reported it is not kept, so each of them reports it once more after a takeover. */
+    private KeptRecord record = KeptRecord.NONE;
+
     /** The last loss that was reported to a handle that was opened after it. */
     private long reportedToLaterHandle;
 
@@ -47,8 +55,15 @@ final class LostChanges {
         }
     }
 
-    LostChanges(NamesClient supernode) {
+    LostChanges(NamesClient supernode, KeptStore store) {
         this.supernode = supernode;
+        this.store = store;
+        for (KeptRecord inherited :
+                store.claimNewest(RecordKind.LOST_CHANGES, KeptRecord::owner).values()) {
+            record = inherited;
+            losses = 1;
+            reportedToLaterHandle = inherited.key();
+        }
     }
 
     /** Records and logs entries that were not confirmed. If the reply to their batch was lost, they may have been applied. */
@@ -71,6 +86,9 @@ final class LostChanges {
         // For syncfs(2).
         note(InodeId.ROOT.value());
         losses++;
+        KeptRecord replaced = record;
+        record = store.add(RecordKind.LOST_CHANGES, 0, 0);
+        replaced.release();
     }
 
     private void note(long inode) {
@@ -85,6 +103,11 @@ final class LostChanges {
     /** For a new handle. */
     synchronized Cursor cursor() {
         return new Cursor(losses);
+    }
+
+    /** For a handle of an earlier daemon; {@code openedAt} is the order of its record. */
+    synchronized Cursor cursorOfInherited(long openedAt) {
+        return new Cursor(openedAt < record.order() ? losses - 1 : losses);
     }
 
     /** Fails with EIO if the inode's creation was lost. May send a request. */
@@ -102,6 +125,7 @@ final class LostChanges {
             cursor.reported = losses;
             if (reportedToLaterHandle < cursor.lossesAtOpen) {
                 reportedToLaterHandle = cursor.lossesAtOpen;
+                record.setKey(reportedToLaterHandle == losses ? 1 : 0);
                 fails = true;
             }
             if (fails) {

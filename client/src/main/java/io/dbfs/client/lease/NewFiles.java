@@ -1,6 +1,7 @@
 package io.dbfs.client.lease;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.dbfs.client.codec.ContentsCodec;
 import io.dbfs.client.connection.Clusters;
 import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.model.ContentsOutcome;
@@ -8,8 +9,15 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.KeptRecord;
+import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.kept.RecordKind;
+import io.dbfs.names.JournalRules;
+import io.dbfs.names.lease.LeaseJournal;
+import io.dbfs.proto.KeptContents;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +51,7 @@ final class NewFiles {
 
     private final Clusters clusters;
     private final Duration timeout;
+    private final KeptStore store;
 
     /** Those whose last outcome said that they accept deferred contents. */
     private final Set<ClusterId> accepting = ConcurrentHashMap.newKeySet();
@@ -66,18 +75,55 @@ final class NewFiles {
         /** The number in the storage class of its contents. */
         int replicas;
 
+        KeptRecord record = KeptRecord.NONE;
+
         NewFile(ClusterId home) {
             this.home = home;
         }
     }
 
-    NewFiles(Clusters clusters, Duration timeout) {
+    NewFiles(Clusters clusters, Duration timeout, KeptStore store) {
+        this.store = store;
         this.clusters = clusters;
         this.timeout = timeout;
     }
 
     synchronized void created(long file, ClusterId home) {
         files.put(file, new NewFile(home));
+    }
+
+    /** Adds the files that the entries of an earlier daemon create, with the contents that it has deferred. */
+    synchronized void restore(Collection<LeaseJournal.Pending> entries) {
+        Map<Long, KeptRecord> deferred = store.claimNewest(RecordKind.DEFERRED_CONTENTS, KeptRecord::owner);
+        for (LeaseJournal.Pending entry : entries) {
+            KeptRecord record = deferred.remove(entry.newFile());
+            if (record != null) {
+                KeptContents kept = record.parse(KeptContents.parser());
+                FirstContents contents = new FirstContents(ContentsCodec.inlineCommit(kept.getCommit()));
+                NewFile file = new NewFile(
+                        new ClusterId(JournalRules.home(entry.entry().getDecided())));
+                file.contents = contents;
+                file.replicas = kept.getReplicas();
+                file.record = record;
+                files.put(entry.newFile(), file);
+                bytes += contents.bytes();
+            }
+        }
+        // Contents are stored before their creation is shipped.
+        deferred.values().forEach(KeptRecord::release);
+    }
+
+    private void keep(NewFile file, FirstContents contents) {
+        if (store.isKept()) {
+            KeptContents kept = KeptContents.newBuilder()
+                    .setCommit(ContentsCodec.commit(contents.commit()))
+                    .setReplicas(file.replicas)
+                    .build();
+            KeptRecord replaced = file.record;
+            file.record = store.addEffect(
+                    RecordKind.DEFERRED_CONTENTS, contents.commit().inode().value(), 0, kept);
+            replaced.release();
+        }
     }
 
     /** Returns the outcome if the command can wait for the journal. */
@@ -91,6 +137,7 @@ final class NewFiles {
             bytes += before == null ? after.bytes() : 0;
             file.contents = after;
             file.replicas = replicas == 0 ? file.replicas : replicas;
+            keep(file, after);
             return new ContentsOutcome(after.attributes(), 0, 0, false, List.of(), true);
         });
     }
@@ -243,6 +290,7 @@ final class NewFiles {
             NewFile file = files.get(inode);
             if (file != null && file.home.equals(home)) {
                 files.remove(inode);
+                file.record.release();
                 bytes -= contents.bytes();
             }
         }
@@ -250,6 +298,7 @@ final class NewFiles {
 
     /** The files will never exist. */
     synchronized void clear() {
+        files.values().forEach(file -> file.record.release());
         files.clear();
         bytes = 0;
     }

@@ -1,6 +1,7 @@
 package io.dbfs.client.lock;
 
 import io.dbfs.client.connection.LocksClient;
+import io.dbfs.client.kept.LockRecords;
 import io.dbfs.client.lock.LockLedger.Deferred;
 import io.dbfs.client.lock.LockOwners.Owner;
 import io.dbfs.client.model.lock.LockCommand;
@@ -9,6 +10,7 @@ import io.dbfs.client.model.lock.LockRequest;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.rpc.process.SlowWait;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +36,9 @@ final class ClusterLocks {
     private final LongSupplier nanoTime;
     private final Executor workers;
     private final LockLedger ledger;
+    private final LockRenewals renewals;
     private final LockKeeper keeper;
+    private final LockRecords records;
     private final SlowLockWaits slowWaits;
 
     /** {@code settle} waits until closed locks of a file are released. */
@@ -44,15 +48,17 @@ final class ClusterLocks {
             long holder,
             LongSupplier nanoTime,
             Executor workers,
-            ThreadFactory threads) {
+            ThreadFactory threads,
+            LockRecords records) {
+        this.records = records;
         this.client = client;
 
         this.holder = holder;
         this.nanoTime = nanoTime;
         this.workers = workers;
-        this.ledger = new LockLedger(holder, workers, this::keep);
-        this.keeper = new LockKeeper(
-                new LockRenewals(ledger, client, this::sendDeferred, settle, nanoTime, workers), threads);
+        this.ledger = new LockLedger(holder, workers, this::keep, records);
+        this.renewals = new LockRenewals(ledger, client, this::sendDeferred, settle, nanoTime, workers);
+        this.keeper = new LockKeeper(renewals, threads);
         this.slowWaits = new SlowLockWaits(ledger, client, nanoTime, workers);
     }
 
@@ -62,6 +68,34 @@ final class ClusterLocks {
 
     LockLedger ledger() {
         return ledger;
+    }
+
+    LockRecords records() {
+        return records;
+    }
+
+    /** Continues the lease under which an earlier daemon has held locks. If that has expired, they are lost. */
+    void restore(List<LockRecords.InheritedHold> inherited) {
+        ledger.restore(inherited, nanoTime.getAsLong());
+        renewals.renewNow();
+        keep();
+    }
+
+    /** Releases all locks and waits of an owner that ended under an earlier daemon, including a grant that was never recorded. */
+    void releaseInherited(Owner owner) {
+        try {
+            if (ledger.grants(owner) > 0 || ledger.isLost(owner)) {
+                releaseOwner(owner);
+            } else {
+                LockCommand release = new LockCommand.ReleaseOwner(owner.inode(), owner.id(), true);
+                LockOutcome unused = client.execute(new LockRequest(holder, ledger.leaseNumber(), release));
+            }
+        } catch (FsException e) {
+            LOG.info(
+                    "locks of a closed owner of {} were not released; they end with their lease: {}",
+                    owner.inode(),
+                    e.getMessage());
+        }
     }
 
     /** See {@link SlowLockWaits#slow}. */
@@ -142,7 +176,8 @@ final class ClusterLocks {
         try {
             send(release);
         } catch (FsException e) {
-            ledger.defer(new Deferred(release, reply -> {}), e);
+            KeptRecord hold = ledger.retainHold(owner);
+            ledger.defer(new Deferred(release, reply -> hold.release()), e);
         }
         ledger.forget(owner, grants);
     }

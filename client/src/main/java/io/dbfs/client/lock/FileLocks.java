@@ -4,6 +4,7 @@ import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.client.handle.EofPageGuard;
 import io.dbfs.client.handle.OpenFile;
+import io.dbfs.client.kept.LockRecords;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.lock.LockFence;
 import io.dbfs.client.upload.HomeCluster;
@@ -17,14 +18,23 @@ import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.KernelCache;
 import io.dbfs.common.fs.RequestOrder;
+import io.dbfs.common.kept.KeptRecord;
+import io.dbfs.common.kept.KeptStore;
 import io.dbfs.rpc.process.SlowWait;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,10 +51,12 @@ public final class FileLocks {
     private final EofPageGuard eofPages;
     private final ConcurrentMap<ClusterId, ClusterLocks> clusters = new ConcurrentHashMap<>();
     private final OwnerLocks owners;
+    private final KeptStore store;
 
     private volatile @Nullable KernelCache kernel;
 
     /** {@code keepers} creates the threads that renew leases; one runs per cluster while files there are locked. */
+    // Not grouped: each is a service of the mount that other operations share.
     public FileLocks(
             long holder,
             LongSupplier nanoTime,
@@ -52,7 +64,9 @@ public final class FileLocks {
             ThreadFactory keepers,
             AttributeService stats,
             KernelPages kernelPages,
-            EofPageGuard eofPages) {
+            EofPageGuard eofPages,
+            KeptStore store) {
+        this.store = store;
         this.holder = holder;
         this.nanoTime = nanoTime;
         this.workers = workers;
@@ -60,7 +74,7 @@ public final class FileLocks {
         this.stats = stats;
         this.kernelPages = kernelPages;
         this.eofPages = eofPages;
-        this.owners = new OwnerLocks(workers);
+        this.owners = new OwnerLocks(workers, store.firstNumber());
     }
 
     /** Starts invalidating this kernel's pages. */
@@ -76,7 +90,51 @@ public final class FileLocks {
     private ClusterLocks at(HomeCluster home) {
         return clusters.computeIfAbsent(
                 home.id(),
-                id -> new ClusterLocks(home.contents().locks(), owners::settle, holder, nanoTime, workers, keepers));
+                id -> new ClusterLocks(
+                        home.contents().locks(),
+                        owners::settle,
+                        holder,
+                        nanoTime,
+                        workers,
+                        keepers,
+                        new LockRecords(store, id)));
+    }
+
+    /** A handle that was taken over from an earlier daemon. */
+    public record Reopened(OpenFile file, HomeCluster home, HeapBudget.Account account) {}
+
+    /**
+     * Continues the locks of an earlier daemon.
+     *
+     * @return releases the locks of owners that had ended; must run after the data that was written under them is committed
+     */
+    public Runnable restore(Map<HandleId, Reopened> open, Function<ClusterId, HomeCluster> homes) {
+        List<LockRecords.InheritedHold> holds = LockRecords.claimHolds(store);
+        holds.stream()
+                .collect(Collectors.groupingBy(LockRecords.InheritedHold::cluster))
+                .forEach((cluster, held) -> at(homes.apply(cluster)).restore(held));
+        Map<LockOwners.Owner, ClusterId> ended = new HashMap<>();
+        holds.forEach(hold -> ended.put(new LockOwners.Owner(hold.inode(), hold.number()), hold.cluster()));
+        List<KeptRecord> obsolete = new ArrayList<>();
+        for (LockRecords.InheritedMapping inherited : LockRecords.claimMappings(store)) {
+            LockRecords.Mapping mapping = inherited.mapping();
+            LockOwners.Owner owner = new LockOwners.Owner(mapping.inode(), mapping.number());
+            Set<HandleId> handles =
+                    mapping.handles().stream().filter(open::containsKey).collect(Collectors.toSet());
+            if (handles.isEmpty() || (mapping.retired() && !ended.containsKey(owner))) {
+                ended.put(owner, inherited.cluster());
+                obsolete.add(inherited.record());
+            } else {
+                Reopened any =
+                        Objects.requireNonNull(open.get(handles.iterator().next()));
+                owners.restore(inherited, handles, new Locked(any.file(), any.home(), any.account()));
+                ended.remove(owner);
+            }
+        }
+        return () -> {
+            ended.forEach((owner, cluster) -> at(homes.apply(cluster)).releaseInherited(owner));
+            obsolete.forEach(KeptRecord::release);
+        };
     }
 
     /** EIO if locks on this file were lost: changes that assume the lock could overwrite another owner's data. */

@@ -1,12 +1,14 @@
 package io.dbfs.client.lock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.kept.LockRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.buffer.HeapBudget.Reservation;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.kept.KeptRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,6 +61,7 @@ final class LockIdentities {
         private int pending;
         private boolean retired;
         private boolean ended;
+        private KeptRecord record = KeptRecord.NONE;
         /** Completes when the cluster has released the owner's locks; null before the owner ended. */
         private volatile @Nullable CompletableFuture<Void> gone;
 
@@ -90,6 +93,11 @@ final class LockIdentities {
         }
     }
 
+    /** Numbers new owners from {@code firstNumber} on. */
+    LockIdentities(long firstNumber) {
+        lastNumber = firstNumber;
+    }
+
     private static Key key(LockOwner owner, boolean flock) {
         return new Key(owner.inode(), flock, flock ? owner.handle().value() : owner.id());
     }
@@ -98,18 +106,51 @@ final class LockIdentities {
     synchronized Identity begin(LockOwner owner, boolean flock, LockedFile file) {
         Key key = key(owner, flock);
         Identity existing = current(key, owner.handle());
-        Identity identity = existing == null ? add(key, file) : existing;
+        Identity identity = existing == null ? add(key, number(key), file) : existing;
         identity.pending++;
         if (identity.handles.add(owner.handle())) {
             byHandle.computeIfAbsent(owner.handle(), first -> new HashSet<>()).add(identity);
+            keep(identity);
         }
         return identity;
     }
 
+    /** Adds an owner of an earlier daemon with those of its handles that are still open. */
+    synchronized void restore(LockRecords.InheritedMapping inherited, Set<HandleId> handles, LockedFile file) {
+        LockRecords.Mapping mapping = inherited.mapping();
+        Identity identity = add(new Key(mapping.inode(), mapping.flock(), mapping.kernelId()), mapping.number(), file);
+        identity.retired = mapping.retired();
+        identity.record = inherited.record();
+        for (HandleId handle : handles) {
+            identity.handles.add(handle);
+            byHandle.computeIfAbsent(handle, first -> new HashSet<>()).add(identity);
+        }
+    }
+
+    /** Brings the record of an owner up to date. It is needed after the owner's end for as long as a request may still be granted. */
     @GuardedBy("this")
-    private Identity add(Key key, LockedFile file) {
+    private void keep(Identity identity) {
+        LockRecords records = identity.file.locks().records();
+        if (records.store().isKept()) {
+            Key key = identity.key;
+            KeptRecord replaced = identity.record;
+            identity.record = identity.ended && identity.pending == 0
+                    ? KeptRecord.NONE
+                    : records.mapped(new LockRecords.Mapping(
+                            key.inode(),
+                            identity.owner.id(),
+                            key.flock(),
+                            key.id(),
+                            identity.handles,
+                            identity.retired));
+            replaced.release();
+        }
+    }
+
+    @GuardedBy("this")
+    private Identity add(Key key, long number, LockedFile file) {
         Reservation memory = file.account().reserve(OWNER);
-        Identity fresh = new Identity(key, new LockOwners.Owner(key.inode(), number(key)), file, memory);
+        Identity fresh = new Identity(key, new LockOwners.Owner(key.inode(), number), file, memory);
         byKey.computeIfAbsent(key, first -> new ArrayList<>()).add(fresh);
         if (!key.flock()) {
             processes.computeIfAbsent(key.id(), first -> new HashSet<>()).add(fresh);
@@ -144,12 +185,16 @@ final class LockIdentities {
     /** Ends a request. Returns whether the caller must release its lock, because the owner has ended. */
     synchronized boolean end(Identity identity) {
         identity.pending--;
+        if (identity.ended) {
+            keep(identity);
+        }
         return identity.ended && identity.pending == 0;
     }
 
     /** The process is being killed, and the kernel may reuse its number soon. */
     synchronized void retire(Identity identity) {
         identity.retired = true;
+        keep(identity);
     }
 
     /** The current owner for the kernel's number, if it has requested any lock. */
@@ -222,6 +267,7 @@ final class LockIdentities {
         if (!identity.key.flock() && process != null && process.remove(identity) && process.isEmpty()) {
             processes.remove(identity.key.id());
         }
+        keep(identity);
     }
 
     /** Whether there are no owners. */

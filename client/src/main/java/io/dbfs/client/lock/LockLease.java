@@ -3,6 +3,7 @@ package io.dbfs.client.lock;
 import io.dbfs.client.model.lock.LockOutcome;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -52,6 +53,17 @@ final class LockLease {
         } else {
             renewed(replied, sentNanos);
         }
+    }
+
+    Duration length() {
+        return Duration.ofNanos(lengthNanos);
+    }
+
+    /** Continues the lease of an earlier daemon. The next renewal shows whether it still exists. */
+    void resume(long inherited, Duration length, long nowNanos) {
+        number = inherited;
+        lengthNanos = length.toNanos();
+        validUntilNanos = nowNanos + lengthNanos;
     }
 
     /** Extends the lease after a renewal sent at {@code sentNanos}. */

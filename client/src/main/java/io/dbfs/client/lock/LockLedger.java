@@ -1,6 +1,7 @@
 package io.dbfs.client.lock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.kept.LockRecords;
 import io.dbfs.client.lock.LockOwners.Owner;
 import io.dbfs.client.model.lock.LockCommand;
 import io.dbfs.client.model.lock.LockFence;
@@ -10,13 +11,17 @@ import io.dbfs.client.model.lock.LockRenewal;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.KeptRecord;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +47,9 @@ final class LockLedger {
     @GuardedBy("this")
     private final LockWaits waits = new LockWaits();
 
+    @GuardedBy("this")
+    private final LockHolds holds;
+
     /** Requests that failed and must be sent again. */
     @GuardedBy("this")
     private final Deque<Deferred> deferred = new ArrayDeque<>();
@@ -53,10 +61,34 @@ final class LockLedger {
     record Due(LockRenewal request, long validUntilNanos) {}
 
     /** {@code keeper} starts the renewals of the lease unless they are running. It must not block. */
-    LockLedger(long holder, Executor workers, Runnable keeper) {
+    LockLedger(long holder, Executor workers, Runnable keeper, LockRecords records) {
+        this.holds = new LockHolds(records);
         this.holder = holder;
         this.workers = workers;
         this.keeper = keeper;
+    }
+
+    /** Adopts the locks of an earlier daemon. Those that were granted under an older lease than others are lost. */
+    synchronized void restore(List<LockRecords.InheritedHold> inherited, long nowNanos) {
+        LockRecords.InheritedHold newest =
+                Collections.max(inherited, Comparator.comparingLong(LockRecords.InheritedHold::lease));
+        Predicate<LockRecords.InheritedHold> isLost = hold -> hold.lease() != 0 && hold.lease() < newest.lease();
+        inherited.stream().filter(isLost).forEach(this::restore);
+        owners.loseAll();
+        inherited.stream().filter(isLost.negate()).forEach(this::restore);
+        lease.resume(newest.lease(), newest.leaseLength(), nowNanos);
+    }
+
+    private synchronized void restore(LockRecords.InheritedHold hold) {
+        Owner owner = new Owner(hold.inode(), hold.number());
+        owners.begin(owner);
+        owners.end(owner, true);
+        holds.restore(owner, hold);
+    }
+
+    /** Keeps the record that an owner holds locks until the result is released, even if the owner is forgotten before. */
+    synchronized KeptRecord retainHold(Owner owner) {
+        return holds.retain(owner);
     }
 
     /** The number that identifies this mount at the cluster. */
@@ -101,6 +133,7 @@ final class LockLedger {
         boolean live = lease.is(underLease);
         if (!live || done) {
             owners.end(wait.owner(), live);
+            holds.update(wait.owner(), owners, lease);
         } else {
             waits.add(wait);
         }
@@ -114,6 +147,7 @@ final class LockLedger {
 
     synchronized void end(Owner owner, boolean granted) {
         owners.end(owner, granted);
+        holds.update(owner, owners, lease);
         keep();
     }
 
@@ -123,6 +157,7 @@ final class LockLedger {
 
     synchronized void forget(Owner owner, long grants) {
         owners.forget(owner, grants);
+        holds.update(owner, owners, lease);
     }
 
     /** Whether a request of the owner is still pending. */
@@ -132,6 +167,7 @@ final class LockLedger {
 
     synchronized void requireNotLost(Owner owner) {
         if (owners.takeLost(owner)) {
+            holds.update(owner, owners, lease);
             throw new FsException(Errno.EIO, "the locks of " + owner + " were lost");
         }
     }
@@ -234,6 +270,7 @@ final class LockLedger {
         LockWait wait = waits.removeGranted(grant);
         if (wait != null) {
             owners.end(wait.owner(), true);
+            holds.update(wait.owner(), owners, lease);
         }
         return wait;
     }

@@ -8,6 +8,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -67,6 +68,17 @@ final class LockRenewals implements LockKeeper.Work {
         }
         Duration left = Duration.ofNanos(renewal.validUntilNanos() - sent);
         return ask(request, sent, left.compareTo(KEEP_PATIENCE) < 0 ? left : KEEP_PATIENCE);
+    }
+
+    /** Renews the lease without waiting for news, to learn whether it still exists. */
+    void renewNow() {
+        long lease = ledger.leaseNumber();
+        if (lease != 0) {
+            Round unused = ask(
+                    new LockRenewal(ledger.holder(), lease, List.of(), Duration.ofMillis(1)),
+                    nanoTime.getAsLong(),
+                    KEEP_PATIENCE);
+        }
     }
 
     private Round ask(LockRenewal request, long sent, Duration patience) {

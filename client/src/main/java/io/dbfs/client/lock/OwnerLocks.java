@@ -1,5 +1,6 @@
 package io.dbfs.client.lock;
 
+import io.dbfs.client.kept.LockRecords;
 import io.dbfs.client.lock.LockIdentities.Identity;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.lock.LockCommand;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
@@ -35,13 +37,20 @@ final class OwnerLocks {
     private static final long NOBODY = 0;
 
     private final Executor workers;
-    private final LockIdentities identities = new LockIdentities();
+    private final LockIdentities identities;
     private final LockEndings endings = new LockEndings();
 
     private volatile RequestOrder order = RequestOrder.NONE;
 
-    OwnerLocks(Executor workers) {
+    /** Numbers new owners from {@code firstNumber} on. */
+    OwnerLocks(Executor workers, long firstNumber) {
         this.workers = workers;
+        this.identities = new LockIdentities(firstNumber);
+    }
+
+    /** See {@link LockIdentities#restore}. */
+    void restore(LockRecords.InheritedMapping inherited, Set<HandleId> handles, LockedFile file) {
+        identities.restore(inherited, handles, file);
     }
 
     /** Sets the order in which the kernel sent its requests. */

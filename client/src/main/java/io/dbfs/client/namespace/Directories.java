@@ -3,6 +3,7 @@ package io.dbfs.client.namespace;
 import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.connection.NamesClient;
 import io.dbfs.client.handle.Handles;
+import io.dbfs.client.kept.HandleRecords;
 import io.dbfs.client.model.DirectoryEntry;
 import io.dbfs.client.model.DirectoryPage;
 import io.dbfs.client.model.EntryName;
@@ -97,10 +98,11 @@ public final class Directories {
             AttributeService stats,
             HeapBudget budget,
             Executor background,
+            HandleRecords records,
             Consumer<InodeId> orphanClosed) {
         this.ahead = new ListAhead(this::loadAhead, background, caches::nowNanos);
         this.budget = budget;
-        this.handles = new Handles<>(budget, HANDLE);
+        this.handles = new Handles<>(budget, HANDLE, records);
         this.names = names;
         this.caches = caches;
         this.stats = stats;
@@ -111,8 +113,24 @@ public final class Directories {
     public HandleId open(Caller caller, InodeId directory) {
         return handles.opening(caller, memory -> {
             open.opened(directory);
-            return handles.add(new DirectoryHandle(names.syncOf(directory), budget), memory);
+            return handles.add(
+                    new DirectoryHandle(names.syncOf(directory), budget),
+                    memory,
+                    HandleRecords.Target.directory(directory));
         });
+    }
+
+    /** Continues a handle of an earlier daemon. The position of a listing is the kernel's cookie, so no page is needed. */
+    public void restore(HandleRecords.Inherited inherited) {
+        InodeId directory = inherited.target().inode();
+        handles.restore(
+                inherited,
+                () -> {
+                    open.opened(directory);
+                    return new DirectoryHandle(
+                            names.syncOfInherited(directory, inherited.record().order()), budget);
+                },
+                handle -> release(directory, handle));
     }
 
     /** See {@link NamesClient#syncOf}. */
@@ -122,9 +140,10 @@ public final class Directories {
 
     public void release(InodeId directory, HandleId handle) {
         DirectoryHandle closed = handles.remove(handle);
-        if (closed != null) {
-            closed.dropPage();
+        if (closed == null) {
+            return;
         }
+        closed.dropPage();
         if (open.closed(directory)) {
             orphanClosed.accept(directory);
         }

@@ -17,6 +17,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
+import io.dbfs.common.kept.Intent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -80,9 +81,19 @@ public final class NameOperations {
         return names.syncOf(inode);
     }
 
+    /** As {@link NamesClient#returnLeases}. */
+    public void returnLeases() {
+        names.returnLeases();
+    }
+
     /** As {@link NamesClient#beginSync}. */
     public void beginSync(InodeId file) {
         names.beginSync(file);
+    }
+
+    /** As {@link NamesClient#syncOfInherited}. */
+    public Runnable syncOfInherited(InodeId inode, long openedAt) {
+        return names.syncOfInherited(inode, openedAt);
     }
 
     /** As {@link AttributeService#certainMap}, for a file that is being opened. May fetch it along with those of its neighbours. */
@@ -167,7 +178,10 @@ public final class NameOperations {
     /** Executes a command and updates all caches with its outcome. */
     @CanIgnoreReturnValue
     public NameOutcome execute(Caller caller, NameCommand command) {
-        return quotas.execute(caller, command, () -> apply(caller, command));
+        // A command that an earlier daemon has begun was admitted then, and may count towards the quota by now.
+        return Intent.current().hasEarlierEffects()
+                ? apply(caller, command)
+                : quotas.execute(caller, command, () -> apply(caller, command));
     }
 
     private NameOutcome apply(Caller caller, NameCommand command) {

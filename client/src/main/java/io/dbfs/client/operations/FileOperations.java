@@ -11,6 +11,8 @@ import io.dbfs.client.handle.KernelView;
 import io.dbfs.client.handle.OpenFile;
 import io.dbfs.client.handle.OpenFlags;
 import io.dbfs.client.handle.UnnamedFiles;
+import io.dbfs.client.kept.HandleRecords;
+import io.dbfs.client.kept.KeptBatch;
 import io.dbfs.client.lock.FileLocks;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.EntryName;
@@ -28,7 +30,6 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.buffer.HeapBudget.Reservation;
@@ -48,7 +49,6 @@ import java.util.function.Consumer;
 
 /** Operations on regular files by handle: open, read, write, flush, release. Thread-safe; blocks. */
 public final class FileOperations {
-    private static final int OWNER_SHIFT = 6;
 
     /** How often a read begins again because the file grows meanwhile. One that always grows must not keep its readers waiting. */
     private static final int RESTARTS_MAX = 16;
@@ -107,7 +107,7 @@ public final class FileOperations {
         NameOutcome outcome = names.execute(caller, command);
         Identity identity = outcome.inode();
         if (!outcome.created()) {
-            requireOwner(caller, identity, flags);
+            OpenChecks.requireOwner(caller, identity, flags);
             FileSystem.Opened opened = open(caller, identity.inode(), flags, memory);
             return new FileSystem.Created(names.existing(entry, identity), opened);
         }
@@ -152,23 +152,13 @@ public final class FileOperations {
         return unnamed.mayBeCreating(inode);
     }
 
-    /**
-     * The kernel treats the result of a create as a new file of the caller and does not check permissions. If the name existed
-     * and the permissions could differ, ESTALE makes the kernel look the name up again and open it normally.
-     */
-    private static void requireOwner(Caller caller, Identity existing, OpenFlags flags) {
-        if (existing.uid() != caller.uid() || !flags.areAllowedBy(existing.mode() >> OWNER_SHIFT)) {
-            throw new FsException(Errno.ESTALE, existing.inode() + " was created by another user in the meantime");
-        }
-    }
-
     public FileSystem.Opened open(Caller caller, InodeId inode, OpenFlags flags) {
         return handles.opening(caller, memory -> open(caller, inode, flags, memory));
     }
 
     private FileSystem.Opened open(Caller caller, InodeId inode, OpenFlags flags, Reservation memory) {
         Identity identity = stats.oldIdentity(inode);
-        requireRegular(identity);
+        OpenChecks.requireRegular(identity);
         OpenFile file = files.open(identity);
         try {
             if (stats.isReleased(inode)) {
@@ -180,33 +170,12 @@ public final class FileOperations {
                 file.writer().change(ContentsChange.size(identity, 0));
             } else {
                 revalidate(file, flags);
-                requireAllowed(file, flags);
+                OpenChecks.requireAllowed(file, flags);
             }
             return opened(file, flags, memory);
         } catch (FsException e) {
             files.close(file);
             throw e;
-        }
-    }
-
-    /** Checks the flags of the file. Truncation is checked by its cluster. */
-    private static void requireAllowed(OpenFile file, OpenFlags flags) {
-        if (flags.writes()) {
-            InodeFlags protection = file.contents().flags();
-            if (flags.appends()) {
-                protection.requireMutable();
-            } else {
-                protection.requireNone();
-            }
-        }
-    }
-
-    private static void requireRegular(Identity identity) {
-        if (identity.isDirectory()) {
-            throw new FsException(Errno.EISDIR);
-        }
-        if (!identity.isRegular()) {
-            throw new FsException(Errno.EINVAL, "open of a " + identity.type());
         }
     }
 
@@ -251,7 +220,8 @@ public final class FileOperations {
                         file.errors().cursor(),
                         names.syncOf(file.inode()),
                         new DropBehind()),
-                memory);
+                memory,
+                HandleRecords.Target.file(file.inode(), flags.bits(), direct));
         return new FileSystem.Opened(handle, keepCache, direct);
     }
 
@@ -259,12 +229,27 @@ public final class FileOperations {
         handles.get(id).readAhead().limitTo(end);
     }
 
+    /** Continues a handle of an earlier daemon. Sends no request, so that a cluster that is down only delays the users of its files. */
+    public void restore(HandleRecords.Inherited inherited, Identity identity) {
+        Runnable namesSync =
+                names.syncOfInherited(identity.inode(), inherited.record().order());
+        handles.restore(inherited, () -> files.reopen(identity, inherited, namesSync), this::release);
+    }
+
+    private FileHandle loaded(HandleId id) {
+        FileHandle handle = handles.get(id);
+        if (handle.file().isUnknown()) {
+            loadMap(handle.file());
+        }
+        return handle;
+    }
+
     public long contentsVersion(HandleId id) {
-        return handles.get(id).file().contents().version();
+        return loaded(id).file().contents().version();
     }
 
     public int read(HandleId id, long offset, ByteBuffer target) {
-        FileHandle handle = handles.get(id);
+        FileHandle handle = loaded(id);
         locks.requireKept(handle.file());
         if (handle.file().lacksMap()) {
             loadMap(handle.file());
@@ -313,9 +298,19 @@ public final class FileOperations {
 
     /** As {@link FileSystem#write}. */
     public void write(Caller caller, HandleId id, long offset, ByteBuffer source, OptionalInt currentFlags) {
-        FileHandle handle = handles.get(id);
+        FileHandle handle = loaded(id);
         OpenFile file = handle.file();
         OpenFlags flags = currentFlags.isPresent() ? new OpenFlags(currentFlags.getAsInt()) : handle.flags();
+        if (!KeptBatch.hasEarlierWrite()) {
+            admitAndWrite(caller, handle, offset, source, flags);
+        }
+        if (flags.syncs()) {
+            sync(file, handle.errors(), handle.namesSync());
+        }
+    }
+
+    private void admitAndWrite(Caller caller, FileHandle handle, long offset, ByteBuffer source, OpenFlags flags) {
+        OpenFile file = handle.file();
         int count = source.remaining();
         if (flags.appends()) {
             quotas.admitAppend(file, count);
@@ -335,9 +330,6 @@ public final class FileOperations {
                     .wrote(offset, count)
                     .ifPresent(span -> kernel.notices().unneeded(file.inode(), span));
         }
-        if (flags.syncs()) {
-            sync(file, handle.errors(), handle.namesSync());
-        }
     }
 
     /** For a descriptor that got O_APPEND after its open. The kernel has cached the data at the offset, which may be wrong. */
@@ -355,9 +347,11 @@ public final class FileOperations {
 
     /** The kernel follows this with an fsync if one is needed. */
     public void writePages(HandleId id, long offset, ByteBuffer source) {
-        FileHandle handle = handles.get(id);
-        quotas.chargePages(handle.file(), offset, source.remaining());
-        write(handle, offset, source, WriteMode.POSITIONED);
+        FileHandle handle = loaded(id);
+        if (!KeptBatch.hasEarlierWrite()) {
+            quotas.chargePages(handle.file(), offset, source.remaining());
+            write(handle, offset, source, WriteMode.POSITIONED);
+        }
     }
 
     private void write(FileHandle handle, long offset, ByteBuffer source, WriteMode mode) {
@@ -420,7 +414,7 @@ public final class FileOperations {
     }
 
     public void fsync(HandleId id) {
-        FileHandle handle = handles.get(id);
+        FileHandle handle = loaded(id);
         locks.requireKept(handle.file());
         sync(handle.file(), handle.errors(), handle.namesSync());
     }
@@ -478,7 +472,7 @@ public final class FileOperations {
     }
 
     /** Applies an action to a file that may not be open, in order with its commits. */
-    void with(Identity identity, Consumer<OpenFile> action) {
+    public void with(Identity identity, Consumer<OpenFile> action) {
         OpenFile file = files.open(identity);
         try {
             action.accept(file);
@@ -488,7 +482,7 @@ public final class FileOperations {
     }
 
     public long seek(HandleId id, long offset, boolean data) {
-        OpenFile file = handles.get(id).file();
+        OpenFile file = loaded(id).file();
         stats.renew(file);
         return file.reader().seek(offset, data);
     }
@@ -499,7 +493,7 @@ public final class FileOperations {
      */
     public void allocate(Caller caller, HandleId id, int mode, long offset, long length) {
         Allocation allocation = Allocation.of(mode, offset, length);
-        OpenFile file = handles.get(id).file();
+        OpenFile file = loaded(id).file();
         dropCapability(caller, file);
         if (allocation.reserves()
                 && length - file.contents().allocatedBytes()
@@ -531,8 +525,8 @@ public final class FileOperations {
      * @throws FsException EXDEV if the files are in different clusters; the kernel then copies the data itself
      */
     public long copyRange(Caller caller, FileSystem.FileRange source, FileSystem.FileRange target, long length) {
-        FileHandle from = handles.get(source.handle());
-        FileHandle to = handles.get(target.handle());
+        FileHandle from = loaded(source.handle());
+        FileHandle to = loaded(target.handle());
         prepareClone(caller, from.file().identity(), from.file().contents().sizeBytes(), to);
         quotas.admitClone(
                 to.file(),
@@ -547,7 +541,7 @@ public final class FileOperations {
     /** As {@link #copyRange}, from a file in a snapshot. */
     public long copyRange(
             Caller caller, PastFile source, FileReader reader, long offset, FileSystem.FileRange target, long length) {
-        FileHandle to = handles.get(target.handle());
+        FileHandle to = loaded(target.handle());
         prepareClone(caller, source.identity(), source.sizeBytes(), to);
         quotas.admitClone(to.file(), target.offset(), reader, offset, Math.min(length, source.sizeBytes() - offset));
         return clone(source.identity().inode(), source.epoch(), offset, target, length);
@@ -567,7 +561,7 @@ public final class FileOperations {
     }
 
     private long clone(InodeId source, long epoch, long offset, FileSystem.FileRange target, long length) {
-        FileHandle to = handles.get(target.handle());
+        FileHandle to = loaded(target.handle());
         commit(to);
         long copied = to.file().writer().copyFrom(source, epoch, offset, target.offset(), length);
         kernel.eofPages().extendedPastPages(to.file());

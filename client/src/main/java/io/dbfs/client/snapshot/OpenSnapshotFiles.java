@@ -1,8 +1,11 @@
 package io.dbfs.client.snapshot;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.codec.SnapshotCalls;
 import io.dbfs.client.connection.SnapshotClient;
 import io.dbfs.client.handle.FileFactory;
 import io.dbfs.client.handle.Handles;
+import io.dbfs.client.kept.HandleRecords;
 import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.PastFile;
@@ -13,6 +16,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.HandleId;
+import org.jspecify.annotations.Nullable;
 
 /** The open files in snapshots. Their handles are negative, and so differ from those of live files. Thread-safe. */
 final class OpenSnapshotFiles {
@@ -25,12 +29,45 @@ final class OpenSnapshotFiles {
 
     private final SnapshotClient client;
     private final FileFactory factory;
-    private final Handles<Open> handles;
+    private final Handles<Slot> handles;
 
-    OpenSnapshotFiles(SnapshotClient client, FileFactory factory, HeapBudget budget) {
-        this.client = client;
-        this.factory = factory;
-        this.handles = new Handles<>(budget, HANDLE);
+    /** Holds an open file. One of an earlier daemon is opened at its first use, so that a takeover does not wait for its cluster. */
+    private final class Slot {
+        private final HandleRecords.Target target;
+
+        @GuardedBy("this")
+        private @Nullable Open open;
+
+        Slot(HandleRecords.Target target, @Nullable Open open) {
+            this.target = target;
+            this.open = open;
+        }
+
+        synchronized Open get() {
+            if (open == null) {
+                Identity identity = client.call(SnapshotCalls.inode(target.epoch(), target.inode()))
+                        .orElseThrow(() -> new FsException(Errno.ESTALE, target.inode() + " is not in the snapshot"));
+                open = load(target.epoch(), identity);
+            }
+            return open;
+        }
+
+        synchronized void close() {
+            if (open != null) {
+                open.readAhead().close();
+                open.reader().close();
+            }
+        }
+    }
+
+    OpenSnapshotFiles(SnapshotServices services) {
+        this.client = services.client();
+        this.factory = services.factory();
+        HandleRecords records = HandleRecords.ofSnapshots(services.store());
+        this.handles = new Handles<>(services.budget(), HANDLE, records);
+        for (HandleRecords.Inherited inherited : records.claim()) {
+            handles.restore(inherited, () -> new Slot(inherited.target(), null), handle -> release(negated(handle)));
+        }
     }
 
     static boolean contains(HandleId handle) {
@@ -41,26 +78,29 @@ final class OpenSnapshotFiles {
         if (!identity.isRegular()) {
             throw new FsException(identity.isDirectory() ? Errno.EISDIR : Errno.EINVAL);
         }
-        return negated(handles.opening(caller, memory -> {
-            FileExtents map = client.open(epoch, identity, FileReader.EXTENTS_MAX);
-            FileReader reader = factory.reader(
-                    identity,
-                    map,
-                    (inode, offset, length, extentsMax) -> client.extents(epoch, identity, offset, length, extentsMax));
-            PastFile file = new PastFile(epoch, identity, map.attributes().sizeBytes());
-            return handles.add(new Open(file, map.attributes().version(), reader, factory.readAhead(identity)), memory);
-        }));
+        HandleRecords.Target target = HandleRecords.Target.inSnapshot(identity.inode(), epoch);
+        return negated(handles.opening(
+                caller, memory -> handles.add(new Slot(target, load(epoch, identity)), memory, target)));
+    }
+
+    private Open load(long epoch, Identity identity) {
+        FileExtents map = client.open(epoch, identity, FileReader.EXTENTS_MAX);
+        FileReader reader = factory.reader(
+                identity,
+                map,
+                (inode, offset, length, extentsMax) -> client.extents(epoch, identity, offset, length, extentsMax));
+        PastFile file = new PastFile(epoch, identity, map.attributes().sizeBytes());
+        return new Open(file, map.attributes().version(), reader, factory.readAhead(identity));
     }
 
     Open get(HandleId handle) {
-        return handles.get(negated(handle));
+        return handles.get(negated(handle)).get();
     }
 
     void release(HandleId handle) {
-        Open open = handles.remove(negated(handle));
-        if (open != null) {
-            open.readAhead().close();
-            open.reader().close();
+        Slot slot = handles.remove(negated(handle));
+        if (slot != null) {
+            slot.close();
         }
     }
 

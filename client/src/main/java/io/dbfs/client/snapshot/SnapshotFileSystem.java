@@ -34,8 +34,7 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class SnapshotFileSystem extends ReadOnlySnapshots {
     private final Optional<Name> listingName;
     private final SnapshotServices services;
-    private final SnapshotNodes nodes =
-            new SnapshotNodes(ThreadLocalRandom.current().nextLong());
+    private final SnapshotNodes nodes;
     private final SnapshotInodes inodes;
     private final SnapshotTree tree;
     private final OpenSnapshotFiles files;
@@ -49,9 +48,10 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
         super(live);
         this.listingName = listingName;
         this.services = services;
+        this.nodes = new SnapshotNodes(ThreadLocalRandom.current().nextLong(), services.store());
         this.inodes = new SnapshotInodes(services.client());
         this.tree = new SnapshotTree(services.client(), nodes, inodes, services.clock(), hidesPrivileges);
-        this.files = new OpenSnapshotFiles(services.client(), services.factory(), services.budget());
+        this.files = new OpenSnapshotFiles(services);
     }
 
     @Override

@@ -1,13 +1,17 @@
 package io.dbfs.client.snapshot;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.kept.SnapshotViewRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.KeptRecord;
+import io.dbfs.common.kept.KeptStore;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Gives the inodes in snapshots numbers of their own. With the live numbers, {@code cp} would take a file and its earlier version for
@@ -65,9 +69,24 @@ final class SnapshotNodes {
     @GuardedBy("this")
     private long last;
 
+    private final SnapshotViewRecords records;
+
+    @GuardedBy("this")
+    private final Map<Range, KeptRecord> kept = new HashMap<>();
+
     /** @param first differs between processes, so that an NFS client's handle from an earlier one is unlikely to be valid */
-    SnapshotNodes(long first) {
+    SnapshotNodes(long first, KeptStore store) {
         last = first;
+        records = new SnapshotViewRecords(store);
+        records.claim(this::restore);
+    }
+
+    private synchronized void restore(SnapshotViewRecords.Numbered inherited, KeptRecord record) {
+        Range range =
+                new Range(new View(inherited.epoch(), inherited.entered(), inherited.name()), inherited.highBits());
+        numbers.put(range, inherited.number());
+        ranges.put(inherited.number(), range);
+        kept.put(range, record);
     }
 
     static boolean contains(InodeId id) {
@@ -82,11 +101,18 @@ final class SnapshotNodes {
                 number = low(++last, VIEW_BITS);
             } while (ranges.containsKey(number));
             numbers.put(range, number);
+            View view = node.view();
+            kept.put(
+                    range,
+                    records.add(new SnapshotViewRecords.Numbered(
+                            number, view.epoch(), view.entered(), view.name(), range.highBits())));
         }
         ranges.put(number, range);
         if (ranges.size() > VIEWS_MAX) {
             Iterator<Range> oldest = ranges.values().iterator();
-            numbers.remove(oldest.next());
+            Range forgotten = oldest.next();
+            numbers.remove(forgotten);
+            Objects.requireNonNull(kept.remove(forgotten)).release();
             oldest.remove();
         }
         return new InodeId(MARKER | (number << INODE_BITS) | low(node.inode().value(), INODE_BITS));

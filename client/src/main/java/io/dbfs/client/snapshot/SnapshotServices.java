@@ -5,6 +5,7 @@ import io.dbfs.client.handle.FileFactory;
 import io.dbfs.client.operations.FileOperations;
 import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.common.buffer.HeapBudget;
+import io.dbfs.common.kept.KeptStore;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -23,4 +24,5 @@ public record SnapshotServices(
         HeapBudget budget,
         ScheduledExecutorService timer,
         Executor workers,
-        InstantSource clock) {}
+        InstantSource clock,
+        KeptStore store) {}

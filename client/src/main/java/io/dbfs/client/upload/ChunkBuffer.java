@@ -1,5 +1,6 @@
 package io.dbfs.client.upload;
 
+import io.dbfs.client.kept.KeptBatch;
 import io.dbfs.common.buffer.BufferPool;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -16,6 +17,7 @@ public final class ChunkBuffer {
 
     private final int capacity;
     private final int firstSegmentBytes;
+    private final KeptBatch.Chunk kept;
     /** An array rather than a list, so that the frozen part can be read while the rest grows. */
     private final ByteBuffer[] segments;
 
@@ -29,7 +31,8 @@ public final class ChunkBuffer {
     public final ChunkUploader delivery;
 
     /** {@code capacity}: maximum length in bytes, a multiple of 64 KiB. {@code firstSegmentBytes}: size of the first segment. */
-    public ChunkBuffer(int capacity, int firstSegmentBytes, UploadContext sender) {
+    public ChunkBuffer(int capacity, int firstSegmentBytes, UploadContext sender, KeptBatch.Chunk kept) {
+        this.kept = kept;
         this.capacity = capacity;
         this.firstSegmentBytes = firstSegmentBytes;
         this.segments = new ByteBuffer[2 + capacity / LARGE_SEGMENT_BYTES];
@@ -38,6 +41,11 @@ public final class ChunkBuffer {
 
     public int length() {
         return length;
+    }
+
+    /** The position of one of its bytes in the log of its batch. */
+    public long logPosition(int at) {
+        return kept.position(at);
     }
 
     public int room() {
@@ -71,7 +79,8 @@ public final class ChunkBuffer {
         source.limit(source.position() + Math.min(source.remaining(), room()));
         while (source.hasRemaining()) {
             if (length == allocated()) {
-                segments[segmentCount] = pool.take(segmentCount == 0 ? firstSegmentBytes : LARGE_SEGMENT_BYTES);
+                segments[segmentCount] =
+                        kept.take(pool, length, segmentCount == 0 ? firstSegmentBytes : LARGE_SEGMENT_BYTES);
                 segmentCount++;
             }
             length += copyIn(length, source);
@@ -157,9 +166,7 @@ public final class ChunkBuffer {
     public void release(BufferPool pool) {
         if (!released) {
             released = true;
-            for (int i = 0; i < segmentCount; i++) {
-                pool.release(segments[i]);
-            }
+            kept.release(pool, Arrays.asList(segments).subList(0, segmentCount), delivery.stored(), length);
             Arrays.fill(segments, null);
         }
     }

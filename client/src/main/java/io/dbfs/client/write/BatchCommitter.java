@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.client.file.BatchCommit;
 import io.dbfs.client.file.FileState;
 import io.dbfs.client.file.WriteBatch;
+import io.dbfs.client.kept.InheritedBatch;
 import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.ContentsCommand;
@@ -190,7 +191,7 @@ final class BatchCommitter {
         }
         durability.awaitOneReplica(commit.newChunks());
         long stamp = stamp();
-        ContentsOutcome outcome = execute(commit.toCommand(inode, durability.state()));
+        ContentsOutcome outcome = batch.commitIntent().call(() -> execute(commit.toCommand(inode, durability.state())));
         durability.committed(commit.before(), outcome.attributes());
         end(batch, file.commits().committed(batch, commit, outcome, stamp), commit.stored());
     }
@@ -271,6 +272,34 @@ final class BatchCommitter {
                 error.errno(),
                 error.getMessage());
         end(batch, lost, Set.of());
+    }
+
+    /** Commits the batches that an earlier daemon has left, oldest first. If one fails, the rest is dropped and the error is recorded. */
+    void recover(List<InheritedBatch> batches) {
+        inOrder(() -> {
+            int done = 0;
+            try {
+                for (InheritedBatch batch : batches) {
+                    new BatchRecovery(batch, home.sender(), durability, services.limits()).commit(this::execute);
+                    batch.end();
+                    done++;
+                }
+            } catch (FsException e) {
+                LOG.error(
+                        "data written to {} before the restart is lost; fsync and close report it: {}",
+                        inode,
+                        e.getMessage());
+                file.errors()
+                        .add(
+                                e.errno() == Errno.ENOSPC
+                                        ? e
+                                        : new FsException(Errno.EIO, String.valueOf(e.getMessage()), e));
+                // Newest first, so that a further crash does not commit a batch without those before it.
+                for (int last = batches.size() - 1; last >= done; last--) {
+                    batches.get(last).end();
+                }
+            }
+        });
     }
 
     /** Changes size, times or flags in order with the commits. A truncation also applies to uncommitted data. */

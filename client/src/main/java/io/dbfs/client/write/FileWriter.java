@@ -4,6 +4,7 @@ import io.dbfs.client.file.FileState;
 import io.dbfs.client.file.WriteMode;
 import io.dbfs.client.file.WriteResult;
 import io.dbfs.client.inflight.ThreadOperation;
+import io.dbfs.client.kept.InheritedBatch;
 import io.dbfs.client.model.ContentsOutcome;
 import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.client.upload.HomeCluster;
@@ -12,6 +13,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.buffer.BufferPool;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -149,6 +151,11 @@ public final class FileWriter {
         return committer.isDurable();
     }
 
+    /** Commits the batches that an earlier daemon has left. Must precede all writes. Errors are recorded in the {@link FileState}. */
+    public void recover(List<InheritedBatch> batches) {
+        committer.recover(batches);
+    }
+
     /** Like {@link #flush}, called by the timer. */
     void commitInBackground() {
         committer.commit(file.writes().newestComplete(), false);
@@ -161,7 +168,10 @@ public final class FileWriter {
 
     /** Changes size, times or flags at the cluster, in order with this file's commits. */
     public void change(ContentsChange change) {
-        if (file.writes().hasAppended() || change.sizeBytes().isEmpty()) {
+        // A successor could not tell whether a truncation came before or after the writes that it inherits.
+        if (file.writes().hasAppended()
+                || change.sizeBytes().isEmpty()
+                || services.files().store().isKept()) {
             flush(false);
         }
         committer.change(change);

@@ -3,13 +3,38 @@ package io.dbfs.client.connection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.dbfs.client.kept.OperationRecords;
 import io.dbfs.client.model.OperationId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.kept.KeptRecord;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class OpSequencerTest {
-    private final OpSequencer sequencer = new OpSequencer(7);
+    private final OpSequencer sequencer = new OpSequencer(7, OperationRecords.Sequence.UNKEPT);
+
+    @Test
+    void anInheritedOperationIsNotAcknowledgedUntilItWasRepeated() {
+        OpSequencer successor = new OpSequencer(7, new OperationRecords.Sequence(KeptRecord.NONE, 10, List.of(8L)));
+        OperationId first = successor.next(0);
+        successor.answered(first);
+        assertEquals(new OperationId(7, 10, 8), first);
+
+        successor.repeated(new OperationId(7, 8, 1));
+
+        assertEquals(11, successor.next(0).acknowledgedBelow());
+    }
+
+    @Test
+    void anInheritedOperationThatIsNeverRepeatedDoesNotBlockTheWindow() {
+        OpSequencer successor = new OpSequencer(7, new OperationRecords.Sequence(KeptRecord.NONE, 10, List.of(8L)));
+        for (int i = 0; i < OpSequencer.WINDOW; i++) {
+            successor.answered(successor.next(0));
+        }
+
+        assertEquals(10 + OpSequencer.WINDOW, successor.next(0).acknowledgedBelow());
+    }
 
     @Test
     void numbersCountUpFromOneUnderTheClient() {

@@ -8,12 +8,13 @@ import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.MirrorVersions;
 import io.dbfs.common.buffer.HeapBudget;
+import io.dbfs.common.kept.KeptStore;
 import org.junit.jupiter.api.Test;
 
 class FileContentsTest {
     private static final InodeId INODE = new InodeId(7);
 
-    private final WriteErrors errors = new WriteErrors();
+    private final WriteErrors errors = new WriteErrors(KeptStore.NONE, InodeId.ROOT);
     private final FileContents contents = new FileContents(
             ContentsAttributes.none(INODE),
             new ExtentCache(HeapBudget.ofProcess().evictable(() -> {})),

@@ -3,8 +3,10 @@ package io.dbfs.client.lock;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.client.kept.LockRecords;
 import io.dbfs.client.lock.MemoryLocks.Place;
 import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -15,6 +17,7 @@ import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.RequestOrder;
+import io.dbfs.common.kept.KeptStore;
 import io.dbfs.testing.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -90,9 +93,15 @@ final class OwnerLocksModelTest {
     private final MemoryLocks cluster = new MemoryLocks();
     private final List<Runnable> tasks = new CopyOnWriteArrayList<>();
     private final List<Thread> keepers = new CopyOnWriteArrayList<>();
-    private final OwnerLocks locks = new OwnerLocks(tasks::add);
-    private final ClusterLocks clusterLocks =
-            new ClusterLocks(cluster, inode -> {}, 7, () -> 0L, tasks::add, this::keeper);
+    private final OwnerLocks locks = new OwnerLocks(tasks::add, 0);
+    private final ClusterLocks clusterLocks = new ClusterLocks(
+            cluster,
+            inode -> {},
+            7,
+            () -> 0L,
+            tasks::add,
+            this::keeper,
+            new LockRecords(KeptStore.NONE, new ClusterId(1)));
     private final List<Program> programs = new ArrayList<>();
     private final TreeSet<Long> freeNumbers = new TreeSet<>();
     private Random random = new Random(0);

@@ -8,11 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.KeptStore;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class SnapshotNodesTest {
-    private final SnapshotNodes nodes = new SnapshotNodes(-2);
+    private final SnapshotNodes nodes = new SnapshotNodes(-2, KeptStore.NONE);
 
     private static SnapshotNodes.Node node(long epoch, long inode) {
         return new SnapshotNodes.Node(new SnapshotNodes.View(epoch, InodeId.ROOT, "s"), new InodeId(inode));

@@ -12,9 +12,18 @@ import java.util.Optional;
  * @param started start time of the process, since its pid may have been reused
  * @param supernodes "host:port" of each
  * @param log path of its log, empty for the console
+ * @param keeper empty if nothing replaces the daemon when it dies
  */
+// Not grouped: one component per field of the file.
 public record Run(
-        String kind, long pid, Instant started, Path mountPoint, List<String> supernodes, String data, String log) {
+        String kind,
+        long pid,
+        Instant started,
+        Path mountPoint,
+        List<String> supernodes,
+        String data,
+        String log,
+        Optional<KeeperAddress> keeper) {
     public static final String UP = "up";
     public static final String MOUNT = "mount";
 
@@ -22,19 +31,27 @@ public record Run(
         supernodes = List.copyOf(supernodes);
     }
 
+    /** The keeper of a daemon, and the name of its socket. */
+    public record KeeperAddress(RunningProcess process, String socket) {}
+
     /** The record of this process. */
     public static Run ofThisProcess(String kind, Path mountPoint, List<String> supernodes, String data, String log) {
         RunningProcess self = RunningProcess.of(ProcessHandle.current());
-        return new Run(kind, self.pid(), self.started(), mountPoint, supernodes, data, log);
+        return new Run(kind, self.pid(), self.started(), mountPoint, supernodes, data, log, Optional.empty());
     }
 
     /** The same with other supernodes. */
     public Run withSupernodes(List<String> others) {
-        return new Run(kind, pid, started, mountPoint, others, data, log);
+        return new Run(kind, pid, started, mountPoint, others, data, log, keeper);
     }
 
-    /** The process, if it is still running. */
+    /** The same with a keeper, if there is one. */
+    public Run withKeeper(Optional<KeeperAddress> address) {
+        return new Run(kind, pid, started, mountPoint, supernodes, data, log, address);
+    }
+
+    /** The process that stands for the mount, if one is still running: the keeper, or else the daemon. */
     public Optional<ProcessHandle> process() {
-        return new RunningProcess(pid, started).handle();
+        return keeper.flatMap(address -> address.process().handle()).or(new RunningProcess(pid, started)::handle);
     }
 }

@@ -99,6 +99,11 @@ public final class RunDirectory {
         json.add("supernodes", supernodes);
         json.addProperty("data", run.data());
         json.addProperty("log", run.log());
+        run.keeper().ifPresent(keeper -> {
+            json.addProperty("keeper_pid", keeper.process().pid());
+            json.addProperty("keeper_started", keeper.process().started().toString());
+            json.addProperty("keeper_socket", keeper.socket());
+        });
         return json + "\n";
     }
 
@@ -113,6 +118,15 @@ public final class RunDirectory {
                 Path.of(json.get("mount_point").getAsString()),
                 supernodes,
                 json.get("data").getAsString(),
-                json.get("log").getAsString());
+                json.get("log").getAsString(),
+                json.has("keeper_pid") ? Optional.of(parseKeeper(json)) : Optional.empty());
+    }
+
+    private static Run.KeeperAddress parseKeeper(JsonObject json) {
+        return new Run.KeeperAddress(
+                new RunningProcess(
+                        json.get("keeper_pid").getAsLong(),
+                        Instant.parse(json.get("keeper_started").getAsString())),
+                json.get("keeper_socket").getAsString());
     }
 }

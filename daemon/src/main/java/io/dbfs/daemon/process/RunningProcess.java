@@ -24,7 +24,7 @@ public record RunningProcess(long pid, Instant started) {
     }
 
     /** Its handle, if it is still running. */
-    Optional<ProcessHandle> handle() {
+    public Optional<ProcessHandle> handle() {
         return ProcessHandle.of(pid).filter(process -> startOf(process).equals(started) && !isZombie(pid));
     }
 

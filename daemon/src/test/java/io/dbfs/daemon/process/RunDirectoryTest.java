@@ -35,7 +35,7 @@ class RunDirectoryTest {
     @Test
     void aRecordWhosePidIsAnotherProcessNowCountsAsAbsent() throws IOException {
         RunDirectory runs = new RunDirectory(directory);
-        runs.put(new Run(Run.UP, mine.pid(), Instant.EPOCH, MOUNT_POINT, List.of("a:1"), "", ""));
+        runs.put(new Run(Run.UP, mine.pid(), Instant.EPOCH, MOUNT_POINT, List.of("a:1"), "", "", Optional.empty()));
         assertEquals(Optional.empty(), runs.find(MOUNT_POINT));
         assertEquals(List.of(), runs.all());
     }
@@ -48,7 +48,7 @@ class RunDirectoryTest {
             long pid = Long.parseLong(parent.inputReader().readLine());
             ProcessHandle child = ProcessHandle.of(pid).orElseThrow();
             Instant started = child.info().startInstant().orElseThrow();
-            Run run = new Run(Run.UP, pid, started, MOUNT_POINT, List.of("a:1"), "", "");
+            Run run = new Run(Run.UP, pid, started, MOUNT_POINT, List.of("a:1"), "", "", Optional.empty());
             assertTrue(new RunningProcess(run.pid(), run.started()).awaitEnd(Duration.ofSeconds(60)));
             assertTrue(child.isAlive(), "a zombie");
         } finally {
@@ -60,7 +60,7 @@ class RunDirectoryTest {
     void onlyItsOwnRecordIsTakenBack() throws IOException {
         RunDirectory runs = new RunDirectory(directory);
         runs.put(mine);
-        runs.remove(new Run(Run.UP, mine.pid(), mine.started(), MOUNT_POINT, List.of("x:1"), "", ""));
+        runs.remove(new Run(Run.UP, mine.pid(), mine.started(), MOUNT_POINT, List.of("x:1"), "", "", Optional.empty()));
         assertEquals(Optional.of(mine), runs.find(MOUNT_POINT));
     }
 

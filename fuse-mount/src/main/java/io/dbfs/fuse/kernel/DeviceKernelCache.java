@@ -36,6 +36,7 @@ final class DeviceKernelCache implements KernelCache {
     private static final int DROP = 0;
 
     private final Outlet outlet;
+    private final Outlet blockingOutlet;
     /** A pool, because some notices block in the kernel, and non-blocking ones must not wait for them. */
     private final Queue<Notice> spare = new ConcurrentLinkedQueue<>();
     /** Read-locked while a notice is being sent. */
@@ -47,10 +48,14 @@ final class DeviceKernelCache implements KernelCache {
     private final Predicate<Negotiation.Flag> agreed;
     private final NodeIds nodes;
 
-    /** @param agreed the negotiated flags */
-    DeviceKernelCache(Outlet outlet, Predicate<Negotiation.Flag> agreed, NodeIds nodes) {
+    /**
+     * @param blockingOutlet for the notices that wait for a lock in the kernel
+     * @param agreed the negotiated flags
+     */
+    DeviceKernelCache(Outlet outlet, Outlet blockingOutlet, Predicate<Negotiation.Flag> agreed, NodeIds nodes) {
         this.nodes = nodes;
         this.outlet = outlet;
+        this.blockingOutlet = blockingOutlet;
         this.agreed = agreed;
     }
 
@@ -67,10 +72,12 @@ final class DeviceKernelCache implements KernelCache {
     /** Sends {@code struct fuse_notify_inval_inode_out}. */
     @Override
     public void invalidateInode(InodeId inode, long offset, long lengthBytes) {
-        send(notice -> notice.begin(INVALIDATE_INODE)
-                .putLong(nodes.node(inode))
-                .putLong(offset)
-                .putLong(lengthBytes));
+        send(
+                offset == ATTRIBUTES_ALONE ? outlet : blockingOutlet,
+                notice -> notice.begin(INVALIDATE_INODE)
+                        .putLong(nodes.node(inode))
+                        .putLong(offset)
+                        .putLong(lengthBytes));
     }
 
     @Override
@@ -87,12 +94,14 @@ final class DeviceKernelCache implements KernelCache {
 
     /** Sends {@code struct fuse_notify_inval_entry_out} and the name. */
     private void sendEntry(InodeId parent, Name name, int flags) {
-        send(notice -> notice.begin(INVALIDATE_ENTRY)
-                .putLong(nodes.node(parent))
-                .putInt(name.length())
-                .putInt(flags)
-                .put(name.toBytes())
-                .put((byte) 0));
+        send(
+                blockingOutlet,
+                notice -> notice.begin(INVALIDATE_ENTRY)
+                        .putLong(nodes.node(parent))
+                        .putInt(name.length())
+                        .putInt(flags)
+                        .put(name.toBytes())
+                        .put((byte) 0));
     }
 
     /** Stops sending: the descriptor's number may be reused. */
@@ -105,14 +114,14 @@ final class DeviceKernelCache implements KernelCache {
         }
     }
 
-    private void send(Consumer<Notice> contents) {
+    private void send(Outlet through, Consumer<Notice> contents) {
         lifetime.readLock().lock();
         try {
             if (!closed) {
                 @Nullable Notice kept = spare.poll();
                 Notice notice = kept == null ? new Notice() : kept;
                 contents.accept(notice);
-                outlet.send(notice.address, notice.finish());
+                through.send(notice.address, notice.finish());
                 spare.add(notice);
             }
         } finally {

@@ -3,12 +3,17 @@ package io.dbfs.fuse.kernel;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.KernelCache;
+import io.dbfs.common.kept.KeptRecord;
+import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.kept.RecordKind;
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.fuse.Mount;
 import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.MountOptions;
 import io.dbfs.fuse.Privileges;
 import io.dbfs.fuse.kernel.device.Device;
+import io.dbfs.fuse.kernel.device.InheritedRequest;
+import io.dbfs.fuse.kernel.device.IsolatedSenders;
 import io.dbfs.fuse.kernel.device.KernelReadAhead;
 import io.dbfs.fuse.kernel.device.ProcSignals;
 import io.dbfs.fuse.kernel.device.ProcThreadStates;
@@ -33,6 +38,7 @@ import io.dbfs.fuse.libfuse.LibFuse3;
 import io.dbfs.fuse.libfuse.PrintedErrors;
 import io.dbfs.fuse.libfuse.SessionMount;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -53,30 +59,19 @@ public final class KernelMounter {
      * Mounts on a prepared directory, given by its real path.
      *
      * @param operations measures the requests of the kernel
+     * @param store receives what a successor needs to continue the connection
      * @throws MountException with libfuse's message if it refuses, or if the kernel is too old
      */
-    public static Mount mount(FileSystem fileSystem, Path directory, MountOptions options, CallTimes operations) {
+    public static Mount mount(
+            FileSystem fileSystem, Path directory, MountOptions options, CallTimes operations, KeptStore store) {
         int descriptor = connect(directory, options, fileSystem.checksPermissions());
-        Device device = new Device(descriptor);
-        TakenRequests taken = new TakenRequests(new ProcThreadStates(), descriptor, System::nanoTime);
-        NodeIds nodes = new NodeIds(fileSystem.root());
         SessionHandlers beginning = new SessionHandlers(options, fileSystem);
-        DeviceKernelCache cache = new DeviceKernelCache(device, beginning::agreed, nodes);
-        fileSystem.attach(cache);
-        fileSystem.attach(taken);
-        Requests requests = new Requests(
-                device,
-                new ProcSignals(),
-                Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("fuse-interrupts")),
-                operations,
-                new SplittableRandom().nextLong());
-        Workers workers = new Workers(
-                device, taken, dispatcher(fileSystem, cache, options, beginning, requests), nodes, MAX_THREADS);
-        Mount mount = new SessionMount(
-                directory, new KernelSession(descriptor, workers, cache, requests, KilledDaemons.mark(directory)));
-        workers.start();
+        KernelMount mount = assemble(
+                new Channel(descriptor, store, List.of()), fileSystem, directory, options, operations, beginning);
+        mount.start();
         try {
             Negotiation agreed = beginning.negotiated().get(INIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            keep(store, agreed.minor(), agreed.flags());
             if (LibC.isRoot()) {
                 KernelReadAhead.raise(directory);
             }
@@ -90,6 +85,68 @@ public final class KernelMounter {
             mount.close();
             throw new MountException("the kernel did not initialize the mount " + directory + ": " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Adopts the connection of an earlier daemon. This finds the requests that are unfinished, and so must precede the recovery of the
+     * filesystem from the same store. No request is served before {@link KernelMount#start}.
+     */
+    public static KernelMount adopt(
+            int descriptor,
+            KeptStore store,
+            FileSystem fileSystem,
+            Path directory,
+            MountOptions options,
+            CallTimes operations) {
+        KeptRecord agreed = store.newest(RecordKind.NEGOTIATION).orElseThrow();
+        SessionHandlers beginning = new SessionHandlers(options, fileSystem);
+        beginning.resume((int) agreed.key(), agreed.owner());
+        keep(store, (int) agreed.key(), agreed.owner());
+        List<InheritedRequest> inherited = InheritedRequest.claim(store, new Device(descriptor));
+        LOG.info("mount {}: taken over with {} unanswered requests", directory, inherited.size());
+        return assemble(
+                new Channel(descriptor, store, inherited), fileSystem, directory, options, operations, beginning);
+    }
+
+    /** The record stays for the life of this daemon. */
+    private static void keep(KeptStore store, int minor, long flags) {
+        KeptRecord unused = store.add(RecordKind.NEGOTIATION, flags, minor);
+    }
+
+    private record Channel(int descriptor, KeptStore store, List<InheritedRequest> inherited) {}
+
+    private static KernelMount assemble(
+            Channel channel,
+            FileSystem fileSystem,
+            Path directory,
+            MountOptions options,
+            CallTimes operations,
+            SessionHandlers beginning) {
+        int descriptor = channel.descriptor();
+        Device device = new Device(descriptor);
+        TakenRequests taken = new TakenRequests(new ProcThreadStates(), descriptor, System::nanoTime);
+        NodeIds nodes = new NodeIds(fileSystem.root());
+        KilledDaemons.Mark mark = KilledDaemons.mark(directory);
+        IsolatedSenders senders = new IsolatedSenders(device, mark.descriptor());
+        DeviceKernelCache cache =
+                new DeviceKernelCache(device, channel.store().isKept() ? senders : device, beginning::agreed, nodes);
+        fileSystem.attach(cache);
+        fileSystem.attach(taken);
+        Requests requests = new Requests(
+                device,
+                new ProcSignals(),
+                Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("fuse-interrupts")),
+                operations,
+                new SplittableRandom().nextLong());
+        Workers workers = new Workers(
+                device,
+                taken,
+                dispatcher(fileSystem, cache, options, beginning, requests),
+                nodes,
+                channel.store(),
+                MAX_THREADS);
+        KernelSession session = new KernelSession(descriptor, workers, cache, senders, requests, mark);
+        return new KernelMount(new SessionMount(directory, session), descriptor, workers, channel.inherited());
     }
 
     private static int connect(Path directory, MountOptions options, boolean checksPermissions) {

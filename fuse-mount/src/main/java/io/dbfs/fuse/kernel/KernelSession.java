@@ -1,5 +1,6 @@
 package io.dbfs.fuse.kernel;
 
+import io.dbfs.fuse.kernel.device.IsolatedSenders;
 import io.dbfs.fuse.kernel.device.Workers;
 import io.dbfs.fuse.kernel.protocol.Requests;
 import io.dbfs.fuse.libfuse.KernelConnection;
@@ -12,15 +13,22 @@ final class KernelSession implements KernelConnection {
     private final int descriptor;
     private final Workers workers;
     private final DeviceKernelCache cache;
+    private final IsolatedSenders senders;
     private final Requests requests;
     private final KilledDaemons.Mark mark;
 
     KernelSession(
-            int descriptor, Workers workers, DeviceKernelCache cache, Requests requests, KilledDaemons.Mark mark) {
+            int descriptor,
+            Workers workers,
+            DeviceKernelCache cache,
+            IsolatedSenders senders,
+            Requests requests,
+            KilledDaemons.Mark mark) {
         this.mark = mark;
         this.descriptor = descriptor;
         this.workers = workers;
         this.cache = cache;
+        this.senders = senders;
         this.requests = requests;
     }
 
@@ -37,6 +45,7 @@ final class KernelSession implements KernelConnection {
     @Override
     public void dispose() {
         cache.close();
+        senders.close();
         requests.close();
         LibC.close(descriptor);
         mark.close();

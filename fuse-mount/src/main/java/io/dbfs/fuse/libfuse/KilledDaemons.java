@@ -30,15 +30,22 @@ public final class KilledDaemons {
 
     private static final Path PROCESSES = Path.of("/proc");
     private static final Path CONNECTIONS = Path.of("/sys/fs/fuse/connections");
+    /** The name of the shared memory that a keeper holds for as long as it starts successors. */
+    public static final String KEPT_MEMORY = "dbfs-state";
+
     private static final String MARK = "dbfs-mount-";
     private static final Pattern MARK_LINK = Pattern.compile("/memfd:" + MARK + "(0:[0-9]+) \\(deleted\\)");
 
     private KilledDaemons() {}
 
     /** Identifies this process as the daemon of a mount until it is closed. */
-    public interface Mark extends AutoCloseable {
+    public record Mark(int descriptor) implements AutoCloseable {
         @Override
-        void close();
+        public void close() {
+            if (descriptor >= 0) {
+                LibC.close(descriptor);
+            }
+        }
     }
 
     /** Marks this process as the daemon of the mount on a directory. */
@@ -51,17 +58,16 @@ public final class KilledDaemons {
             LOG.warn(
                     "mount {}: if this daemon is killed, its connection may have to be aborted with umount -f",
                     directory);
-            return () -> {};
         }
-        return () -> LibC.close(descriptor);
+        return new Mark(descriptor);
     }
 
-    /** The devices ("major:minor") of the mounts whose daemons were killed and still have a thread. */
+    /** The devices ("major:minor") of the mounts whose daemons were killed, still have a thread, and get no successor. */
     public static Set<String> devices() {
         return list(PROCESSES).stream()
                 .filter(process ->
                         Character.isDigit(process.getFileName().toString().charAt(0)))
-                .filter(KilledDaemons::isZombie)
+                .filter(KilledDaemons::isOrphanedZombie)
                 .flatMap(process -> list(process.resolve("task")).stream())
                 .flatMap(thread -> list(thread.resolve("fd")).stream()
                         .flatMap(descriptor -> markedDevice(descriptor).stream())
@@ -88,15 +94,35 @@ public final class KilledDaemons {
         }
     }
 
+    /** As above for a mount that is in use. Root needs no fusectl, because a forced unmount aborts the connection even when it is refused. */
+    public static void abort(String device, Path directory) {
+        abort(device);
+        if (!Files.exists(connection(device))
+                && MountTable.read().deviceAt(directory).equals(Optional.of(device))) {
+            int unused = LibC.unmount(directory.toString(), Unmounter.MNT_FORCE | Unmounter.UMOUNT_NOFOLLOW);
+        }
+    }
+
     private static Path connection(String device) {
         return CONNECTIONS.resolve(device.substring(device.indexOf(':') + 1));
     }
 
-    /** Whether the main thread has exited. */
-    private static boolean isZombie(Path process) {
+    /** Whether the main thread has exited, and the parent is no keeper whose next daemon will answer the requests. */
+    private static boolean isOrphanedZombie(Path process) {
         try {
             String stat = Files.readString(process.resolve("stat"), StandardCharsets.ISO_8859_1);
-            return stat.startsWith(" Z", stat.lastIndexOf(')') + 1);
+            // The state and the parent follow the name, which may contain any characters.
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", 3);
+            return fields[0].equals("Z")
+                    && list(PROCESSES.resolve(fields[1]).resolve("fd")).stream().noneMatch(KilledDaemons::isKeptMemory);
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+
+    private static boolean isKeptMemory(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString().startsWith("/memfd:" + KEPT_MEMORY + " ");
         } catch (IOException gone) {
             return false;
         }

@@ -1,5 +1,6 @@
 package io.dbfs.fuse.libfuse;
 
+import java.util.Arrays;
 import jnr.ffi.LastError;
 import jnr.ffi.LibraryLoader;
 import jnr.ffi.Pointer;
@@ -25,6 +26,11 @@ public final class LibC {
     private static final int OWN_MEMORY = 0x22;
     /** MADV_DONTNEED. */
     private static final int NOT_NEEDED = 4;
+
+    /** The same on all architectures. The C library has a function for it only since version 2.34. */
+    private static final long SYS_CLOSE_RANGE = 436;
+
+    private static final long CLOSE_RANGE_UNSHARE = 2;
 
     private LibC() {}
 
@@ -62,6 +68,27 @@ public final class LibC {
     /** close(2). */
     public static void close(int descriptor) {
         FUNCTIONS.close(descriptor);
+    }
+
+    /**
+     * Gives the calling thread its own table of descriptors with only these in it. Negative numbers are ignored. Does nothing without
+     * close_range(2), which Linux has since 5.9.
+     */
+    public static void keepOnlyInThread(int... descriptors) {
+        int[] kept = descriptors.clone();
+        Arrays.sort(kept);
+        long end = Integer.MAX_VALUE;
+        for (int i = kept.length - 1; i >= 0 && kept[i] >= 0; i--) {
+            closeInThread(kept[i] + 1L, end);
+            end = kept[i];
+        }
+        closeInThread(0, end);
+    }
+
+    private static void closeInThread(long first, long end) {
+        if (first < end) {
+            long unused = FUNCTIONS.syscall(SYS_CLOSE_RANGE, first, end - 1, CLOSE_RANGE_UNSHARE);
+        }
     }
 
     /** Sets or clears the immutable attribute of a directory, as chattr(1) does: 0, or the negated errno. */
@@ -158,6 +185,8 @@ public final class LibC {
         int dup2(int descriptor, int as);
 
         int close(int descriptor);
+
+        long syscall(long number, long first, long second, long third);
 
         long read(int descriptor, long address, long length);
 

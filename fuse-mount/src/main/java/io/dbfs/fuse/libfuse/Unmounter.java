@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 
 /** Unmounts: directly as root, otherwise through fusermount(1). */
 public final class Unmounter {
-    private static final int MNT_FORCE = 1;
+    static final int MNT_FORCE = 1;
     private static final int MNT_DETACH = 2;
-    private static final int UMOUNT_NOFOLLOW = 8;
+    static final int UMOUNT_NOFOLLOW = 8;
     private static final long FUSERMOUNT_SECONDS = 10;
 
     private final Path directory;

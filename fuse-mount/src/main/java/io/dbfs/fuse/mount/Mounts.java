@@ -1,6 +1,7 @@
 package io.dbfs.fuse.mount;
 
 import io.dbfs.common.fs.FileSystem;
+import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.fuse.Adapter;
 import io.dbfs.fuse.Mount;
@@ -35,7 +36,13 @@ public final class Mounts {
      * @throws MountException if the mount fails
      */
     public static Mount mount(FileSystem fileSystem, Path mountPoint, MountOptions options, CallTimes operations) {
-        return mountOn(fileSystem, MountPoints.prepare(mountPoint, options), options, operations);
+        return mount(fileSystem, mountPoint, options, operations, KeptStore.NONE);
+    }
+
+    /** As above, and records in a store what a successor needs to take the mount over, if the adapter allows that. */
+    public static Mount mount(
+            FileSystem fileSystem, Path mountPoint, MountOptions options, CallTimes operations, KeptStore store) {
+        return mountOn(fileSystem, MountPoints.prepare(mountPoint, options), options, operations, store);
     }
 
     /**
@@ -45,7 +52,7 @@ public final class Mounts {
      * @throws MountException if the mount fails
      */
     public static Mount mountPersistently(
-            FileSystem fileSystem, Path mountPoint, MountOptions options, CallTimes operations) {
+            FileSystem fileSystem, Path mountPoint, MountOptions options, CallTimes operations, KeptStore store) {
         // Loaded first, to keep the time between a dead mount and its replacement short.
         Object unused = options.adapter() == Adapter.JNR ? LibFuse.instance() : LibFuse3.load();
         Path directory = MountPoints.locate(mountPoint);
@@ -64,12 +71,14 @@ public final class Mounts {
                 fileSystem,
                 directory,
                 empty || options.adapter() != Adapter.JNR ? options : options.overFiles(),
-                operations);
+                operations,
+                store);
     }
 
-    private static Mount mountOn(FileSystem fileSystem, Path directory, MountOptions options, CallTimes operations) {
+    private static Mount mountOn(
+            FileSystem fileSystem, Path directory, MountOptions options, CallTimes operations, KeptStore store) {
         return switch (options.adapter()) {
-            case KERNEL -> KernelMounter.mount(fileSystem, directory, options, operations);
+            case KERNEL -> KernelMounter.mount(fileSystem, directory, options, operations, store);
             case JNR -> JnrMounter.mount(fileSystem, directory, options, operations);
         };
     }

@@ -44,7 +44,8 @@ final class UndeliveredReplyTest {
                         fileSystem,
                         wire,
                         privileges,
-                        new DeviceKernelCache((address, length) -> false, flag -> true, NodeIds.SAME))
+                        new DeviceKernelCache(
+                                (address, length) -> false, (address, length) -> false, flag -> true, NodeIds.SAME))
                 .register(dispatcher);
         new DirectoryHandlers(fileSystem, wire).register(dispatcher);
         Created created = fileSystem.create(Caller.ROOT, InodeId.ROOT, Name.of("file"), 0644, 0);

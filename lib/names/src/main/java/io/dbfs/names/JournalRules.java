@@ -48,7 +48,7 @@ public final class JournalRules {
     }
 
     /** The cluster that has the contents of the regular file that an operation has created; 0 for other operations. */
-    static int home(DecidedOperationOrBuilder decided) {
+    public static int home(DecidedOperationOrBuilder decided) {
         // A mount only names a mirrored cluster if it has used it.
         return decided.getHome().getMirrored() != 0
                 ? decided.getHome().getMirrored()

@@ -58,6 +58,16 @@ public final class ReadableFile implements AutoCloseable {
         }
     }
 
+    /** Returns another reference to the open file of a descriptor, which stays open. */
+    public static ReadableFile copyOf(int descriptor) throws NativeException {
+        return new ReadableFile(Descriptor.of("dup", SystemCalls.C.dup(descriptor)));
+    }
+
+    /** Returns a new descriptor of this open file, which the caller must close. */
+    public int copyDescriptor() throws NativeException {
+        return (int) descriptor.call("dup", SystemCalls.C::dup);
+    }
+
     /** For {@link UnixSocket}, which sends it. */
     Descriptor descriptor() {
         return descriptor;

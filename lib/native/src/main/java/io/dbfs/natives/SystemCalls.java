@@ -7,6 +7,7 @@ import jnr.ffi.Pointer;
 import jnr.ffi.Runtime;
 import jnr.ffi.annotations.In;
 import jnr.ffi.annotations.Out;
+import org.jspecify.annotations.Nullable;
 
 /** C library functions. On hot paths addresses are plain longs, which avoids allocations. */
 final class SystemCalls {
@@ -42,6 +43,15 @@ final class SystemCalls {
         int openat(int directory, @In byte[] path, int flags, int mode);
 
         int dup(int descriptor);
+
+        int memfd_create(String name, int flags);
+
+        int ftruncate(int descriptor, long length);
+
+        /** With pointers: jffi 1.3 passes six integer arguments incorrectly. */
+        Pointer mmap(@Nullable Pointer address, long length, int protection, int flags, int descriptor, long offset);
+
+        int madvise(long address, long length, int advice);
 
         long pread(int descriptor, @Out ByteBuffer target, long length, long offset);
 

@@ -82,6 +82,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
         this.subscribers = subscribers;
         this.diskExhausted = diskExhausted;
         this.clock = clock;
+        subscribers.onStreamEnd(session -> namespace.recalls().disconnected(session));
     }
 
     @Override
@@ -237,14 +238,17 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
         send(
                 "keep leases",
                 namespace
-                        .read(names -> renew(names, request.getJournal()))
+                        .read(names -> renew(names, request))
                         .thenCompose(journal -> awaitRecalls(journal, request.getWaits())),
                 client);
     }
 
-    private JournalState renew(NamesReader names, long id) {
+    private JournalState renew(NamesReader names, KeepLeasesRequest request) {
         LeaseRecalls recalls = namespace.recalls();
-        JournalState journal = recalls.renew(names.leases(), id);
+        JournalState journal = recalls.renew(names.leases(), request.getJournal());
+        if (request.getRestartable()) {
+            recalls.restartable(journal.getId());
+        }
         if (diskExhausted.getAsBoolean()) {
             CompletableFuture<Void> unused =
                     recalls.recall(names.leases(), names.leases().heldBy(journal.getId()));

@@ -1,6 +1,7 @@
 package io.dbfs.supernode.health;
 
 import io.dbfs.common.health.HealthCode;
+import io.dbfs.proto.DaemonRestarts;
 import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.SlowMount;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 /** Of mounts, and of what they wait for. */
 final class MountRules {
     private static final Duration SILENT_MAX = Duration.ofSeconds(10);
+    private static final Duration CRASH_SHOWN = Duration.ofHours(1);
     private static final Duration STALLED_MIN = Duration.ofSeconds(30);
     private static final Duration SLOW_MIN = Duration.ofSeconds(5);
 
@@ -28,6 +30,13 @@ final class MountRules {
                         HealthCode.MOUNT_SILENT,
                         ProcessRules.subject(mount),
                         "unreachable for " + mount.getSilentMillis() / 1000 + " s"));
+            }
+            DaemonRestarts restarts = mount.getRestarts();
+            if (restarts.getCrashes() > 0 && restarts.getMillisSinceCrash() < CRASH_SHOWN.toMillis()) {
+                found.accept(new Finding(
+                        HealthCode.MOUNT_RESTARTED,
+                        ProcessRules.subject(mount),
+                        "crashes since it was mounted: " + restarts.getCrashes()));
             }
         }
         for (SlowMount mount : system.slow()) {

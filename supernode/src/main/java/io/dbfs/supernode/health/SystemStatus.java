@@ -19,6 +19,7 @@ import io.dbfs.supernode.mirror.Pairs;
 import io.dbfs.supernode.registry.ClusterCapacity;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.session.MountReport;
 import io.dbfs.supernode.session.SessionLeases;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -175,14 +176,16 @@ public final class SystemStatus {
 
     private MountStatus mount(SessionId id, SessionRecord session, int directoryLeases) {
         MountStatus.Builder mount = MountStatus.newBuilder();
-        leases.report(id).quotaRevision().ifPresent(mount::setQuotaRevision);
+        MountReport report = leases.report(id);
+        report.quotaRevision().ifPresent(mount::setQuotaRevision);
+        report.restarts().ifPresent(mount::setRestarts);
         return mount.setLeases(directoryLeases)
                 .setSession(id.value())
                 .setHost(session.getHost())
                 .setMountPoint(session.getMountPoint())
-                .setVersion(session.getVersion())
+                .setVersion(report.version().isEmpty() ? session.getVersion() : report.version())
                 .setSilentMillis(leases.silentMillis(id))
-                .setProcess(leases.report(id).process())
+                .setProcess(report.process())
                 .build();
     }
 

@@ -1,12 +1,14 @@
 package io.dbfs.supernode.session;
 
 import io.dbfs.proto.Activity;
+import io.dbfs.proto.DaemonRestarts;
 import io.dbfs.proto.KeepAliveRequest;
 import io.dbfs.proto.ProcessFigures;
 import io.dbfs.proto.SlowOperation;
 import io.dbfs.rpc.process.ProcessProbe;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -14,11 +16,23 @@ import java.util.OptionalLong;
  *
  * @param slow its operations that have waited for longer than a second, at most 100
  * @param activity with at most 200 samples
+ * @param version that of its current daemon, which a reload may have changed since the session began; empty if unknown
+ * @param restarts empty if it has no keeper
  */
 public record MountReport(
-        ProcessFigures process, List<SlowOperation> slow, Activity activity, OptionalLong quotaRevision) {
+        ProcessFigures process,
+        List<SlowOperation> slow,
+        Activity activity,
+        OptionalLong quotaRevision,
+        String version,
+        Optional<DaemonRestarts> restarts) {
     static final MountReport NONE = new MountReport(
-            ProcessFigures.getDefaultInstance(), List.of(), Activity.getDefaultInstance(), OptionalLong.empty());
+            ProcessFigures.getDefaultInstance(),
+            List.of(),
+            Activity.getDefaultInstance(),
+            OptionalLong.empty(),
+            "",
+            Optional.empty());
 
     private static final int SLOW_MAX = 100;
     private static final int SAMPLES_MAX = 200;
@@ -37,7 +51,9 @@ public record MountReport(
                         .map(MountReport::shortened)
                         .toList(),
                 bounded(request.getActivity()),
-                request.hasQuotaRevision() ? OptionalLong.of(request.getQuotaRevision()) : OptionalLong.empty());
+                request.hasQuotaRevision() ? OptionalLong.of(request.getQuotaRevision()) : OptionalLong.empty(),
+                shortened(request.getVersion()),
+                request.hasRestarts() ? Optional.of(request.getRestarts()) : Optional.empty());
     }
 
     private static Activity bounded(Activity activity) {

@@ -263,6 +263,9 @@ class HealthRulesTest {
         faults.put(
                 HealthCode.MOUNT_SILENT,
                 system -> system.status.getMountsBuilder(0).setSilentMillis(10_001));
+        faults.put(
+                HealthCode.MOUNT_RESTARTED,
+                system -> system.status.getMountsBuilder(0).getRestartsBuilder().setCrashes(1));
         faults.put(HealthCode.MOUNT_MISSING, system -> system.status.clearMounts());
         faults.put(
                 HealthCode.MOUNT_STALLED,

@@ -159,13 +159,14 @@ final class LayeringTest {
             .resideInAnyPackage("io.grpc..", "java.nio.file..", "java.net..", "java.util.concurrent.atomic..")
             .because("policy is pure, I/O is an adapter");
 
-    /** The frames of chunks and of short-circuit reads are those that nodes use, of io.dbfs.rpc.bulk. Under leases the mount runs the supernode's state machine, whose commands are messages. */
+    /** The frames of chunks and of short-circuit reads are those that nodes use, of io.dbfs.rpc.bulk. Under leases the mount runs the supernode's state machine, whose commands are messages. So are the records for the next daemon. */
     @ArchTest
     static final ArchRule theClientsCodecAloneKnowsProtobuf = noClasses()
             .that()
             .resideInAPackage("io.dbfs.client..")
             .and()
-            .resideOutsideOfPackages("io.dbfs.client.codec", "io.dbfs.client.chunk", "io.dbfs.client.lease")
+            .resideOutsideOfPackages(
+                    "io.dbfs.client.codec", "io.dbfs.client.chunk", "io.dbfs.client.lease", "io.dbfs.client.kept")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.dbfs.proto..")

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code dbfs mount --wait}. Restarts and boots are tested by {@code SupervisorTest} and {@code scripts/system-tests/systemd-test}. */
+/** {@code dbfs mount --wait}. Restarts and boots are tested by {@code TakeoverIT} and {@code scripts/system-tests/systemd-test}. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 final class WaitingMountIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

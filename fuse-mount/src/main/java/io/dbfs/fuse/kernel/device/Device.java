@@ -1,8 +1,12 @@
 package io.dbfs.fuse.kernel.device;
 
+import com.kenai.jffi.MemoryIO;
 import io.dbfs.common.Errno;
 import io.dbfs.fuse.kernel.protocol.Outlet;
 import io.dbfs.fuse.libfuse.LibC;
+import java.lang.ref.Reference;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,6 +16,11 @@ public final class Device implements Outlet {
 
     /** Returned by {@link #receive} after the unmount. */
     static final int UNMOUNTED = -1;
+
+    /** FUSE_INT_REQ_BIT: set in the number of the INTERRUPT for a request. */
+    private static final long INTERRUPT_BIT = 1;
+
+    private static final int REPLY_HEADER_BYTES = 16;
 
     private final int descriptor;
 
@@ -45,12 +54,49 @@ public final class Device implements Outlet {
         return errno == Errno.EINTR.code() || errno == Errno.EAGAIN.code() || errno == Errno.ENOENT.code();
     }
 
+    /**
+     * Whether the kernel still waits for the reply to a request that was read from this connection. It accepts an empty reply to the
+     * request's INTERRUPT, without any effect, for exactly as long.
+     */
+    boolean awaitsReply(long unique) {
+        return (unique & INTERRUPT_BIT) == 0 && answerInterrupt(unique, 0);
+    }
+
+    /** Makes the kernel send the INTERRUPT for a request again. It refuses that if the program has not received a signal. */
+    void repeatInterrupt(long unique) {
+        boolean unused = answerInterrupt(unique, -Errno.EAGAIN.code());
+    }
+
+    private boolean answerInterrupt(long unique, int error) {
+        ByteBuffer header = ByteBuffer.allocateDirect(REPLY_HEADER_BYTES).order(ByteOrder.nativeOrder());
+        header.putInt(REPLY_HEADER_BYTES).putInt(error).putLong(unique | INTERRUPT_BIT);
+        try {
+            return LibC.write(descriptor, MemoryIO.getInstance().getDirectBufferAddress(header), REPLY_HEADER_BYTES)
+                    == REPLY_HEADER_BYTES;
+        } finally {
+            Reference.reachabilityFence(header);
+        }
+    }
+
     @Override
     public boolean send(long address, int length) {
+        return isAccepted(write(address, length), length);
+    }
+
+    int descriptor() {
+        return descriptor;
+    }
+
+    /** Returns the number of bytes, or the negated errno. */
+    long write(long address, int length) {
         long sent;
         do {
             sent = LibC.write(descriptor, address, length);
         } while (sent == -Errno.EINTR.code());
+        return sent;
+    }
+
+    static boolean isAccepted(long sent, int length) {
         if (sent < 0 && sent != -Errno.ENOENT.code() && sent != -Errno.ENODEV.code()) {
             LOG.error("send: the kernel refused {} bytes with errno {}", length, -sent);
         }

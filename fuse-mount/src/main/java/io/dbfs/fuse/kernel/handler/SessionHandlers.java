@@ -9,6 +9,7 @@ import io.dbfs.fuse.kernel.protocol.Negotiation;
 import io.dbfs.fuse.kernel.protocol.Opcode;
 import io.dbfs.fuse.kernel.protocol.Reply;
 import io.dbfs.fuse.kernel.protocol.Request;
+import io.dbfs.fuse.kernel.protocol.RequestMemory;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,11 @@ public final class SessionHandlers {
             refused.add(Negotiation.Flag.FLOCK_LOCKS);
         }
         this.unwanted = refused;
+    }
+
+    /** Continues a connection that an earlier daemon has negotiated. */
+    public void resume(int minor, long flags) {
+        negotiated.complete(new Negotiation(minor, flags, RequestMemory.MAX_DATA_BYTES, maxBackground));
     }
 
     public void register(Dispatcher dispatcher) {

@@ -53,6 +53,12 @@ public final class Dispatcher {
         }
     }
 
+    /** Fails a request with EIO without serving it. */
+    public void refuse(Request request, Reply reply) {
+        reply.begin(request.peekUnique());
+        reply.error(Errno.EIO);
+    }
+
     /** Serves a request of this length. */
     public void dispatch(Request request, int length, Reply reply) {
         try {

@@ -1,5 +1,6 @@
 package io.dbfs.fuse.kernel.protocol;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.common.Errno;
 import io.dbfs.common.metrics.CallTimes;
 import java.util.Optional;
@@ -21,6 +22,8 @@ public final class PendingRequest {
     private volatile boolean abandonable = true;
     private volatile @Nullable Runnable onInterrupt;
     private volatile @Nullable Runnable onAbandon;
+    private volatile boolean delivered;
+    private volatile @Nullable Runnable afterAnswer;
 
     PendingRequest(long unique, int pid, CallTimes.Call operation, long beganNanos, Requests requests) {
         this.unique = unique;
@@ -69,7 +72,26 @@ public final class PendingRequest {
      * @return false if a reply was sent before, or the kernel no longer waits
      */
     public boolean answer(Optional<Errno> failure) {
-        return claim(failure.orElse(null)) && requests.send(unique, failure);
+        return claim(failure.orElse(null)) && deliver(failure);
+    }
+
+    @CanIgnoreReturnValue
+    private boolean deliver(Optional<Errno> failure) {
+        boolean accepted = requests.send(unique, failure);
+        delivered = true;
+        Runnable action = afterAnswer;
+        if (action != null) {
+            action.run();
+        }
+        return accepted;
+    }
+
+    /** Sets the action to run when a request that is answered later has been answered, or at once if it has been. May run twice. */
+    public void afterAnswer(Runnable action) {
+        afterAnswer = action;
+        if (delivered) {
+            action.run();
+        }
     }
 
     /** Sets the action to run before a request of a dying program is aborted. Returns false if it has been aborted already. */
@@ -101,7 +123,7 @@ public final class PendingRequest {
         if (action != null) {
             action.run();
         }
-        requests.send(unique, Optional.of(Errno.EINTR));
+        deliver(Optional.of(Errno.EINTR));
     }
 
     /** Sets the action to run when the waiting program gets a signal, or at once if it has already got one. May run twice. */

@@ -11,6 +11,7 @@ public final class Reply {
     private final ByteBuffer bytes;
     private long unique;
     private boolean sent;
+    private boolean deferred;
     private @Nullable PendingRequest pending;
 
     public Reply(RequestMemory memory, Outlet outlet) {
@@ -24,6 +25,7 @@ public final class Reply {
         unique = requestUnique;
         pending = null;
         sent = false;
+        deferred = false;
         bytes.clear().position(RequestMemory.REPLY_HEADER_BYTES);
     }
 
@@ -49,7 +51,13 @@ public final class Reply {
             throw new IllegalStateException("request " + unique + " cannot be answered later");
         }
         sent = true;
+        deferred = true;
         return request;
+    }
+
+    /** The request, if its handler has left the answer for {@link #later}. */
+    public @Nullable PendingRequest deferred() {
+        return deferred ? pending : null;
     }
 
     /** How long the request took; 0 if it is not answered, or was not measured. */

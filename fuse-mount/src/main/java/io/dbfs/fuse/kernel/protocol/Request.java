@@ -15,6 +15,7 @@ public final class Request {
     public static final int HEADER_BYTES = 40;
 
     private static final int OPCODE_AT = 4;
+    static final int UNIQUE_AT = 8;
 
     private final ByteBuffer bytes;
     private final NodeIds nodes;
@@ -53,10 +54,21 @@ public final class Request {
         }
     }
 
+    /** Whether a request that is not started yet asks for a file lock, and so depends on other programs. */
+    public boolean isForLock(int length) {
+        Opcode kind = peekOpcode(length);
+        return kind == Opcode.GETLK || kind == Opcode.SETLK || kind == Opcode.SETLKW;
+    }
+
     /** The opcode of a request that is not started yet; null if unknown. */
     @Nullable
     Opcode peekOpcode(int length) {
         return length < HEADER_BYTES ? null : Opcode.of(bytes.clear().getInt(OPCODE_AT));
+    }
+
+    /** The kernel's number of a request that is not started yet. */
+    public long peekUnique() {
+        return bytes.clear().getLong(UNIQUE_AT);
     }
 
     /** The handle at the start of a request that is not started yet. */

@@ -4,11 +4,12 @@ import com.kenai.jffi.MemoryIO;
 import io.dbfs.fuse.libfuse.LibC;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The buffer of one thread for one request at a time. A request starts at 0 and is overwritten by its reply, whose payload starts
- * at a page boundary directly after the header, so that one write(2) sends both without a copy. Handlers must read all they need
- * from the request before they write the reply.
+ * The buffer of one thread for one request at a time. The payload of the reply starts at a page boundary directly after its header, so
+ * that one write(2) sends both without a copy. Unless the request is in a {@link RequestSlot}, it starts at 0 and is overwritten by
+ * its reply. Handlers must therefore read all they need from the request before they write the reply.
  */
 public final class RequestMemory implements AutoCloseable {
     /** The largest write or read in one request. */
@@ -20,7 +21,7 @@ public final class RequestMemory implements AutoCloseable {
     static final int REPLY_HEADER_BYTES = 16;
 
     private static final int REPLY_START = PAGE_BYTES - REPLY_HEADER_BYTES;
-    private static final int SIZE_BYTES = MAX_DATA_BYTES + 2 * PAGE_BYTES;
+    static final int SIZE_BYTES = MAX_DATA_BYTES + 2 * PAGE_BYTES;
 
     /** Page-aligned. Pages that are never touched use no memory. */
     private final long address = LibC.map(SIZE_BYTES);
@@ -28,8 +29,34 @@ public final class RequestMemory implements AutoCloseable {
     private final ByteBuffer memory =
             MemoryIO.getInstance().newDirectByteBuffer(address, SIZE_BYTES).order(ByteOrder.nativeOrder());
 
+    private final @Nullable RequestSlot slot;
+
+    /** Creates memory whose requests end with this process. */
+    public RequestMemory() {
+        this.slot = null;
+    }
+
+    /** Creates memory that receives its requests in a slot, and closes the slot. */
+    public RequestMemory(RequestSlot slot) {
+        this.slot = slot;
+    }
+
+    /** Must precede each read of a request from the kernel. */
+    public void prepare() {
+        if (slot != null) {
+            slot.prepare();
+        }
+    }
+
+    /** Called when the request has been served. */
+    public void vacate() {
+        if (slot != null) {
+            slot.vacate();
+        }
+    }
+
     public long requestAddress() {
-        return address;
+        return slot == null ? address : slot.address();
     }
 
     public int requestCapacity() {
@@ -42,7 +69,7 @@ public final class RequestMemory implements AutoCloseable {
 
     /** The request's bytes. */
     public ByteBuffer request() {
-        return memory.duplicate().order(ByteOrder.nativeOrder());
+        return slot == null ? memory.duplicate().order(ByteOrder.nativeOrder()) : slot.bytes();
     }
 
     /** Header and payload of the reply. */
@@ -53,11 +80,17 @@ public final class RequestMemory implements AutoCloseable {
     /** Releases the memory until the next request. */
     public void clear() {
         LibC.clear(address, SIZE_BYTES);
+        if (slot != null) {
+            slot.clear();
+        }
     }
 
     /** Frees the memory; its buffers must not be used any more. */
     @Override
     public void close() {
         LibC.unmap(address, SIZE_BYTES);
+        if (slot != null) {
+            slot.close();
+        }
     }
 }

@@ -168,7 +168,9 @@ public final class StatusJson {
                 mount.getVersion(),
                 led ? silent ? "suspect" : "healthy" : UNKNOWN,
                 led ? mount.getSilentMillis() : null,
-                mount.getLeases());
+                mount.getLeases(),
+                mount.hasRestarts() ? mount.getRestarts().getCrashes() : null,
+                mount.hasRestarts() ? mount.getRestarts().getReloads() : null);
     }
 
     private static NodeView node(NodeStatus node) {
@@ -280,6 +282,7 @@ public final class StatusJson {
             String replicaDetail,
             @Nullable String maintenanceUntil) {}
 
+    // Not grouped: one component per JSON field.
     private record MountView(
             String session,
             String host,
@@ -287,5 +290,7 @@ public final class StatusJson {
             String version,
             String health,
             @Nullable Long silentMillis,
-            int leases) {}
+            int leases,
+            @Nullable Integer crashes,
+            @Nullable Integer reloads) {}
 }

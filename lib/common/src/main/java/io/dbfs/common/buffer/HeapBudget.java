@@ -148,6 +148,10 @@ public final class HeapBudget {
             this.uid = uid;
         }
 
+        public int uid() {
+            return uid;
+        }
+
         /**
          * Reserves memory for one object. Does not wait.
          *

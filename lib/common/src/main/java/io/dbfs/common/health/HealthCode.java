@@ -174,6 +174,11 @@ public enum HealthCode {
             Duration.ofMinutes(1),
             "a persistent mount has not been connected for more than a minute",
             "start its host, or run `mount DIR` there; if the host is retired, run: dbfs health forget HOST"),
+    MOUNT_RESTARTED(
+            Severity.SEVERITY_WARNING,
+            Duration.ZERO,
+            "the daemon of a mount has crashed or was killed within the last hour, and its keeper has replaced it",
+            "look for the cause in the mount's log and the kernel's log; if memory was short, raise its limit"),
     MOUNT_STALLED(
             Severity.SEVERITY_WARNING,
             Duration.ZERO,

@@ -184,23 +184,15 @@ public final class LeaseHolder {
         if (JournalRules.beginsLease(operation, outcome)) {
             leases.put(outcome.getInode().getId(), now);
         }
-        List<Inode> changed = JournalRules.changed(outcome);
-        long[] ids = new long[changed.size()];
-        Inode deletedFile = null;
-        for (int i = 0; i < ids.length; i++) {
-            Inode inode = changed.get(i);
-            ids[i] = inode.getId();
+        for (Inode inode : JournalRules.changed(outcome)) {
             track(changes, inode, now);
-            if (inode.getType() == InodeType.REGULAR && inode.getLinkCount() == 0) {
-                deletedFile = inode;
-            }
         }
         state.commit(changes);
         expectEntries(decided, outcome);
         JournalEntry entry = JournalEntry.newBuilder()
                 .setDecided(decided.setDigest(JournalRules.digest(outcome)))
                 .build();
-        journal.add(new LeaseJournal.Pending(entry, ids, makesFile ? nextInode : 0, deletedFile, now));
+        journal.add(LeaseJournal.Pending.of(entry, outcome, now), outcome);
         if (outcome.getCreated()) {
             nextInode++;
         }
@@ -425,7 +417,13 @@ public final class LeaseHolder {
             covered.forEach(inode -> LeasedRecords.delete(changes, inode));
             state.commit(changes);
         }
-        journal.add(new LeaseJournal.Pending(
-                JournalEntry.newBuilder().setReturned(lease).build(), new long[0], 0, null, nanoTime.getAsLong()));
+        journal.add(
+                new LeaseJournal.Pending(
+                        JournalEntry.newBuilder().setReturned(lease).build(),
+                        new long[0],
+                        0,
+                        null,
+                        nanoTime.getAsLong()),
+                null);
     }
 }

@@ -2,13 +2,16 @@ package io.dbfs.names.lease;
 
 import io.dbfs.names.JournalRules;
 import io.dbfs.proto.Inode;
+import io.dbfs.proto.InodeType;
 import io.dbfs.proto.JournalBatch;
 import io.dbfs.proto.JournalEntry;
 import io.dbfs.proto.NameOperation;
+import io.dbfs.proto.NameOutcome;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,20 @@ public final class LeaseJournal {
 
     private long lastChange;
 
+    private Observer observer = Observer.NONE;
+
+    /** Is told of each change of a journal, so that it can keep a copy. */
+    public interface Observer {
+        Observer NONE = new Observer() {};
+
+        /** {@code outcome} is what the program is told; null if the entry returns a lease. */
+        default void added(long number, JournalEntry entry, @Nullable NameOutcome outcome) {}
+
+        default void replaced(long number, JournalEntry entry) {}
+
+        default void confirmed(long upTo) {}
+    }
+
     /**
      * An entry that is not confirmed.
      *
@@ -50,6 +67,22 @@ public final class LeaseJournal {
             long newFile,
             @Nullable Inode deletedFile,
             long addedNanos) {
+        /** Describes an entry whose operation had this outcome. */
+        public static Pending of(JournalEntry entry, NameOutcome outcome, long addedNanos) {
+            List<Inode> changed = JournalRules.changed(outcome);
+            long[] ids = new long[changed.size()];
+            Inode deletedFile = null;
+            for (int i = 0; i < ids.length; i++) {
+                Inode inode = changed.get(i);
+                ids[i] = inode.getId();
+                if (inode.getType() == InodeType.REGULAR && inode.getLinkCount() == 0) {
+                    deletedFile = inode;
+                }
+            }
+            boolean makesFile = entry.getDecided().getOperation().getCreate().getType() == InodeType.REGULAR;
+            return new Pending(entry, ids, makesFile ? outcome.getInode().getId() : 0, deletedFile, addedNanos);
+        }
+
         /** Whether a program would miss it, unlike an access time or the return of a lease. */
         public boolean isChange() {
             return entry.hasDecided() && !entry.getDecided().getOperation().hasTouch();
@@ -96,7 +129,23 @@ public final class LeaseJournal {
         return Collections.unmodifiableCollection(entries);
     }
 
-    void add(Pending pending) {
+    /** Reports all later changes to an observer. */
+    public void observe(Observer changes) {
+        observer = changes;
+    }
+
+    /** Fills a new journal with the entries after {@code confirmed} that another process has added to it. */
+    public void restore(long confirmed, List<Pending> unconfirmed) {
+        applied = confirmed;
+        unconfirmed.forEach(this::append);
+    }
+
+    void add(Pending pending, @Nullable NameOutcome outcome) {
+        append(pending);
+        observer.added(length(), pending.entry(), outcome);
+    }
+
+    private void append(Pending pending) {
         entries.add(pending);
         bytes += pending.entry().getSerializedSize();
         if (pending.isChange()) {
@@ -114,6 +163,9 @@ public final class LeaseJournal {
             Pending after = change.apply(before);
             bytes += after.entry().getSerializedSize() - before.entry().getSerializedSize();
             entries.addLast(after);
+            if (!after.entry().equals(before.entry())) {
+                observer.replaced(length() - left + 1, after.entry());
+            }
         }
     }
 
@@ -170,6 +222,9 @@ public final class LeaseJournal {
     }
 
     void confirm(long upTo) {
+        if (upTo > applied) {
+            observer.confirmed(upTo);
+        }
         for (; applied < upTo; applied++) {
             bytes -= entries.removeFirst().entry().getSerializedSize();
         }

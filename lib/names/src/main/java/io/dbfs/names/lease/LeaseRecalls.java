@@ -4,6 +4,7 @@ import io.dbfs.common.SessionId;
 import io.dbfs.names.state.LeaseTable;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.JournalState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,6 +34,9 @@ public final class LeaseRecalls {
     /** By lease, oldest first. */
     private final Map<Long, Cooldown> cooldowns = new LinkedHashMap<>();
 
+    /** When the connections of sessions were closed, for those that were closed recently. */
+    private final Map<Long, Long> disconnectedNanos = new HashMap<>();
+
     private long checkedNanos;
 
     private record Cooldown(long sinceNanos, long nanos) {}
@@ -49,6 +53,7 @@ public final class LeaseRecalls {
 
         long renewedNanos;
         boolean revoked;
+        boolean restartable;
 
         Holder(long nowNanos) {
             renewedNanos = nowNanos;
@@ -74,6 +79,27 @@ public final class LeaseRecalls {
         }
         holder.renewedNanos = nanoTime.getAsLong();
         return state;
+    }
+
+    /** Records that the mount of a journal has a keeper. */
+    public synchronized void restartable(long journal) {
+        holder(journal).restartable = true;
+    }
+
+    /**
+     * Records that a mount's connection was closed. A host that has failed or is cut off closes nothing, so if the mount has a keeper, a
+     * successor is about to ship its journal.
+     */
+    public synchronized void disconnected(long session) {
+        long now = nanoTime.getAsLong();
+        disconnectedNanos.values().removeIf(nanos -> now - nanos > LeaseTimes.RESTART.toNanos());
+        disconnectedNanos.put(session, now);
+    }
+
+    private Duration patience(Holder holder, long session, long nowNanos) {
+        Long closed = disconnectedNanos.get(session);
+        boolean restarting = holder.restartable && closed != null && nowNanos - closed <= LeaseTimes.RESTART.toNanos();
+        return restarting ? LeaseTimes.RESTART : LeaseTimes.REVOKE;
     }
 
     /** Completes when {@link #recalled} has something new. The caller completes it when it stops waiting. */
@@ -210,7 +236,8 @@ public final class LeaseRecalls {
             }
             open.add(journal.getId());
             Holder holder = holder(journal.getId());
-            holder.revoked |= now - holder.renewedNanos > LeaseTimes.REVOKE.toNanos()
+            holder.revoked |= now - holder.renewedNanos
+                            > patience(holder, journal.getSession(), now).toNanos()
                     && (!holder.recalled.isEmpty()
                             || names.session(new SessionId(journal.getSession()))
                                     .isEmpty());

@@ -13,5 +13,8 @@ public final class LeaseTimes {
     /** A holder that was silent for this long can be revoked: {@link #HOLD}, and a margin for clocks that differ in rate. */
     public static final Duration REVOKE = Duration.ofSeconds(3);
 
+    /** Replaces {@link #REVOKE} for a holder whose daemon is being restarted on a host that is alive. */
+    public static final Duration RESTART = Duration.ofSeconds(10);
+
     private LeaseTimes() {}
 }

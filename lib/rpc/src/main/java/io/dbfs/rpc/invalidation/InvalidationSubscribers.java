@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -24,6 +25,7 @@ public final class InvalidationSubscribers {
     private final LongSupplier nanoTime;
     private final List<InvalidationSubscriber> watchers = new CopyOnWriteArrayList<>();
     private volatile long graceEndsNanos;
+    private volatile LongConsumer streamEnded = session -> {};
 
     /** @param nanoTime a monotonic clock */
     public InvalidationSubscribers(LongSupplier nanoTime) {
@@ -38,6 +40,15 @@ public final class InvalidationSubscribers {
     public void succeed() {
         graceEndsNanos = nanoTime.getAsLong() + WatchTimes.LEASE_AT_LEADER.toNanos();
         watchers.forEach(InvalidationSubscriber::everythingChanged);
+    }
+
+    /** Sets the listener that is given the session of each stream that ends. It must not block. */
+    public void onStreamEnd(LongConsumer listener) {
+        streamEnded = listener;
+    }
+
+    void ended(InvalidationSubscriber watcher) {
+        streamEnded.accept(watcher.session());
     }
 
     void add(InvalidationSubscriber watcher) {

@@ -155,6 +155,7 @@ public final class WatchService extends ChangesGrpc.ChangesImplBase implements A
             InvalidationSubscriber subscriber = watcher;
             if (subscriber != null) {
                 subscriber.end();
+                watchers.ended(subscriber);
             }
             return first;
         }

@@ -1,0 +1,16 @@
+package io.dbfs.client.model;
+
+import java.util.Optional;
+
+/**
+ * Describes a mount in the system's status.
+ *
+ * @param host is also used to prefer nearby replicas
+ * @param restarts empty if the mount has no keeper
+ */
+public record MountIdentity(String host, String mountPoint, String version, Optional<Restarts> restarts) {
+    /** Describes a mount without a keeper. */
+    public MountIdentity(String host, String mountPoint, String version) {
+        this(host, mountPoint, version, Optional.empty());
+    }
+}

@@ -1,0 +1,183 @@
+package io.dbfs.client.write;
+
+import io.dbfs.client.extent.Buffered;
+import io.dbfs.client.extent.RangeMap;
+import io.dbfs.client.file.WriteLimits;
+import io.dbfs.client.kept.InheritedBatch;
+import io.dbfs.client.kept.KeptBatch;
+import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.client.model.ContentsCommand;
+import io.dbfs.client.model.ContentsOutcome;
+import io.dbfs.client.model.Extent;
+import io.dbfs.client.model.ExtentSource;
+import io.dbfs.client.model.StoredChunk;
+import io.dbfs.client.upload.ChunkBuffer;
+import io.dbfs.client.upload.UploadContext;
+import io.dbfs.common.ChunkId;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.NodeId;
+import io.dbfs.common.buffer.BufferPool;
+import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.kept.RecordKind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Commits one batch of an earlier daemon. Chunks that it had stored are used as they are, and the bytes that are still in shared memory
+ * are stored now. If it had sent the commit, the new one has the same operation id, so the cluster applies only one of them. Blocks.
+ */
+final class BatchRecovery {
+    private final InheritedBatch batch;
+    private final UploadContext sender;
+    private final FileDurability durability;
+    private final WriteLimits limits;
+
+    /** Separate from the mount's write buffer, so that concurrent recoveries never wait for each other. It holds one chunk. */
+    private final BufferPool pool = BufferPool.of(Long.MAX_VALUE);
+
+    /** The bytes of the batch's log from a position on. */
+    private record Logged(long position) implements ExtentSource.Uncommitted {
+        @Override
+        public ExtentSource skip(long bytes) {
+            return new Logged(position + bytes);
+        }
+
+        @Override
+        public boolean continues(ExtentSource before, long length) {
+            return before instanceof Logged other && other.position + length == position;
+        }
+    }
+
+    BatchRecovery(InheritedBatch batch, UploadContext sender, FileDurability durability, WriteLimits limits) {
+        this.batch = batch;
+        this.sender = sender;
+        this.durability = durability;
+        this.limits = limits;
+    }
+
+    /** @throws FsException if the data is incomplete, or cannot be stored or committed */
+    void commit(Function<ContentsCommand, ContentsOutcome> cluster) {
+        if (batch.writes().isEmpty()
+                || batch.commit().takeEarlier(RecordKind.DEFERRED_CONTENTS, 0).isPresent()) {
+            // Deferred contents have reached the cluster with the journal.
+            return;
+        }
+        List<Extent> located = locate();
+        List<Extent> stored = located.stream()
+                .filter(piece -> piece.source() instanceof ExtentSource.Stored)
+                .toList();
+        List<Extent> inMemory = located.stream()
+                .filter(piece -> piece.source() instanceof ExtentSource.Inline)
+                .toList();
+        List<Extent> extents = new ArrayList<>(stored);
+        extents.addAll(
+                inMemory.stream().mapToLong(Extent::length).sum() <= limits.inlineBytes() ? inMemory : store(inMemory));
+        extents.sort(Comparator.comparingLong(Extent::offset));
+        ContentsCommand.NewData data =
+                new ContentsCommand.NewData(chunksOf(extents), extents, batch.timeNanos(), sync(stored));
+        ContentsCommand command = batch.isAppended()
+                ? new ContentsCommand.Append(batch.inode(), data)
+                : new ContentsCommand.Commit(batch.inode(), data, 0, batch.atimeNanos(), batch.mtimeNanos());
+        ContentsOutcome unused = batch.commit().call(() -> cluster.apply(command));
+    }
+
+    /** Returns the file's new extents, each in one segment or stored chunk. Those of an appended batch begin at offset 0. */
+    private List<Extent> locate() {
+        RangeMap written = new RangeMap();
+        for (InheritedBatch.Write write : batch.writes()) {
+            written.put(
+                    batch.isAppended() ? written.end() : write.offset(), write.length(), new Logged(write.position()));
+        }
+        RangeMap log = new RangeMap();
+        batch.log().forEach(part -> log.put(part.offset(), part.length(), part.source()));
+        List<Extent> located = new ArrayList<>();
+        for (Extent piece : written.select(any -> true)) {
+            long from = ((Logged) piece.source()).position();
+            List<Extent> parts = new ArrayList<>();
+            log.forEach(
+                    from,
+                    from + piece.length(),
+                    part -> parts.add(new Extent(piece.offset() + part.offset() - from, part.length(), part.source())));
+            if (parts.stream().mapToLong(Extent::length).sum() < piece.length()) {
+                throw new FsException(Errno.ENOSPC, "a part of the data was dropped for lack of space");
+            }
+            located.addAll(parts);
+        }
+        return located;
+    }
+
+    /** Stores bytes from memory durably, in as few chunks as possible, and returns the extents that refer to these. */
+    private List<Extent> store(List<Extent> inMemory) {
+        List<Extent> stored = new ArrayList<>();
+        Deque<Extent> rest = new ArrayDeque<>(inMemory);
+        while (!rest.isEmpty()) {
+            int capacity = sender.placements().chunkSizeBytes();
+            KeptBatch.Chunk unkept = new KeptBatch(KeptStore.NONE, batch.inode(), false).addChunk(capacity);
+            ChunkBuffer buffer = new ChunkBuffer(capacity, ChunkBuffer.LARGE_SEGMENT_BYTES, sender, unkept);
+            RangeMap pieces = fill(buffer, rest);
+            buffer.freeze();
+            ChunkPlacement chunk = buffer.delivery.await();
+            for (Extent piece : pieces.select(any -> true)) {
+                int from = ((Buffered) piece.source()).from();
+                stored.add(new Extent(
+                        piece.offset(), piece.length(), new ExtentSource.Stored(chunk, buffer.length(), from)));
+            }
+            buffer.release(pool);
+        }
+        return stored;
+    }
+
+    /** Moves as many bytes into a buffer as fit, and returns where they belong. */
+    private RangeMap fill(ChunkBuffer buffer, Deque<Extent> rest) {
+        RangeMap pieces = new RangeMap();
+        while (!rest.isEmpty() && buffer.room() > 0) {
+            Extent piece = rest.removeFirst();
+            int count = (int) Math.min(piece.length(), buffer.room());
+            if (count < piece.length()) {
+                rest.addFirst(piece.clip(piece.offset() + count, piece.end()));
+            }
+            ExtentSource.Inline source = (ExtentSource.Inline) piece.source();
+            boolean unused = pool.reserve(buffer.required(count));
+            pieces.put(
+                    piece.offset(),
+                    count,
+                    new Buffered(buffer, buffer.append(source.bytes().slice(source.from(), count), pool)));
+        }
+        return pieces;
+    }
+
+    /** Waits until the chunks that the earlier daemon has stored are on a disk, which must precede their commit. */
+    private ContentsCommand.Durability sync(List<Extent> stored) {
+        if (batch.commit().hasEarlierEffects()) {
+            // It has done that itself. If its commit was applied, the chunks may have been deleted since.
+            return ContentsCommand.Durability.NONE;
+        }
+        stored.forEach(piece -> durability.stored(((ExtentSource.Stored) piece.source()).chunk()));
+        durability.awaitOneReplica(
+                chunksOf(stored).stream().map(StoredChunk::chunk).toList());
+        return durability.state();
+    }
+
+    private static List<StoredChunk> chunksOf(List<Extent> extents) {
+        Map<ChunkId, StoredChunk> chunks = new LinkedHashMap<>();
+        for (Extent extent : extents) {
+            if (extent.source() instanceof ExtentSource.Stored stored) {
+                ChunkPlacement chunk = stored.chunk();
+                List<NodeId> replicas =
+                        chunk.replicas().stream().map(ChunkReplica::node).toList();
+                chunks.putIfAbsent(
+                        chunk.chunk(),
+                        new StoredChunk(chunk.chunk(), stored.chunkLength(), replicas, chunk.capability()));
+            }
+        }
+        return List.copyOf(chunks.values());
+    }
+}

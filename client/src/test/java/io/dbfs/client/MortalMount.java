@@ -1,0 +1,155 @@
+package io.dbfs.client;
+
+import io.dbfs.client.model.Restarts;
+import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.common.kept.Intent;
+import io.dbfs.common.kept.KeptRecord;
+import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.kept.RecordKind;
+import io.dbfs.common.kept.SharedMemory;
+import io.dbfs.rpc.Channels;
+import io.dbfs.rpc.RpcCounter;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A mount whose daemon a test can kill. It commits and ships only when it has to, so that the successor inherits the most. */
+final class MortalMount implements AutoCloseable {
+    private static final int MEMORY_BYTES = 24 << 20;
+
+    private final TestSystem system;
+    private final Duration shipDelay;
+    private Memory memory = new Memory(ByteBuffer.allocateDirect(MEMORY_BYTES));
+    private KeptStore store = KeptStore.open(memory);
+    private Network network = new Network();
+    private Channels channels = new Channels(network);
+    private TestMount daemon;
+
+    private record Memory(ByteBuffer bytes) implements SharedMemory {
+        @Override
+        public long sizeBytes() {
+            return bytes.capacity();
+        }
+
+        @Override
+        public ByteBuffer slice(long offset, int length) {
+            return bytes.slice((int) offset, length).order(ByteOrder.nativeOrder());
+        }
+
+        @Override
+        public void discard(long offset, long length) {
+            bytes.put((int) offset, new byte[(int) length]);
+        }
+
+        Memory copy() {
+            return new Memory(ByteBuffer.allocateDirect(MEMORY_BYTES).put(0, bytes, 0, MEMORY_BYTES));
+        }
+    }
+
+    /** Closing the channels is not enough, because they connect again. */
+    private static final class Network implements ClientInterceptor {
+        volatile boolean cut;
+
+        @Override
+        public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+            return new ClientInterceptors.CheckedForwardingClientCall<>(next.newCall(method, options)) {
+                @Override
+                protected void checkedStart(Listener<R> listener, Metadata headers) throws StatusException {
+                    if (cut) {
+                        throw Status.UNAVAILABLE.asException();
+                    }
+                    delegate().start(listener, headers);
+                }
+            };
+        }
+    }
+
+    MortalMount(TestSystem system, boolean leases) {
+        this.system = system;
+        this.shipDelay = leases ? Duration.ofHours(1) : Duration.ZERO;
+        daemon = connect();
+        daemon.awaitStreams();
+    }
+
+    private TestMount connect() {
+        MountConfig config =
+                system.config(Duration.ofHours(1), Duration.ofHours(1), Duration.ofSeconds(20), 16 << 20, shipDelay);
+        DbfsFileSystem fileSystem =
+                DbfsFileSystem.connect(config, channels, store, Optional.of(new Restarts(0, 0, Optional.empty())));
+        return new TestMount(fileSystem, new RpcCounter(), new BackgroundCalls(), channels.wire());
+    }
+
+    TestMount daemon() {
+        return daemon;
+    }
+
+    /** Replaces the daemon. The old one loses its connections and its memory, which is all that others see of a crash. */
+    void crash() {
+        die();
+        takeOver();
+    }
+
+    /** As {@link #crash}, but the successor finds no record of this handle. */
+    void crashAndLose(TestMount.Fd fd) {
+        die();
+        store.inherited(RecordKind.HANDLE).stream()
+                .filter(record -> record.key() == fd.handle().value())
+                .forEach(KeptRecord::erase);
+        takeOver();
+    }
+
+    /** Kills two daemons in a row between serving a request and answering it, and returns the answer of the third. */
+    <T> T crashDuring(Function<TestMount, T> request) {
+        long id = store.firstNumber() + 1;
+        T answer = store.begin(id).call(() -> request.apply(daemon));
+        Intent intent = Intent.NONE;
+        for (int i = 0; i < 2; i++) {
+            die();
+            intent = store.resume(id);
+            takeOver();
+            answer = intent.call(() -> request.apply(daemon));
+        }
+        intent.end();
+        return answer;
+    }
+
+    private void die() {
+        network.cut = true;
+        channels.close();
+        memory = memory.copy();
+        store = KeptStore.open(memory);
+        DbfsFileSystem dead = daemon.fileSystem;
+        DaemonThreads.start("dead daemon", () -> {
+            try {
+                dead.close();
+            } catch (FsException expected) {
+                // It cannot reach the servers, and is only closed to end its threads.
+            }
+        });
+    }
+
+    private void takeOver() {
+        network = new Network();
+        channels = new Channels(network);
+        daemon = connect();
+        daemon.fileSystem.takeOver();
+        store.settle();
+    }
+
+    @Override
+    public void close() {
+        daemon.fileSystem.close();
+    }
+}

@@ -1,0 +1,188 @@
+package io.dbfs.client;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.client.TestMount.Fd;
+import io.dbfs.common.Errno;
+import io.dbfs.common.fs.FileSystem.Lock;
+import io.dbfs.common.fs.FileSystem.LockOwner;
+import io.dbfs.testing.Await;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a successor recovers after a crash, as another mount sees it. */
+@Timeout(60)
+final class TakeoverTest {
+    private static final Lock EXCLUSIVE = new Lock(false, true, 0, Long.MAX_VALUE, 42);
+
+    private TestSystem system;
+    private TestMount other;
+    private @Nullable MortalMount started;
+
+    @BeforeEach
+    void startSystem() throws IOException {
+        system = new TestSystem();
+        other = system.watchfulMount().in("work");
+    }
+
+    @AfterEach
+    void stop() {
+        if (started != null) {
+            started.close();
+        }
+        system.close();
+    }
+
+    private void start(boolean leases) {
+        started = new MortalMount(system, leases);
+        // Enough changes for the mount to lease the directory, if it may.
+        for (int i = 0; i < 20; i++) {
+            here().put("warm", new byte[0]);
+            here().unlink("warm");
+        }
+    }
+
+    private MortalMount mount() {
+        return Objects.requireNonNull(started);
+    }
+
+    private TestMount here() {
+        return mount().daemon().in("work");
+    }
+
+    private String stored(String name) {
+        return new String(other.get(name), StandardCharsets.UTF_8);
+    }
+
+    private void crashDuring(Consumer<TestMount> request) {
+        boolean unused = mount().crashDuring(daemon -> {
+            request.accept(daemon.in("work"));
+            return true;
+        });
+    }
+
+    private boolean isLocked(Fd theirs) {
+        return other.fileSystem
+                .testLock(new LockOwner(theirs.inode(), theirs.handle(), 2), EXCLUSIVE)
+                .isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void writtenDataAndItsHandleSurvive(boolean leases) {
+        start(leases);
+        byte[] large = new byte[(5 << 20) / 2];
+        new Random(1).nextBytes(large);
+        here().put("closed", "closed".getBytes(StandardCharsets.UTF_8));
+        Fd small = here().create("small");
+        here().write(small, 0, "before");
+        Fd big = here().create("large");
+        here().write(big, 0, large);
+
+        mount().crash();
+        here().write(small, 6, " after");
+        here().fsync(small);
+
+        assertEquals("closed", stored("closed"));
+        assertEquals("before after", stored("small"));
+        assertArrayEquals(large, other.get("large"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void changesOfNamesTakeEffectOnce(boolean leases) {
+        start(leases);
+        Fd created = mount().crashDuring(daemon -> daemon.in("work").create("a"));
+        here().write(created, 0, "text");
+        here().close(created);
+        crashDuring(daemon -> daemon.link("a", "b"));
+        crashDuring(daemon -> daemon.rename("b", "c"));
+        crashDuring(daemon -> daemon.unlink("a"));
+
+        assertEquals(Map.of("c", 4L), other.list());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {TestMount.APPEND, TestMount.APPEND | TestMount.SYNC})
+    void anAppendTakesEffectOnce(int flags) {
+        start(false);
+        here().put("log", new byte[0]);
+        Fd log = here().open("log", TestMount.READ_WRITE | flags);
+        here().write(log, 0, "one ");
+        crashDuring(daemon -> daemon.write(log, 4, "two "));
+        here().write(log, 8, "three");
+        crashDuring(daemon -> daemon.fsync(log));
+
+        assertEquals("one two three", stored("log"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeletedFileStaysOpen(boolean leases) {
+        start(leases);
+        Fd fd = here().create("deleted");
+        here().write(fd, 0, "still here");
+        here().unlink("deleted");
+
+        mount().crash();
+        mount().crash();
+
+        assertEquals("still here", here().text(fd));
+        assertEquals(Set.of(), other.list().keySet());
+    }
+
+    @Test
+    void truncatedDataDoesNotReturn() {
+        start(false);
+        Fd fd = here().create("file");
+        here().write(fd, 0, "kept and cut");
+        crashDuring(daemon -> daemon.truncate(fd, 4));
+
+        assertEquals("kept", stored("file"));
+    }
+
+    @Test
+    void aLockIsHeldUntilTheSuccessorReleasesIt() {
+        start(false);
+        here().put("file", new byte[1]);
+        Fd ours = here().open("file", TestMount.READ_WRITE);
+        Fd theirs = other.open("file", TestMount.READ_WRITE);
+        LockOwner owner = new LockOwner(ours.inode(), ours.handle(), 1);
+        crashDuring(
+                daemon -> daemon.fileSystem.lock(owner, EXCLUSIVE, false).ask().join());
+        here().write(ours, 0, "under the lock");
+        mount().crash();
+        assertTrue(isLocked(theirs));
+
+        here().fileSystem.unlock(owner, EXCLUSIVE);
+
+        Await.until("the lock is released", () -> !isLocked(theirs));
+        assertEquals("under the lock", stored("file"));
+    }
+
+    @Test
+    void aHandleThatCannotBeRestoredFails() {
+        start(false);
+        Fd fd = here().create("file");
+        here().write(fd, 0, "text");
+
+        mount().crashAndLose(fd);
+
+        TestMount.assertErrno(Errno.EIO, () -> here().write(fd, 4, "more"));
+        TestMount.assertErrno(Errno.EIO, () -> here().fsync(fd));
+    }
+}

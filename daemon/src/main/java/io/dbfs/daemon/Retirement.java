@@ -1,0 +1,47 @@
+package io.dbfs.daemon;
+
+import io.dbfs.client.DbfsFileSystem;
+import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.fuse.Mount;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a daemon does between the keeper's request and its exit. The successor could recover everything as after a crash, but this daemon
+ * is warm and so makes the pause shorter. Each step is therefore given up when it takes too long.
+ */
+final class Retirement {
+    private static final Logger LOG = LoggerFactory.getLogger(Retirement.class);
+
+    /** A request may wait for one that is left to the successor. */
+    private static final Duration REQUESTS_TIMEOUT = Duration.ofMillis(200);
+
+    private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
+
+    private Retirement() {}
+
+    /** @param fileSystem null if the mount has not reached its servers yet */
+    static void run(Mount mount, @Nullable DbfsFileSystem fileSystem) {
+        try {
+            if (!mount.pause(REQUESTS_TIMEOUT)) {
+                LOG.info("reload: the successor will complete some requests");
+            }
+            if (fileSystem != null) {
+                FutureTask<?> flush = new FutureTask<>(fileSystem::prepareHandover, true);
+                DaemonThreads.start("handover", flush);
+                flush.get(FLUSH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            }
+            LOG.info("reload: the mount is handed over");
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.info("reload: the mount is handed over with changes that the successor will flush: {}", e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

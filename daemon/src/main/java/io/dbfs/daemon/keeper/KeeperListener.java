@@ -1,0 +1,57 @@
+package io.dbfs.daemon.keeper;
+
+import io.dbfs.daemon.keeper.KeeperSocket.Message;
+import io.dbfs.natives.ProcessUser;
+import io.dbfs.natives.UnixListener;
+import io.dbfs.natives.UnixSocket;
+import java.io.IOException;
+import java.util.function.BiConsumer;
+
+/** Accepts the connections to a keeper from its own user, and passes their messages on. */
+final class KeeperListener {
+    private final UnixListener listener;
+    private final BiConsumer<KeeperSocket, Message> receiver;
+
+    private KeeperListener(UnixListener listener, BiConsumer<KeeperSocket, Message> receiver) {
+        this.listener = listener;
+        this.receiver = receiver;
+    }
+
+    /** Listens for the rest of the process. The receiver is called on one thread for each connection. */
+    static void start(String name, BiConsumer<KeeperSocket, Message> receiver) throws IOException {
+        inBackground(new KeeperListener(UnixListener.bind(name), receiver)::accept);
+    }
+
+    private static void inBackground(Runnable work) {
+        Thread thread = new Thread(work, "keeper");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                UnixSocket socket = listener.accept();
+                // Any local user can connect to a socket in the abstract namespace.
+                if (socket.peerUser() == ProcessUser.id()) {
+                    inBackground(() -> receive(new KeeperSocket(socket)));
+                } else {
+                    socket.close();
+                }
+            }
+        } catch (IOException e) {
+            Keeper.report("the keeper cannot accept connections, so the daemon cannot be replaced: " + e.getMessage());
+            listener.close();
+        }
+    }
+
+    private void receive(KeeperSocket socket) {
+        try {
+            while (true) {
+                receiver.accept(socket, socket.receive());
+            }
+        } catch (IOException closedByPeer) {
+            socket.close();
+        }
+    }
+}

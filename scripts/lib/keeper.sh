@@ -1,0 +1,25 @@
+# Starts the keeper of a mount, which holds its kernel connection and replaces its daemon. Sourced, not run; needs jvm.sh.
+# shellcheck shell=bash disable=SC2154 # The launcher sets build, and jvm.sh sets java_release.
+
+# needs_keeper ARGUMENT...: whether a command line that serves a mount asks for a keeper that it does not have yet.
+needs_keeper() {
+  local argument wanted=${DBFS_IN_BACKGROUND:-}
+  [[ ($1 == mount || $1 == up) && -z ${DBFS_KEEPER:-} ]] || return 1
+  for argument in "$@"; do
+    case $argument in
+      --no-keeper) return 1 ;;
+      --keeper | --wait) wanted=yes ;;
+    esac
+  done
+  [[ -n $wanted ]]
+}
+
+# start_keeper LAUNCHER ARGUMENT...: replaces this process with the keeper, which runs the command line. It does next to nothing, so it
+# gets no compiler and a tiny heap.
+start_keeper() {
+  jvm=(-Xint -Xms4m -Xmx16m -XX:+UseSerialGC -XX:-UsePerfData -XX:+ExitOnOutOfMemoryError -Djnr.ffi.asm.enabled=false)
+  choose_tmpdir
+  ((java_release < 24)) || jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+  LC_ALL=C.UTF-8 MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2} \
+    exec "$JAVA_HOME/bin/java" "${jvm[@]}" -cp "$build/dbfs.jar" io.dbfs.daemon.keeper.Keeper "$1" "$build" "${@:2}"
+}

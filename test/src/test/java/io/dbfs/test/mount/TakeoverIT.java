@@ -1,0 +1,112 @@
+package io.dbfs.test.mount;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.Deployment;
+import io.dbfs.test.harness.KeptMount;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kills and reloads the daemon of a mount with a keeper. The long form is {@code scripts/system-tests/takeover}. */
+@Timeout(240)
+final class TakeoverIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    @TempDir
+    static Path scratch;
+
+    private static Deployment deployment;
+
+    private KeptMount mount;
+
+    @BeforeAll
+    static void start() throws IOException {
+        deployment = Deployment.start(scratch.resolve("system"), 1, 2);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (deployment != null) {
+            deployment.close();
+        }
+    }
+
+    @BeforeEach
+    void mount() throws IOException {
+        mount = new KeptMount(Files.createTempDirectory(scratch, "kept"), deployment);
+    }
+
+    @AfterEach
+    void unmount() {
+        mount.close();
+    }
+
+    @Test
+    void programsContinueThroughACrashAndAReload() throws InterruptedException {
+        mount.run("""
+                other=%s/busy
+                mkdir busy && cd busy
+                exec 3> locked 4> deleted 5< deleted
+                flock 3 && rm deleted && echo -n before >&4
+                count() {
+                  for ((n = 1; ; n++)); do
+                    mkdir $n.d && echo $n >> log && mv $n.d $n.e && rmdir $n.e || exit 1
+                    [[ ! -e $home/over ]] || break
+                  done
+                  seq $n > $home/expected
+                }
+                count 3>&- &
+                counter=$!
+                until [[ -s log ]]; do :; done
+
+                crash
+                reload
+                touch $home/over && wait $counter
+
+                echo ' and after' >&4
+                [[ $(cat <&5) == 'before and after' ]]
+                cmp $home/expected $other/log
+                [[ $(ls $other | xargs) == 'locked log' ]]
+                fails flock -n $other/locked true
+                exec 3>&-
+                flock $other/locked true
+                """.formatted(deployment.mount()));
+
+        Await.until(
+                "the restarts are reported",
+                TIMEOUT,
+                () -> deployment.status().getMountsList().stream()
+                        .anyMatch(status -> status.getRestarts().getCrashes() == 1
+                                && status.getRestarts().getReloads() == 1));
+        Await.until(
+                "the crash is a finding",
+                TIMEOUT,
+                () -> deployment.dbfs("health").out().contains("MOUNT_RESTARTED"));
+        assertEquals(0, mount.unmount());
+    }
+
+    @Test
+    void aFailedReloadChangesNothingAndACrashLoopEndsInErrors() throws IOException, InterruptedException {
+        mount.breakNewDaemons();
+        String daemon = mount.run("daemon");
+
+        assertTrue(mount.run("fails reload").contains("the old one continues"));
+        assertEquals(daemon, mount.run("touch file; daemon"));
+
+        String error = mount.run("crash; fails touch file");
+        assertTrue(error.contains("not connected") || error.contains("connection abort"), error);
+        assertNotEquals(0, mount.awaitExit());
+    }
+}
