@@ -71,7 +71,8 @@
     <!-- Where each module is built, relative to it. -->
     <output>target</output>
     <!-- Direct memory: a test has the buffers of several hosts, and those of the test before until they are collected. -->
-    <surefire.argLine>-Xmx512m -XX:MaxDirectMemorySize=1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -Dcom.google.protobuf.use_unsafe_pre22_gencode=true</surefire.argLine>
+    <surefire.heap>512m</surefire.heap>
+    <surefire.argLine>-Xmx${surefire.heap} -XX:MaxDirectMemorySize=1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -Dcom.google.protobuf.use_unsafe_pre22_gencode=true</surefire.argLine>
   </properties>
 
   <dependencyManagement>

@@ -8,6 +8,8 @@
   <name>DBFS test</name>
   <description>Tests of real processes, mounts and faults.</description>
   <properties>
+    <!-- The architecture rules load all classes of the project at once. -->
+    <surefire.heap>1g</surefire.heap>
     <!-- One JVM runs all classes, so that they share one system in a repeatable order. -->
     <test.forks>1</test.forks>
     <skipTests>false</skipTests>
