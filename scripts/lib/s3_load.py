@@ -19,6 +19,7 @@ ROUNDS = 3
 CLIENTS = 1, 16
 LARGE_BYTES = 64 << 20
 SMALL_BYTES = 4096
+SMALL_OBJECTS = 256
 PAGE_KEYS = 1000
 PIECE_BYTES = 1 << 20
 
@@ -168,12 +169,15 @@ def pages_per_second(port: int, clients: int, prefix: str, start: Callable[[int]
 
 def small(ports: dict[str, int], directory: pathlib.Path, table: Table) -> None:
     body = os.urandom(SMALL_BYTES)
+    listed = [f'listed/{number}' for number in range(PAGE_KEYS)]
+    for port in ports.values():
+        transfer(functools.partial(Bucket, port), max(CLIENTS), listed, body)
     for turn, clients, (side, port) in itertools.product(range(ROUNDS + 1), CLIENTS, ports.items()):
-        prefix = f'small-{turn}-{clients}/'
-        keys = [f'{prefix}{number}' for number in range(PAGE_KEYS)]
+        keys = [f'small-{turn}-{clients}/{number}' for number in range(SMALL_OBJECTS)]
         for operation, objects in transfer(functools.partial(Bucket, port), clients, keys, body).items():
             table.add(turn, f'{operation} 4 KiB, {clients} clients, objects/s', side, objects)
-        table.add(turn, f'list 1,000 keys, {clients} clients, pages/s', side, pages_per_second(port, clients, prefix))
+        speed = pages_per_second(port, clients, 'listed/')
+        table.add(turn, f'list 1,000 keys, {clients} clients, pages/s', side, speed)
 
 
 def pages(ports: dict[str, int], directory: pathlib.Path, table: Table) -> None:
