@@ -296,7 +296,9 @@ final class ObjectsTest extends BucketFixture {
                 s3.copyObject(request -> request.sourceBucket(bucket)
                                 .sourceKey("from +ü")
                                 .destinationBucket(bucket)
-                                .destinationKey("d/to"))
+                                .destinationKey("d/to")
+                                .overrideConfiguration(
+                                        call -> call.putHeader("x-amz-object-annotation-directive", "EXCLUDE")))
                         .copyObjectResult()
                         .eTag());
         assertEquals(Map.of("a", "1"), head("d/to").metadata());

@@ -25,6 +25,7 @@ import io.dbfs.proto.SupernodeStatus;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -222,17 +223,29 @@ public record StatusText(Ansi colours) {
         if (mounts.isEmpty()) {
             return "  none\n";
         }
-        AlignedTable table =
-                new AlignedTable("HOST", "MOUNT POINT", "LAST SEEN", "VERSION", "LEASES", "CRASHES", "RELOADS");
-        mounts.forEach(mount -> table.row(
+        // The last two columns appear only if they say something.
+        int columns = mounts.stream()
+                        .anyMatch(mount -> mount.getRestarts().getCrashes()
+                                        + mount.getRestarts().getReloads()
+                                > 0)
+                ? 7
+                : 5;
+        AlignedTable table = new AlignedTable(
+                firstOf(columns, "HOST", "MOUNT POINT", "LAST SEEN", "VERSION", "LEASES", "CRASHES", "RELOADS"));
+        mounts.forEach(mount -> table.row(firstOf(
+                columns,
                 mount.getHost(),
                 mount.getMountPoint(),
                 led ? ago(mount.getSilentMillis()) : "unknown",
                 mount.getVersion(),
                 Integer.toString(mount.getLeases()),
                 mount.hasRestarts() ? Integer.toString(mount.getRestarts().getCrashes()) : "-",
-                mount.hasRestarts() ? Integer.toString(mount.getRestarts().getReloads()) : "-"));
+                mount.hasRestarts() ? Integer.toString(mount.getRestarts().getReloads()) : "-")));
         return table.toString();
+    }
+
+    private static Object[] firstOf(int count, Object... cells) {
+        return Arrays.copyOf(cells, count);
     }
 
     private static Verdict verdict(NodeStatus node) {

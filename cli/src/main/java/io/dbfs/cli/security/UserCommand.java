@@ -8,6 +8,7 @@ import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemFlags;
 import io.dbfs.cli.base.SystemOptions;
 import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.proto.AddUserRequest;
 import io.dbfs.proto.UserInfo;
 import java.io.IOException;
@@ -171,9 +172,19 @@ public final class UserCommand extends BaseCommand {
                             description =
                                     "Write the certificate of the system's CA to this file, and refer to it in the profile. Clients need it unless the endpoint has a certificate of its own.")
                     @Nullable
-                    Path caOption)
+                    Path caOption,
+            @Option(
+                            names = "--profile",
+                            paramLabel = "NAME",
+                            defaultValue = "dbfs",
+                            description =
+                                    "The name of the profile, which must be unique in the file (default: ${DEFAULT-VALUE}).")
+                    String profile)
             throws IOException {
         UserViews.requireName(name);
+        if (!profile.matches("[A-Za-z0-9._-]+")) {
+            throw CommandFailure.usage("--profile: " + profile + " (expected: letters, digits, '.', '_' or '-')");
+        }
         UserAdmin users = system.admin().users();
         Optional<Path> caFile = Optional.ofNullable(caOption).map(Path::toAbsolutePath);
         if (caFile.isPresent()) {
@@ -181,7 +192,7 @@ public final class UserCommand extends BaseCommand {
         }
         output.print(users.createS3Key(name), (key, out) -> {
             // The profile is alone on standard output, so that it can be appended to a file.
-            out.println(key.profile(caFile));
+            out.println(key.profile(profile, caFile));
             if (key.endpoints().isEmpty()) {
                 err().println(
                                 "No S3 endpoint is running. Start one with `dbfs up --s3` or the setting `s3`, and correct endpoint_url.");

@@ -75,7 +75,7 @@ record SystemOrders(AdminClient admin) {
 
     private static JsonElement s3Key(UserViews.NewS3Key key) {
         JsonObject created = JsonText.tree(key).getAsJsonObject();
-        created.addProperty("profile", key.profile(Optional.empty()));
+        created.addProperty("profile", key.profile("dbfs", Optional.empty()));
         return created;
     }
 

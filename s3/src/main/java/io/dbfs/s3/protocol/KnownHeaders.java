@@ -36,9 +36,15 @@ final class KnownHeaders {
             "x-amz-user-agent");
 
     private static final Map<String, Set<String>> WITH_SOME_VALUES = Map.of(
-            "x-amz-acl", Set.of("private", "bucket-owner-full-control"),
-            "x-amz-bucket-object-lock-enabled", Set.of("false", "False"),
-            "x-amz-storage-class", Set.of("STANDARD"));
+            "x-amz-acl",
+            Set.of("private", "bucket-owner-full-control"),
+            "x-amz-bucket-object-lock-enabled",
+            Set.of("false", "False"),
+            // No object has annotations. The AWS CLI sends this with every small copy.
+            "x-amz-object-annotation-directive",
+            Set.of("COPY", "EXCLUDE"),
+            "x-amz-storage-class",
+            Set.of("STANDARD"));
 
     private KnownHeaders() {}
 

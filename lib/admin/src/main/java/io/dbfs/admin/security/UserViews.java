@@ -66,9 +66,9 @@ public final class UserViews {
      */
     public record NewS3Key(String user, String id, String secret, List<String> endpoints, String authorities) {
         /** Returns a profile for {@code ~/.aws/config}, which the AWS CLI and all SDKs read. */
-        public String profile(Optional<Path> caFile) {
+        public String profile(String name, Optional<Path> caFile) {
             List<String> lines = new ArrayList<>(List.of(
-                    "[profile dbfs]",
+                    "[profile " + name + "]",
                     "aws_access_key_id = " + id,
                     "aws_secret_access_key = " + secret,
                     "region = us-east-1",
