@@ -22,6 +22,7 @@ SMALL_BYTES = 4096
 SMALL_OBJECTS = 256
 PAGE_KEYS = 1000
 PIECE_BYTES = 1 << 20
+START_SECONDS = 60
 
 
 class Storage(Protocol):
@@ -171,9 +172,11 @@ def small(ports: dict[str, int], directory: pathlib.Path, table: Table) -> None:
     body = os.urandom(SMALL_BYTES)
     listed = [f'listed/{number}' for number in range(PAGE_KEYS)]
     for port in ports.values():
-        transfer(functools.partial(Bucket, port), max(CLIENTS), listed, body)
+        transfer(functools.partial(Bucket, port), 1, listed, body)
     for turn, clients, (side, port) in itertools.product(range(ROUNDS + 1), CLIENTS, ports.items()):
         keys = [f'small-{turn}-{clients}/{number}' for number in range(SMALL_OBJECTS)]
+        # SeaweedFS may fail if several clients create a directory at once.
+        Bucket(port).put(f'{keys[0]}-first', body)
         for operation, objects in transfer(functools.partial(Bucket, port), clients, keys, body).items():
             table.add(turn, f'{operation} 4 KiB, {clients} clients, objects/s', side, objects)
         speed = pages_per_second(port, clients, 'listed/')
@@ -193,12 +196,25 @@ def pages(ports: dict[str, int], directory: pathlib.Path, table: Table) -> None:
         table.add(turn, f'a page among {size:,} files, ms', 'DBFS', 1000 / speed)
 
 
+def await_writable(port: int) -> None:
+    """SeaweedFS listens before its volumes exist."""
+    deadline = time.monotonic() + START_SECONDS
+    while True:
+        try:
+            return Bucket(port).put('ready', bytes(SMALL_BYTES))
+        except RuntimeError:
+            if time.monotonic() > deadline:
+                raise
+            time.sleep(0.2)
+
+
 def main(dbfs_port: str, weed_port: str, mount: str, *experiments: str) -> None:
     ports = {'DBFS': int(dbfs_port)}
     if set(experiments) != {'pages'}:
         ports['SeaweedFS'] = int(weed_port)
     for port in ports.values():
         Bucket(port).put('', b'')
+        await_writable(port)
     for experiment in experiments:
         table = Table()
         {'large': large, 'small': small, 'pages': pages}[experiment](ports, pathlib.Path(mount, 'bench'), table)
