@@ -53,8 +53,13 @@ final class MortalMount implements AutoCloseable {
             bytes.put((int) offset, new byte[(int) length]);
         }
 
+        /** Returns the state of one instant, as a kill would leave it, although the daemon's uploads are still changing it. */
         Memory copy() {
-            return new Memory(ByteBuffer.allocateDirect(MEMORY_BYTES).put(0, bytes, 0, MEMORY_BYTES));
+            ByteBuffer copy = ByteBuffer.allocateDirect(MEMORY_BYTES);
+            do {
+                copy.put(0, bytes, 0, MEMORY_BYTES);
+            } while (copy.mismatch(bytes) >= 0);
+            return new Memory(copy);
         }
     }
 
@@ -127,8 +132,9 @@ final class MortalMount implements AutoCloseable {
 
     private void die() {
         network.cut = true;
-        channels.close();
+        // First, because a killed daemon cannot react to its closed connections.
         memory = memory.copy();
+        channels.close();
         store = KeptStore.open(memory);
         DbfsFileSystem dead = daemon.fileSystem;
         DaemonThreads.start("dead daemon", () -> {
