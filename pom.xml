@@ -99,6 +99,7 @@
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cluster</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-fuse-mount</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -7,6 +7,7 @@
   <artifactId>dbfs-common</artifactId>
   <name>DBFS common</name>
   <description>Value types, errors, configuration, clocks and the FileSystem interface.</description>
+  <properties><testJar.skip>false</testJar.skip></properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-proto</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>

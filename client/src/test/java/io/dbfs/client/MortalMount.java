@@ -6,8 +6,8 @@ import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.kept.Intent;
 import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.kept.MemoryImage;
 import io.dbfs.common.kept.RecordKind;
-import io.dbfs.common.kept.SharedMemory;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.RpcCounter;
 import io.grpc.CallOptions;
@@ -19,8 +19,6 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,37 +29,11 @@ final class MortalMount implements AutoCloseable {
 
     private final TestSystem system;
     private final Duration shipDelay;
-    private Memory memory = new Memory(ByteBuffer.allocateDirect(MEMORY_BYTES));
+    private MemoryImage memory = new MemoryImage(MEMORY_BYTES);
     private KeptStore store = KeptStore.open(memory);
     private Network network = new Network();
     private Channels channels = new Channels(network);
     private TestMount daemon;
-
-    private record Memory(ByteBuffer bytes) implements SharedMemory {
-        @Override
-        public long sizeBytes() {
-            return bytes.capacity();
-        }
-
-        @Override
-        public ByteBuffer slice(long offset, int length) {
-            return bytes.slice((int) offset, length).order(ByteOrder.nativeOrder());
-        }
-
-        @Override
-        public void discard(long offset, long length) {
-            bytes.put((int) offset, new byte[(int) length]);
-        }
-
-        /** Returns the state of one instant, as a kill would leave it, although the daemon's uploads are still changing it. */
-        Memory copy() {
-            ByteBuffer copy = ByteBuffer.allocateDirect(MEMORY_BYTES);
-            do {
-                copy.put(0, bytes, 0, MEMORY_BYTES);
-            } while (copy.mismatch(bytes) >= 0);
-            return new Memory(copy);
-        }
-    }
 
     /** Closing the channels is not enough, because they connect again. */
     private static final class Network implements ClientInterceptor {

@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.StringValue;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,24 +15,7 @@ import org.junit.jupiter.api.Test;
 final class KeptStoreTest {
     private static final int LARGE_BYTES = 64 << 10;
 
-    private final ByteBuffer bytes = ByteBuffer.allocateDirect(1 << 20);
-    private final List<Long> discarded = new ArrayList<>();
-    private final SharedMemory memory = new SharedMemory() {
-        @Override
-        public long sizeBytes() {
-            return bytes.capacity();
-        }
-
-        @Override
-        public ByteBuffer slice(long offset, int length) {
-            return bytes.slice((int) offset, length).order(ByteOrder.nativeOrder());
-        }
-
-        @Override
-        public void discard(long offset, long length) {
-            discarded.add(length);
-        }
-    };
+    private final MemoryImage memory = new MemoryImage(1 << 20);
     private final KeptStore store = KeptStore.open(memory);
 
     private static KeptRecord add(KeptStore to, long owner, String text) {
@@ -139,7 +119,7 @@ final class KeptStoreTest {
         store.addRaw(RecordKind.SEGMENT, 1, 0, LARGE_BYTES).release();
 
         assertEquals(List.of(0L, (long) LARGE_BYTES, 0L), List.of(store.trim(), store.trim(), store.trim()));
-        assertEquals(List.of((long) LARGE_BYTES), discarded);
+        assertEquals(List.of((long) LARGE_BYTES), memory.discarded());
     }
 
     @Test
