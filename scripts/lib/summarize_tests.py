@@ -11,6 +11,7 @@ from xml.etree import ElementTree
 
 REPORTS = "*/target/*-reports/TEST-*.xml"
 SLOWEST_CLASSES = 10
+BUILD_ERRORS = 10
 ASSUMPTION_PREFIXES = ("org.opentest4j.TestAbortedException", "Assumption failed")
 
 
@@ -86,6 +87,16 @@ def print_failures(cases: list[Case], command: list[str]) -> None:
         print("  To repeat it: " + shlex.join([*command, "--only", class_name.partition("$")[0]]))
 
 
+def print_build_errors(log: Path) -> None:
+    """Repeats the errors that no report contains, such as those of the compiler or of a JVM that has crashed."""
+    lines = log.read_text(errors="replace").splitlines()
+    # Maven's final explanation is the most useful, and follows the messages about single tests.
+    start = next((number for number, line in enumerate(lines) if "BUILD FAILURE" in line), 0)
+    print("\nErrors of the build:")
+    for line in [line for line in lines[start:] if line.startswith("[ERROR] ") and line[8:].strip()][:BUILD_ERRORS]:
+        print(line[:400])
+
+
 def verdict(cases: list[Case], build_status: int) -> tuple[int, str]:
     if any(case.failed for case in cases):
         return 1, "FAILED"
@@ -101,6 +112,7 @@ def verdict(cases: list[Case], build_status: int) -> tuple[int, str]:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--build-status", type=int, required=True, help="the exit status of the build")
+    parser.add_argument("--build-log", type=Path, required=True, help="the output of Maven")
     parser.add_argument("--seconds", type=int, required=True, help="the duration of the run")
     parser.add_argument("command", nargs="+", help="the command that repeats the run")
     arguments = parser.parse_args()
@@ -110,6 +122,8 @@ def main() -> int:
         print_slowest(cases)
         print_skipped(cases)
         print_failures(cases, arguments.command)
+    if arguments.build_status != 0:
+        print_build_errors(arguments.build_log)
     status, text = verdict(cases, arguments.build_status)
     print(f"\n{text}: {counts(cases)} in {arguments.seconds} s")
     return status

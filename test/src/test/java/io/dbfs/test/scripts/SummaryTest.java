@@ -48,7 +48,9 @@ final class SummaryTest {
 
     @Test
     void aFailedBuildFailsTheRun() throws IOException {
-        assertSummary(1, "FAILED (the build failed", summarize(1, PASSED));
+        Shell.Result result = summarize(1, PASSED);
+        assertSummary(1, "FAILED (the build failed", result);
+        assertSummary(1, "Errors of the build:\n[ERROR] the fork has crashed\n", result);
     }
 
     @Test
@@ -67,10 +69,12 @@ final class SummaryTest {
     private Shell.Result summarize(int buildStatus, String cases) throws IOException {
         Path reports = Files.createDirectories(scratch.resolve("module/target/failsafe-reports"));
         Files.writeString(reports.resolve("TEST-all.xml"), "<testsuite>" + cases + "</testsuite>");
+        Files.writeString(
+                scratch.resolve("log"), "[ERROR] of a test\n[INFO] BUILD FAILURE\n[ERROR] the fork has crashed\n");
         return Shell.tryRun(
                 scratch,
                 Duration.ofMinutes(1),
-                "python3 '%s' --build-status %d --seconds 1 -- scripts/test --all --seed 7"
+                "python3 '%s' --build-status %d --build-log log --seconds 1 -- scripts/test --all --seed 7"
                         .formatted(SCRIPT, buildStatus));
     }
 
