@@ -1,5 +1,4 @@
-# On each host: the mount, and the storage driver that gives its directories to containers. They are containers of their own, so that the
-# driver can be restarted without the mount.
+# On each host: the mount. A new pod takes it over from the old one through dbfs-keeper, and the pods that use volumes only pause.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -9,9 +8,12 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: dbfs-host
-  # Containers lose their volumes with the mount: drain a host before its pod is deleted, which renews it.
+  # The old pod is deleted only after the new one has taken the mount over.
   updateStrategy:
-    type: OnDelete
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
   template:
     metadata:
       labels:
@@ -19,7 +21,7 @@ spec:
         app.kubernetes.io/part-of: dbfs
     spec:
       automountServiceAccountToken: false
-      # The daemon must see the processes of other pods to notice that one of them was killed while it waits for DBFS.
+      # The daemon must see its predecessor, and must notice that a process of another pod was killed while it waits for DBFS.
       hostPID: true
       priorityClassName: system-node-critical
       terminationGracePeriodSeconds: 60
@@ -52,10 +54,11 @@ spec:
       containers:
         - name: mount
           image: dbfs
-          args: [mount, --keeper, /var/lib/kubelet/plugins/csi.dbfs.io/mount]
+          args: [mount, --host-keeper, /keeper/socket, /var/lib/kubelet/plugins/csi.dbfs.io/mount]
           readinessProbe:
+            # The record shows that it is this pod's daemon that serves the mount.
             exec:
-              command: [mountpoint, -q, /var/lib/kubelet/plugins/csi.dbfs.io/mount]
+              command: [sh, -c, "test -e /run/dbfs/*.json && mountpoint -q /var/lib/kubelet/plugins/csi.dbfs.io/mount"]
             timeoutSeconds: 5
           resources:
             requests:
@@ -77,34 +80,8 @@ spec:
             - name: temporary
               mountPath: /run
               subPath: run
-        - name: driver
-          image: dbfs
-          args:
-            - csi
-            - --endpoint=unix:///var/lib/kubelet/plugins/csi.dbfs.io/csi.sock
-            - --mount=/var/lib/kubelet/plugins/csi.dbfs.io/mount
-            - --node-id=$(NODE)
-            - --kubelet-plugins=/var/lib/kubelet/plugins_registry
-          env:
-            - name: NODE
-              valueFrom:
-                fieldRef:
-                  fieldPath: spec.nodeName
-          resources:
-            requests:
-              cpu: 10m
-              memory: 256Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            privileged: true
-            readOnlyRootFilesystem: true
-          volumeMounts:
-            - name: kubelet
-              mountPath: /var/lib/kubelet
-              mountPropagation: Bidirectional
-            - name: temporary
-              mountPath: /tmp
+            - name: keeper
+              mountPath: /keeper
       volumes:
         - name: configuration
           configMap:
@@ -121,5 +98,9 @@ spec:
           hostPath:
             path: /var/lib/kubelet
             type: Directory
+        - name: keeper
+          hostPath:
+            path: /run/dbfs-keeper
+            type: DirectoryOrCreate
         - name: temporary
           emptyDir: {}

@@ -8,7 +8,9 @@ resources:
   - supernode.yaml
   - node.yaml
   - s3.yaml
+  - keeper.yaml
   - host.yaml
+  - driver.yaml
   - controller.yaml
   - storage.yaml
   - network.yaml

@@ -8,7 +8,7 @@ needs_keeper() {
   for argument in "$@"; do
     case $argument in
       --no-keeper) return 1 ;;
-      --keeper | --wait) wanted=yes ;;
+      --keeper | --wait | --host-keeper | --host-keeper=*) wanted=yes ;;
     esac
   done
   [[ -n $wanted ]]
@@ -21,5 +21,5 @@ start_keeper() {
   choose_tmpdir
   ((java_release < 24)) || jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
   LC_ALL=C.UTF-8 MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2} \
-    exec "$JAVA_HOME/bin/java" "${jvm[@]}" -cp "$build/dbfs.jar" io.dbfs.daemon.keeper.Keeper "$1" "$build" "${@:2}"
+    exec "$JAVA_HOME/bin/java" "${jvm[@]}" -cp "$build/dbfs.jar" io.dbfs.daemon.keeper.KeeperMain "$1" "$build" "${@:2}"
 }

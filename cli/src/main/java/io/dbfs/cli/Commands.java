@@ -49,6 +49,7 @@ import io.dbfs.cli.security.UserCommand;
 import io.dbfs.cli.server.ConfigCommand;
 import io.dbfs.cli.server.CsiCommand;
 import io.dbfs.cli.server.GatewayCommand;
+import io.dbfs.cli.server.HostKeeperCommand;
 import io.dbfs.cli.server.NodeCommand;
 import io.dbfs.cli.server.SupernodeCommand;
 import io.dbfs.cli.server.UpgradeCommand;
@@ -140,6 +141,7 @@ final class Commands {
             new Entry("node", NodeCommand.class, SERVERS),
             new Entry("gateway", GatewayCommand.class, SERVERS),
             new Entry("csi", CsiCommand.class, SERVERS),
+            new Entry("host-keeper", HostKeeperCommand.class, SERVERS),
             new Entry("config", ConfigCommand.class, SERVERS),
             new Entry("upgrade", UpgradeCommand.class, SERVERS),
             new Entry("man-pages", ManPagesCommand.class, null),

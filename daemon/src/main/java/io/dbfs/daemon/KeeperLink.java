@@ -17,10 +17,12 @@ import io.dbfs.fuse.MountTable;
 import io.dbfs.natives.ReadableFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +43,7 @@ public final class KeeperLink {
 
     private volatile KeptStore store = KeptStore.NONE;
     private @Nullable MappedMemory memory;
-    private volatile Runnable retirement = () -> {};
+    private volatile Consumer<Duration> retirement = flush -> {};
 
     private KeeperLink(@Nullable KeeperSocket socket, Optional<Run.KeeperAddress> address, Message welcome) {
         this.socket = socket;
@@ -167,8 +169,8 @@ public final class KeeperLink {
         }
     }
 
-    /** Sets what this daemon does before it exits in favour of a successor. */
-    void onRetire(Runnable action) {
+    /** Sets what this daemon does before it exits in favor of a successor. The action gets the time for which it may flush. */
+    void onRetire(Consumer<Duration> action) {
         retirement = action;
     }
 
@@ -180,9 +182,10 @@ public final class KeeperLink {
     }
 
     private void obey(KeeperSocket keeper) {
+        Message order;
         try {
             keeper.send(Verb.SERVING, null);
-            while (keeper.receive().verb() != Verb.RETIRE) {
+            for (order = keeper.receive(); order.verb() != Verb.RETIRE; order = keeper.receive()) {
                 LOG.debug("a message of the keeper is ignored");
             }
         } catch (IOException e) {
@@ -190,7 +193,7 @@ public final class KeeperLink {
             return;
         }
         try {
-            retirement.run();
+            retirement.accept(Duration.ofSeconds(order.argument(0).isEmpty() ? 1 : Long.parseLong(order.argument(0))));
         } finally {
             // No shutdown hook may run, because it would unmount and end the session.
             Runtime.getRuntime().halt(0);

@@ -89,7 +89,7 @@ public final class MountService {
         awaitStatistics(fileSystem, plan);
         Mount mount = lifetime.add("mount " + plan.mountPoint(), mount(fileSystem, own));
         keeper.keep(mount, plan.mountPoint(), MountTraits.of(fileSystem.tree()));
-        keeper.onRetire(() -> Retirement.run(mount, fileSystem));
+        keeper.onRetire(flush -> Retirement.run(mount, fileSystem, flush));
         lifetime.add("idle memory", IdleMemory.start(fileSystem::trimBuffers));
         lifetime.add("run record", RunRecord.write(RunDirectory.ofThisUser(), run, fileSystem.supernodes()));
         watch(mount, plan.mountPoint(), lifetime);

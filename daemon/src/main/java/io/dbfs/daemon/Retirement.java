@@ -22,12 +22,10 @@ final class Retirement {
     /** A request may wait for one that is left to the successor. */
     private static final Duration REQUESTS_TIMEOUT = Duration.ofMillis(200);
 
-    private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
-
     private Retirement() {}
 
     /** @param fileSystem null if the mount has not reached its servers yet */
-    static void run(Mount mount, @Nullable DbfsFileSystem fileSystem) {
+    static void run(Mount mount, @Nullable DbfsFileSystem fileSystem, Duration flushTimeout) {
         try {
             if (!mount.pause(REQUESTS_TIMEOUT)) {
                 LOG.info("reload: the successor will complete some requests");
@@ -35,7 +33,7 @@ final class Retirement {
             if (fileSystem != null) {
                 FutureTask<?> flush = new FutureTask<>(fileSystem::prepareHandover, true);
                 DaemonThreads.start("handover", flush);
-                flush.get(FLUSH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                flush.get(flushTimeout.toMillis(), TimeUnit.MILLISECONDS);
             }
             LOG.info("reload: the mount is handed over");
         } catch (ExecutionException | TimeoutException e) {

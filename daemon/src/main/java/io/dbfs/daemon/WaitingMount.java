@@ -144,7 +144,7 @@ public final class WaitingMount implements AutoCloseable {
     }
 
     private Mounted watched(Mount mount, DeferredFileSystem fileSystem, MountTraits traits) {
-        keeper.onRetire(() -> Retirement.run(mount, connected()));
+        keeper.onRetire(flush -> Retirement.run(mount, connected(), flush));
         DaemonThreads.start("watch " + plan.mountPoint(), () -> {
             mount.awaitUnmounted();
             if (isCurrent(mount)) {

@@ -100,12 +100,24 @@ public final class MountCommand extends BaseCommand {
                             + " their open files and locks. If the new daemon cannot start, the old one continues.")
     private boolean reload;
 
+    @Option(
+            names = "--host-keeper",
+            paramLabel = "SOCKET",
+            description =
+                    "Leave the mount with this `dbfs host-keeper`, so that it outlives this container, or take over the mount"
+                            + " that it holds. SIGTERM then flushes, but does not unmount.")
+    private @Nullable Path hostKeeper;
+
     @Mixin
     private MountFlags flags;
 
     @Override
     protected void run() throws IOException {
         PrintWriter out = out();
+        if (hostKeeper != null && (persistent || reload || flags.refusesKeeper())) {
+            throw CommandFailure.usage(
+                    "mount --host-keeper: cannot be combined with --persistent, --reload or --no-keeper (see: dbfs mount --help)");
+        }
         if (persistent && !reload) {
             setUp(out);
             return;

@@ -25,12 +25,18 @@ final class MountFlags {
 
     @Option(
             names = "--keeper",
-            negatable = true,
             description =
                     "Run under a keeper process, so that the mount survives a crash of its daemon and can be reloaded."
                             + " This is the default in the background and with --wait.")
     @SuppressWarnings("UnusedVariable") // The launcher acts on it.
     private boolean keeper;
+
+    @Option(names = "--no-keeper", description = "Run without a keeper, so that the mount ends with its daemon.")
+    private boolean noKeeper;
+
+    boolean refusesKeeper() {
+        return noKeeper;
+    }
 
     boolean daemon() {
         return daemon;

@@ -1,5 +1,7 @@
 package io.dbfs.daemon.keeper;
 
+import io.dbfs.daemon.keeper.KeeperSocket.Message;
+import io.dbfs.daemon.keeper.KeeperSocket.Verb;
 import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.natives.ReadableFile;
 import java.nio.file.Path;
@@ -31,14 +33,14 @@ final class Custody {
         return mountPoint;
     }
 
-    void keepMemory(@Nullable ReadableFile file) {
+    private void keepMemory(@Nullable ReadableFile file) {
         if (memory != null) {
             memory.close();
         }
         memory = file;
     }
 
-    void keepMount(@Nullable ReadableFile file, String newMountPoint, String newDevice) {
+    private void keepMount(@Nullable ReadableFile file, String newMountPoint, String newDevice) {
         if (connection != null) {
             connection.close();
         }
@@ -47,13 +49,35 @@ final class Custody {
         device = newDevice;
     }
 
+    /** Takes over the file of a {@link Verb#KEEP_MEMORY} or {@link Verb#KEEP_MOUNT}. */
+    void keep(Message message) {
+        if (message.verb() == Verb.KEEP_MEMORY) {
+            keepMemory(message.file());
+        } else {
+            keepMount(message.file(), message.argument(0), message.argument(1));
+        }
+    }
+
+    /** Gives another process copies, which it can {@link #keep}. */
+    void share(KeeperSocket peer) {
+        if (hasMount()) {
+            peer.offer(Verb.KEEP_MEMORY, memory);
+            peer.offer(Verb.KEEP_MOUNT, connection, mountPoint, device);
+        }
+    }
+
+    /** Closes this process's descriptors. */
+    void release() {
+        keepMount(null, "", "");
+        keepMemory(null);
+    }
+
     /** Gives the mount up, so that programs get errors instead of waiting. A stuck daemon may still have the descriptor too. */
     void abandon() {
         boolean hasStuckDaemon = ProcessHandle.current().children().findAny().isPresent();
         if (hasMount() && hasStuckDaemon) {
             KilledDaemons.abort(device, Path.of(mountPoint));
         }
-        keepMount(null, "", "");
-        keepMemory(null);
+        release();
     }
 }

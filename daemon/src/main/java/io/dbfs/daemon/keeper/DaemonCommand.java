@@ -1,8 +1,10 @@
 package io.dbfs.daemon.keeper;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The command line of a mount's daemons.
@@ -10,6 +12,8 @@ import java.util.List;
  * @param build the directory with the jars
  */
 record DaemonCommand(String launcher, String build, List<String> arguments) {
+    private static final String HOST_KEEPER = "--host-keeper";
+
     /** The same mount, served by another installation. */
     DaemonCommand with(String newLauncher, String newBuild) {
         return new DaemonCommand(newLauncher, newBuild, arguments);
@@ -18,6 +22,19 @@ record DaemonCommand(String launcher, String build, List<String> arguments) {
     /** Whether a mount that was lost is mounted again, which is the promise of {@code --wait}. */
     boolean remounts() {
         return arguments.contains("--wait");
+    }
+
+    /** The socket of the {@link HostKeeper}. */
+    Optional<Path> hostKeeper() {
+        for (int i = 0; i < arguments.size(); i++) {
+            if (arguments.get(i).startsWith(HOST_KEEPER + "=")) {
+                return Optional.of(Path.of(arguments.get(i).substring(HOST_KEEPER.length() + 1)));
+            }
+            if (arguments.get(i).equals(HOST_KEEPER) && i + 1 < arguments.size()) {
+                return Optional.of(Path.of(arguments.get(i + 1)));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Starts a daemon. Only the first one has the standard output, on which the caller of the mount command waits. */

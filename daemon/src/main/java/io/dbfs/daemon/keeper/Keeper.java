@@ -4,17 +4,16 @@ import io.dbfs.common.TimeSource;
 import io.dbfs.daemon.keeper.DaemonProcess.Stage;
 import io.dbfs.daemon.keeper.KeeperSocket.Message;
 import io.dbfs.daemon.keeper.KeeperSocket.Verb;
+import io.dbfs.natives.UnixListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +45,13 @@ public final class Keeper {
     private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration RETIRE_TIMEOUT = Duration.ofSeconds(3);
+
+    /** A successor is waiting, and flushes the rest. */
+    private static final Duration RELOAD_FLUSH = Duration.ofSeconds(1);
+
+    /** There may be no successor, for example because the host is shutting down. */
+    private static final Duration LAST_FLUSH = Duration.ofSeconds(30);
+
     private static final long POLL_MILLIS = 250;
     private static final long URGENT_POLL_MILLIS = 20;
 
@@ -55,6 +60,7 @@ public final class Keeper {
     private final Duration backoff;
     private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
     private final Custody custody = new Custody();
+    private final HostKeeperLink host;
 
     /** That of the last daemon that has started successfully. */
     private DaemonCommand command;
@@ -65,18 +71,17 @@ public final class Keeper {
     private @Nullable DaemonProcess standby;
 
     /** The predecessor of a reload, until it has exited. */
-    private @Nullable DaemonProcess retiring;
+    private @Nullable WatchedProcess retiring;
 
     /** The command that waits for the result of a reload. */
     private @Nullable KeeperSocket reloader;
 
     private long startedNanos;
     private int failedStarts;
-    private int crashes;
-    private int reloads;
-    private long lastCrashNanos;
+    private RestartCounts counts;
     private boolean hasServed;
     private boolean stopping;
+    private boolean leaving;
     private OptionalInt exitStatus = OptionalInt.empty();
 
     /**
@@ -91,33 +96,11 @@ public final class Keeper {
         // The name must be hard to guess, or another user could take it first.
         this.socket = socketPrefix(ProcessHandle.current().pid())
                 + Files.readString(Path.of("/proc/sys/kernel/random/uuid")).strip();
-        KeeperListener.start(socket, (peer, message) -> events.add(() -> received(peer, message)));
+        KeeperListener.start(UnixListener.bind(socket), (peer, message) -> events.add(() -> received(peer, message)));
+        this.host = new HostKeeperLink(
+                command.hostKeeper(), custody, message -> events.add(() -> receivedFromHost(message)));
+        this.counts = host.join();
         this.current = start(command, true);
-    }
-
-    /** The arguments are the launcher, the directory of its build, and the arguments of {@code dbfs}. */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        List<String> words = List.of(arguments);
-        Keeper keeper = new Keeper(
-                new DaemonCommand(words.get(0), words.get(1), words.subList(2, words.size())),
-                TimeSource.SYSTEM,
-                Duration.ofSeconds(1));
-        // `dbfs mount --daemon` returns when the daemon has closed the standard output, so no copy may stay open here.
-        System.out.close();
-        // A signal must not end the process before the daemon has written back.
-        Semaphore never = new Semaphore(0);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            keeper.stop();
-            never.acquireUninterruptibly();
-        }));
-        int status = 1;
-        try {
-            status = keeper.run();
-        } catch (IOException | RuntimeException e) {
-            report("the keeper has failed: " + e);
-        } finally {
-            Runtime.getRuntime().halt(status);
-        }
     }
 
     public static String socketPrefix(long keeperPid) {
@@ -129,13 +112,15 @@ public final class Keeper {
         System.err.println("dbfs: " + message);
     }
 
-    /** Asks the daemon to unmount and exit. Thread-safe. */
+    /** Asks the daemon to unmount and exit, or only to flush and exit if a host keeper holds the mount. Thread-safe. */
     void stop() {
         events.add(() -> {
             stopping = true;
-            // A successor must first take over, or nothing would write back and unmount.
-            if (current.stage() == Stage.SERVING || !hasServed || !custody.hasMount()) {
-                current.stop();
+            if (host.holdsMount()) {
+                leave(LAST_FLUSH);
+            } else if (current.stage() == Stage.SERVING || !hasServed || !custody.hasMount()) {
+                // A successor must first take over, or nothing would write back and unmount.
+                current.watched().stop();
             }
         });
     }
@@ -143,13 +128,15 @@ public final class Keeper {
     /** Returns the exit status when the mount has ended. */
     int run() throws IOException, InterruptedException {
         while (exitStatus.isEmpty()) {
-            boolean urgent = retiring != null || current.seemsStuck();
+            boolean urgent = retiring != null || current.watched().seemsStuck();
             for (Runnable event = events.poll(urgent ? URGENT_POLL_MILLIS : POLL_MILLIS, TimeUnit.MILLISECONDS);
                     event != null;
                     event = events.poll()) {
                 event.run();
             }
-            check();
+            if (exitStatus.isEmpty()) {
+                check();
+            }
         }
         return exitStatus.getAsInt();
     }
@@ -159,7 +146,7 @@ public final class Keeper {
         CompletableFuture<?> unused = process.onExit().thenRun(() -> events.add(() -> {}));
         DaemonProcess daemon = new DaemonProcess(process, with, time.monotonic());
         if (custody.hasMount()) {
-            daemon.limit(READY_TIMEOUT);
+            daemon.watched().limit(READY_TIMEOUT);
         }
         startedNanos = time.monotonicNanos();
         return daemon;
@@ -188,30 +175,68 @@ public final class Keeper {
         switch (message.verb()) {
             case HELLO -> welcome(daemon, peer);
             case READY -> ready(daemon);
-            case KEEP_MEMORY -> custody.keepMemory(message.file());
-            case KEEP_MOUNT -> custody.keepMount(message.file(), message.argument(0), message.argument(1));
+            case KEEP_MEMORY -> custody.keep(message);
+            case KEEP_MOUNT -> {
+                custody.keep(message);
+                host.mounted(daemon.watched());
+            }
             case SERVING -> serving();
             case FAILED -> daemon.failed(message.argument(0));
+            case CLOSED -> {
+                // Its exit is noticed by other means.
+            }
             default -> report("the keeper ignores a message of a later release");
         }
     }
 
+    private void receivedFromHost(Message message) {
+        switch (message.verb()) {
+            case TAKE_OVER -> {
+                host.granted();
+                // A daemon may outlive its keeper.
+                retiring = WatchedProcess.find(message.argument(0), time.monotonic())
+                        .orElse(null);
+                if (retiring != null) {
+                    retiring.kill();
+                }
+            }
+            case RETIRE -> leave(RELOAD_FLUSH);
+            case FAILED -> host.refused(message.argument(0));
+            case CLOSED -> {
+                host.closed();
+                if (!host.owns()) {
+                    current.watched().kill();
+                    exitStatus = OptionalInt.of(leaving ? 0 : 1);
+                }
+            }
+            default -> report("the keeper ignores a message of a later release");
+        }
+    }
+
+    /** Ends the daemon, and leaves the mount to the keeper of another container. */
+    private void leave(Duration flush) {
+        leaving = true;
+        cancelReload("the mount is being handed to another container");
+        if (current.stage() == Stage.SERVING) {
+            current.retire(flush);
+        } else {
+            current.watched().kill();
+        }
+    }
+
     private void welcome(DaemonProcess daemon, KeeperSocket peer) {
-        boolean isReload = daemon.equals(standby);
+        boolean isStandby = daemon.equals(standby);
         daemon.connected(peer);
         daemon.tell(
                 Verb.WELCOME,
                 custody.hasMount() ? custody.memory() : null,
-                custody.mountPoint(),
-                Boolean.toString(isReload),
-                Integer.toString(crashes),
-                Integer.toString(isReload ? reloads + 1 : reloads),
-                Long.toString(lastCrashNanos));
+                (isStandby ? counts.reloaded() : counts)
+                        .after(custody.mountPoint(), Boolean.toString(isStandby || host.replacesOwner())));
     }
 
     private void reload(KeeperSocket peer, DaemonCommand next) {
         try {
-            if (reloader != null || stopping || current.stage() != Stage.SERVING) {
+            if (reloader != null || stopping || leaving || current.stage() != Stage.SERVING) {
                 peer.offer(Verb.FAILED, null, "its daemon is starting, stopping or being reloaded; try again later");
             } else if (!custody.hasMount()) {
                 peer.offer(
@@ -234,14 +259,14 @@ public final class Keeper {
                 cancelReload("the mount is stopping");
                 return;
             }
-            retiring = current;
-            retiring.tell(Verb.RETIRE, null);
-            retiring.limit(RETIRE_TIMEOUT);
+            current.retire(RELOAD_FLUSH);
+            retiring = current.watched();
             current = daemon;
             standby = null;
-            reloads++;
+            counts = counts.reloaded();
         }
         daemon.reach(Stage.READY);
+        host.claim();
     }
 
     private void serving() {
@@ -251,9 +276,10 @@ public final class Keeper {
         if (custody.hasMount()) {
             failedStarts = 0;
         }
+        host.serving(counts);
         answerReloader(Verb.SERVING, Long.toString(current.pid()));
-        if (stopping) {
-            current.stop();
+        if (stopping && !leaving) {
+            current.watched().stop();
         }
     }
 
@@ -266,7 +292,7 @@ public final class Keeper {
 
     private void cancelReload(String reason) {
         if (standby != null) {
-            standby.kill();
+            standby.watched().kill();
             standby = null;
         }
         answerReloader(Verb.FAILED, reason);
@@ -280,32 +306,54 @@ public final class Keeper {
                     .ifPresent(status -> cancelReload(
                             "the new daemon has failed, so the old one continues: " + failed.failure(status)));
         }
-        if (retiring != null && retiring.exitStatus().isPresent()) {
+        if (retiring != null && retiring.hasEnded()) {
             retiring = null;
         }
+        host.reconnect();
         OptionalInt status = current.exitStatus();
-        if (status.isPresent()) {
+        if (status.isPresent() && leaving) {
+            left();
+        } else if (status.isPresent()) {
             exited(status.getAsInt());
-        } else if (current.stage() == Stage.READY && retiring == null) {
+        } else if (current.stage() == Stage.READY && retiring == null && host.owns()) {
+            host.announce(current.watched());
             current.reach(Stage.TAKING_OVER);
             current.tell(Verb.TAKE_OVER, custody.connection());
         }
     }
 
+    /** The keeper stays until it is stopped or the host keeper dismisses it. */
+    private void left() throws IOException {
+        if (host.holdsMount()) {
+            host.retired();
+            report("the mount is left to the host keeper");
+        }
+        if (host.owns()) {
+            // The host keeper has exited during the handover.
+            leaving = false;
+            current = start(command, false);
+        } else if (stopping) {
+            exitStatus = OptionalInt.of(0);
+        }
+    }
+
     private void exited(int status) throws IOException, InterruptedException {
         cancelReload("a daemon has exited during the reload: " + current.failure(status));
+        if (ORDERLY_EXITS.contains(status)) {
+            host.release();
+        }
         if (ORDERLY_EXITS.contains(status) || (!hasServed && REFUSALS.contains(status)) || !canRestart()) {
             exitStatus = OptionalInt.of(status);
             return;
         }
-        crashes++;
-        lastCrashNanos = time.epochNanos();
+        counts = counts.crashed(time.epochNanos());
         boolean hasStarted = current.stage() == Stage.SERVING
                 && (custody.hasMount() || time.monotonicNanos() - startedNanos >= STABLE_NANOS);
         failedStarts = hasStarted ? 0 : failedStarts + 1;
         if (failedStarts >= FAILED_STARTS_MAX && custody.hasMount()) {
             report("the mount's daemon has failed to start " + failedStarts
                     + " times in a row, so programs get errors now; see its log");
+            host.release();
             custody.abandon();
         }
         if (!canRestart() || failedStarts >= 2 * FAILED_STARTS_MAX) {
@@ -320,6 +368,6 @@ public final class Keeper {
     }
 
     private boolean canRestart() {
-        return custody.hasMount() || (command.remounts() && !stopping);
+        return host.owns() && (custody.hasMount() || (command.remounts() && !stopping));
     }
 }

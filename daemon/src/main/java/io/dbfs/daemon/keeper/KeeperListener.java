@@ -17,13 +17,9 @@ final class KeeperListener {
         this.receiver = receiver;
     }
 
-    /** Listens for the rest of the process. The receiver is called on one thread for each connection. */
-    static void start(String name, BiConsumer<KeeperSocket, Message> receiver) throws IOException {
-        inBackground(new KeeperListener(UnixListener.bind(name), receiver)::accept);
-    }
-
-    private static void inBackground(Runnable work) {
-        Thread thread = new Thread(work, "keeper");
+    /** Accepts connections for the rest of the process. The receiver is called on one thread for each connection. */
+    static void start(UnixListener listener, BiConsumer<KeeperSocket, Message> receiver) {
+        Thread thread = new Thread(new KeeperListener(listener, receiver)::accept, "keeper");
         thread.setDaemon(true);
         thread.start();
     }
@@ -34,7 +30,8 @@ final class KeeperListener {
                 UnixSocket socket = listener.accept();
                 // Any local user can connect to a socket in the abstract namespace.
                 if (socket.peerUser() == ProcessUser.id()) {
-                    inBackground(() -> receive(new KeeperSocket(socket)));
+                    KeeperSocket peer = new KeeperSocket(socket);
+                    peer.receiveAll(message -> receiver.accept(peer, message));
                 } else {
                     socket.close();
                 }
@@ -42,16 +39,6 @@ final class KeeperListener {
         } catch (IOException e) {
             Keeper.report("the keeper cannot accept connections, so the daemon cannot be replaced: " + e.getMessage());
             listener.close();
-        }
-    }
-
-    private void receive(KeeperSocket socket) {
-        try {
-            while (true) {
-                receiver.accept(socket, socket.receive());
-            }
-        } catch (IOException closedByPeer) {
-            socket.close();
         }
     }
 }

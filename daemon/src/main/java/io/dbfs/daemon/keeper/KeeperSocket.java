@@ -6,13 +6,15 @@ import io.dbfs.natives.ReadableFile;
 import io.dbfs.natives.UnixSocket;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to a keeper, from one of its daemons or from a command. A keeper runs for as long as its mount exists, and so talks to the
+ * A connection to a keeper from one of its daemons or from a command, or from a keeper to a {@link HostKeeper}. A keeper runs for as long as its mount exists, and so talks to the
  * daemons of later releases: verbs and arguments may be added, but never changed. One thread receives at a time.
  */
 public final class KeeperSocket implements AutoCloseable {
@@ -20,7 +22,7 @@ public final class KeeperSocket implements AutoCloseable {
 
     private final UnixSocket socket;
 
-    /** The messages, with their arguments. */
+    /** The messages, with their arguments. {@link HostKeeper} describes how it uses them. */
     public enum Verb {
         /** From a daemon that has started: its pid. */
         HELLO,
@@ -29,7 +31,7 @@ public final class KeeperSocket implements AutoCloseable {
         WELCOME,
         /** From a daemon that is prepared to take the mount over. */
         READY,
-        /** To a daemon that has a prepared successor, and must exit. */
+        /** To a daemon that must exit without unmounting: for how many seconds it may flush. */
         RETIRE,
         /** To a successor, once no other daemon can use the mount. Carries the kernel connection. */
         TAKE_OVER,
@@ -43,6 +45,14 @@ public final class KeeperSocket implements AutoCloseable {
         FAILED,
         /** From a command: the launcher and the build of the next daemon. */
         RELOAD,
+        /** To a host keeper: the {@link WatchedProcess#identity} of the daemon that gets the mount. */
+        DAEMON,
+        /** To a host keeper: the sender's last daemon has exited without unmounting. */
+        RETIRED,
+        /** To a host keeper: the mount has ended. */
+        RELEASE,
+        /** Never sent: the peer has closed the connection. */
+        CLOSED,
         /** A verb of a later release, which is ignored. */
         UNKNOWN;
 
@@ -76,7 +86,15 @@ public final class KeeperSocket implements AutoCloseable {
      */
     public static KeeperSocket connect(String name) throws IOException {
         // No timeout: the keeper bounds every wait, and closes its connections if it dies.
-        UnixSocket socket = UnixSocket.connect(name, Duration.ZERO);
+        return ofThisUser(UnixSocket.connect(name, Duration.ZERO), name);
+    }
+
+    /** As {@link #connect(String)}, to a host keeper. */
+    static KeeperSocket connect(Path file) throws IOException {
+        return ofThisUser(UnixSocket.connect(file, Duration.ZERO), file.toString());
+    }
+
+    private static KeeperSocket ofThisUser(UnixSocket socket, String name) throws IOException {
         if (socket.peerUser() != ProcessUser.id()) {
             socket.close();
             throw new IOException("socket " + name + " belongs to another user");
@@ -110,6 +128,24 @@ public final class KeeperSocket implements AutoCloseable {
         UnixSocket.Message received = socket.receive();
         List<String> words = List.of(new String(received.bytes(), StandardCharsets.UTF_8).split(SEPARATOR, -1));
         return new Message(Verb.of(words.get(0)), words.subList(1, words.size()), received.file());
+    }
+
+    /** Passes all further messages to a receiver on a thread of its own. The last one is {@link Verb#CLOSED}. */
+    void receiveAll(Consumer<Message> receiver) {
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        while (true) {
+                            receiver.accept(receive());
+                        }
+                    } catch (IOException closed) {
+                        close();
+                        receiver.accept(new Message(Verb.CLOSED, List.of(), null));
+                    }
+                },
+                "keeper");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     @Override

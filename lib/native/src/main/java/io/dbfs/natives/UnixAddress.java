@@ -1,10 +1,11 @@
 package io.dbfs.natives;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import jnr.ffi.Memory;
 import jnr.ffi.Pointer;
 
-/** {@code struct sockaddr_un} for a name in the abstract namespace, which exists without a file (unix(7)). */
+/** {@code struct sockaddr_un} (unix(7)). */
 final class UnixAddress {
     static final int AF_UNIX = 1;
     /** Preserves message boundaries. */
@@ -18,13 +19,23 @@ final class UnixAddress {
     private final Pointer memory = Memory.allocateDirect(SystemCalls.RUNTIME, FAMILY_BYTES + PATH_BYTES, true);
     private final int length;
 
+    /** A name in the abstract namespace, which exists without a file, and only within one network namespace. */
     UnixAddress(String name) {
+        this(name, FAMILY_BYTES + 1);
+    }
+
+    UnixAddress(Path file) {
+        this(file.toString(), FAMILY_BYTES);
+    }
+
+    /** A zero byte precedes an abstract name, and follows a path. */
+    private UnixAddress(String name, int offset) {
         byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
         if (bytes.length == 0 || bytes.length >= PATH_BYTES) {
             throw new IllegalArgumentException("name of a socket: " + name + " (expected: 1 to 107 bytes)");
         }
         memory.putShort(0, (short) AF_UNIX);
-        memory.put(FAMILY_BYTES + 1, bytes, 0, bytes.length);
+        memory.put(offset, bytes, 0, bytes.length);
         length = FAMILY_BYTES + 1 + bytes.length;
     }
 

@@ -1,6 +1,8 @@
 package io.dbfs.natives;
 
-/** Listens for {@link UnixSocket}s on a name in the abstract namespace; closing it releases the name. */
+import java.nio.file.Path;
+
+/** Listens for {@link UnixSocket}s. */
 public final class UnixListener implements AutoCloseable {
     private static final int BACKLOG = 64;
 
@@ -11,13 +13,25 @@ public final class UnixListener implements AutoCloseable {
     }
 
     /**
-     * Starts listening.
+     * Starts listening on a name in the abstract namespace, which closing releases.
      *
      * @param name 1 to 107 bytes
      * @throws NativeException if the name is in use
      */
     public static UnixListener bind(String name) throws NativeException {
-        UnixAddress address = new UnixAddress(name);
+        return bind(new UnixAddress(name));
+    }
+
+    /**
+     * Creates a socket file, which closing does not delete, and starts listening on it.
+     *
+     * @throws NativeException if the file exists or cannot be created
+     */
+    public static UnixListener bind(Path file) throws NativeException {
+        return bind(new UnixAddress(file));
+    }
+
+    private static UnixListener bind(UnixAddress address) throws NativeException {
         Descriptor descriptor = UnixAddress.socket();
         try {
             descriptor.call("bind", number -> SystemCalls.C.bind(number, address.memory(), address.length()));

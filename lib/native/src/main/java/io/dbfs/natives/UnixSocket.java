@@ -2,6 +2,7 @@ package io.dbfs.natives;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import jnr.ffi.Memory;
 import jnr.ffi.Pointer;
@@ -43,7 +44,15 @@ public final class UnixSocket implements AutoCloseable {
      * @throws NativeException if nothing listens on this name
      */
     public static UnixSocket connect(String name, Duration timeout) throws NativeException {
-        UnixAddress address = new UnixAddress(name);
+        return connect(new UnixAddress(name), timeout);
+    }
+
+    /** As {@link #connect(String, Duration)}, to a socket file. */
+    public static UnixSocket connect(Path file, Duration timeout) throws NativeException {
+        return connect(new UnixAddress(file), timeout);
+    }
+
+    private static UnixSocket connect(UnixAddress address, Duration timeout) throws NativeException {
         UnixSocket socket = new UnixSocket(UnixAddress.socket());
         try {
             socket.limitSending(timeout);

@@ -1,11 +1,12 @@
 package io.dbfs.test.harness;
 
-import io.dbfs.daemon.keeper.Keeper;
+import io.dbfs.daemon.keeper.KeeperMain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -16,25 +17,36 @@ public final class KeptMount implements AutoCloseable {
 
     private final Path home;
     private final Path path;
-    private final Path launcher;
+
     private final Process keeper;
 
     /** Mounts below {@code home}, which also gets the log. */
-    public KeptMount(Path home, Deployment deployment) throws IOException {
+    public KeptMount(Path home, Deployment deployment, String... options) throws IOException {
         this.home = home;
         path = Files.createDirectory(home.resolve("mnt"));
-        launcher = writeLauncher();
-        List<String> arguments = List.of(
+        List<String> java = DbfsCommand.builder(HEAP_MEGABYTES, List.of()).command();
+        Path launcher = home.resolve("dbfs");
+        java.add(1, "-Ddbfs.launcher=" + launcher);
+        writeScript(launcher, "[ -z \"$DBFS_KEEPER\" ] || [ ! -e broken ] || exit 1", java);
+        List<String> arguments = new ArrayList<>(List.of(
                 launcher.toString(),
                 "",
                 "mount",
                 String.join(",", deployment.supernodeAddresses()),
                 path.toString(),
                 "-o",
-                "security=" + deployment.security().path());
-        keeper = DbfsCommand.builder(SharedClasses.flags(), Keeper.class.getName(), HEAP_MEGABYTES, arguments)
+                "security=" + deployment.security().path()));
+        arguments.addAll(List.of(options));
+        Path starter = home.resolve("keeper");
+        writeScript(
+                starter,
+                "",
+                DbfsCommand.builder(SharedClasses.flags(), KeeperMain.class.getName(), HEAP_MEGABYTES, arguments)
+                        .command());
+        keeper = new ProcessBuilder(starter.toString())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(home.resolve("log").toFile())
+                .redirectError(
+                        ProcessBuilder.Redirect.appendTo(home.resolve("log").toFile()))
                 .start();
         try {
             Await.until(
@@ -47,22 +59,21 @@ public final class KeptMount implements AutoCloseable {
         }
     }
 
-    private Path writeLauncher() throws IOException {
-        Path script = home.resolve("dbfs");
-        List<String> java = DbfsCommand.builder(HEAP_MEGABYTES, List.of()).command();
-        java.add(1, "-Ddbfs.launcher=" + script);
+    /** Writes a script that runs a command in {@code home}, and notes its pid for {@link #close}. */
+    private void writeScript(Path script, String preamble, List<String> command) throws IOException {
         Files.writeString(script, """
                 #!/bin/sh
-                [ -z "$DBFS_KEEPER" ] || [ ! -e '%1$s/broken' ] || exit 1
-                DBFS_RUN='%1$s/run' exec %2$s "$@"
+                cd '%s' && echo $$ >> pids
+                %s
+                DBFS_RUN="$PWD/run" exec %s "$@"
                 """.formatted(
-                        home, java.stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "))));
-        return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+                home, preamble, command.stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "))));
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
     }
 
     /**
      * Runs a script in the mount, and returns its output. It can use {@code $home} and the functions {@code daemon}, which prints the pid,
-     * {@code crash}, and {@code reload}.
+     * {@code crash}, and {@code reload}. The script {@code $home/keeper} starts another keeper with the same arguments.
      */
     public String run(String script) {
         return Shell.run(path, """
@@ -75,6 +86,44 @@ public final class KeptMount implements AutoCloseable {
                   done
                 }
                 """.formatted(home) + script);
+    }
+
+    /**
+     * As {@link #run}, while a program changes names and appends, and holds a lock and a deleted file. Afterwards another mount must show
+     * each change once.
+     */
+    public void runWhileBusy(Path otherMount, String script) {
+        run("""
+                other=%s/${home##*/}
+                mkdir ${home##*/} && cd ${home##*/}
+                exec 3> locked 4> deleted 5< deleted
+                flock 3 && rm deleted && echo -n before >&4
+                count() {
+                  for ((n = 1; ; n++)); do
+                    mkdir $n.d && echo $n >> log && mv $n.d $n.e && rmdir $n.e || exit 1
+                    [[ ! -e $home/over ]] || break
+                  done
+                  seq $n > $home/expected
+                }
+                count 3>&- &
+                counter=$!
+                until [[ -s log ]]; do :; done
+
+                # A process that closes a file of the mount would wait for the next daemon.
+                (
+                  cd / && exec 3>&- 4>&- 5<&-
+                  %s
+                )
+                touch $home/over && wait $counter
+
+                echo ' and after' >&4
+                [[ $(cat <&5) == 'before and after' ]]
+                cmp $home/expected $other/log
+                [[ $(ls $other | xargs) == 'locked log' ]]
+                fails flock -n $other/locked true
+                exec 3>&-
+                flock $other/locked true
+                """.formatted(otherMount, script));
     }
 
     /** Makes every daemon that starts from now on fail. */
@@ -94,9 +143,9 @@ public final class KeptMount implements AutoCloseable {
 
     @Override
     public void close() {
-        List<ProcessHandle> daemons = keeper.descendants().toList();
-        keeper.destroyForcibly();
-        daemons.forEach(ProcessHandle::destroyForcibly);
-        Shell.Result unused = Shell.tryRun(home, TIMEOUT, "fusermount3 -uz mnt");
+        Shell.Result unused = Shell.tryRun(home, TIMEOUT, """
+                for pid in $(cat pids); do [[ ! /proc/$pid/cwd -ef . ]] || kill -KILL $pid || true; done
+                fusermount3 -uz mnt
+                """);
     }
 }

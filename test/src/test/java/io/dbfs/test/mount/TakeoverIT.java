@@ -55,34 +55,7 @@ final class TakeoverIT {
 
     @Test
     void programsContinueThroughACrashAndAReload() throws InterruptedException {
-        mount.run("""
-                other=%s/busy
-                mkdir busy && cd busy
-                exec 3> locked 4> deleted 5< deleted
-                flock 3 && rm deleted && echo -n before >&4
-                count() {
-                  for ((n = 1; ; n++)); do
-                    mkdir $n.d && echo $n >> log && mv $n.d $n.e && rmdir $n.e || exit 1
-                    [[ ! -e $home/over ]] || break
-                  done
-                  seq $n > $home/expected
-                }
-                count 3>&- &
-                counter=$!
-                until [[ -s log ]]; do :; done
-
-                crash
-                reload
-                touch $home/over && wait $counter
-
-                echo ' and after' >&4
-                [[ $(cat <&5) == 'before and after' ]]
-                cmp $home/expected $other/log
-                [[ $(ls $other | xargs) == 'locked log' ]]
-                fails flock -n $other/locked true
-                exec 3>&-
-                flock $other/locked true
-                """.formatted(deployment.mount()));
+        mount.runWhileBusy(deployment.mount(), "crash; reload");
 
         Await.until(
                 "the restarts are reported",

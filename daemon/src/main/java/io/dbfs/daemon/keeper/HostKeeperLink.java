@@ -1,0 +1,162 @@
+package io.dbfs.daemon.keeper;
+
+import io.dbfs.daemon.keeper.KeeperSocket.Message;
+import io.dbfs.daemon.keeper.KeeperSocket.Verb;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A keeper's side of its {@link HostKeeper}. Without one, the keeper is always the owner of its mount, and nothing is sent. Used by the
+ * keeper's thread.
+ */
+final class HostKeeperLink {
+
+    private final Custody custody;
+    private final Consumer<Message> receiver;
+    private @Nullable KeeperSocket socket;
+    private Optional<Path> path;
+    private boolean owns = true;
+    private boolean replacesOwner;
+    private String daemon = "";
+    private RestartCounts counts = RestartCounts.NONE;
+
+    /** @param receiver gets the host keeper's messages on another thread */
+    HostKeeperLink(Optional<Path> path, Custody custody, Consumer<Message> receiver) {
+        this.path = path;
+        this.custody = custody;
+        this.receiver = receiver;
+    }
+
+    /**
+     * Puts the host keeper's mount into custody, if there is one, and returns its counts.
+     *
+     * @throws IOException if the host keeper refuses this keeper
+     */
+    RestartCounts join() throws IOException {
+        KeeperSocket host = connect();
+        if (host == null) {
+            path.ifPresent(file -> Keeper.report(
+                    file + ": no host keeper is listening; until one does, the mount ends with this process"));
+            return counts;
+        }
+        host.send(Verb.HELLO, null, HostKeeper.pidNamespace());
+        Message message = host.receive();
+        for (; message.verb() != Verb.WELCOME; message = host.receive()) {
+            switch (message.verb()) {
+                case KEEP_MEMORY, KEEP_MOUNT -> custody.keep(message);
+                case FAILED -> {
+                    host.close();
+                    throw new IOException(
+                            "the host keeper at " + path.orElseThrow() + " cannot be used: " + message.argument(0));
+                }
+                default -> Keeper.report("the keeper ignores a message of a later release");
+            }
+        }
+        owns = !custody.hasMount();
+        replacesOwner = Boolean.parseBoolean(message.argument(0));
+        counts = RestartCounts.of(message, 1);
+        use(host);
+        return counts;
+    }
+
+    /** Returns null if there is no host keeper at the moment. */
+    private @Nullable KeeperSocket connect() {
+        try {
+            return path.isPresent() ? KeeperSocket.connect(path.get()) : null;
+        } catch (IOException absent) {
+            return null;
+        }
+    }
+
+    private void use(KeeperSocket host) {
+        socket = host;
+        host.receiveAll(receiver);
+    }
+
+    /** Whether this keeper's daemons may use the mount. */
+    boolean owns() {
+        return owns;
+    }
+
+    /** Whether another keeper's daemon serves the mount until {@link #claim} is called. */
+    boolean replacesOwner() {
+        return replacesOwner && !owns;
+    }
+
+    /** Whether the mount would outlive this process. */
+    boolean holdsMount() {
+        return socket != null && custody.hasMount();
+    }
+
+    /** Asks for the mount, unless this keeper has it. The answer is a {@link Verb#TAKE_OVER}. */
+    void claim() {
+        if (!owns) {
+            send(Verb.READY);
+        }
+    }
+
+    void granted() {
+        owns = true;
+    }
+
+    void refused(String reason) {
+        path.ifPresent(file -> Keeper.report(file + ": " + reason + ", so this one ends with this process"));
+        path = Optional.empty();
+        socket = null;
+    }
+
+    void closed() {
+        socket = null;
+    }
+
+    /** Gives a running mount to a host keeper that has started later than this keeper, or has been restarted. */
+    void reconnect() {
+        KeeperSocket host = socket == null && owns && custody.hasMount() ? connect() : null;
+        if (host != null) {
+            use(host);
+            custody.share(host);
+            send(Verb.DAEMON, daemon);
+            serving(counts);
+        }
+    }
+
+    /** Passes on the new mount in custody. */
+    void mounted(WatchedProcess by) {
+        announce(by);
+        if (socket != null) {
+            custody.share(socket);
+        }
+    }
+
+    /** Names the daemon that the next owner must wait for. This must precede the daemon's use of the mount. */
+    void announce(WatchedProcess process) {
+        daemon = process.identity();
+        send(Verb.DAEMON, daemon);
+    }
+
+    void serving(RestartCounts newCounts) {
+        counts = newCounts;
+        send(Verb.SERVING, counts.after());
+    }
+
+    /** Leaves the mount to the host keeper, after the last daemon has ended. */
+    void retired() {
+        send(Verb.RETIRED);
+        owns = false;
+        custody.release();
+    }
+
+    /** Reports that the mount has ended. */
+    void release() {
+        send(Verb.RELEASE);
+    }
+
+    private void send(Verb verb, String... arguments) {
+        if (socket != null) {
+            socket.offer(verb, null, arguments);
+        }
+    }
+}
