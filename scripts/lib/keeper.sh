@@ -15,11 +15,17 @@ needs_keeper() {
 }
 
 # start_keeper LAUNCHER ARGUMENT...: replaces this process with the keeper, which runs the command line. It does next to nothing, so it
-# gets no compiler and a tiny heap.
+# gets no compiler and a tiny heap. It also gets only the jars that it needs, because the index of each jar stays in memory.
 start_keeper() {
-  jvm=(-Xint -Xms4m -Xmx16m -XX:+UseSerialGC -XX:-UsePerfData -XX:+ExitOnOutOfMemoryError -Djnr.ffi.asm.enabled=false)
+  local jars=("$build"/lib/{dbfs-{daemon,native,common,fuse-mount},jnr-ffi,jffi,asm,slf4j-api}-[0-9]*.jar)
+  jvm=(
+    -Xint -Xshare:off -Xms2m -Xmn1m -Xmx16m -XX:+UseSerialGC -XX:-UsePerfData -XX:+ExitOnOutOfMemoryError
+    -Djnr.ffi.asm.enabled=false -Dslf4j.internal.verbosity=ERROR
+    # The default mechanism runs a helper program of the JDK, which refuses to work for a JVM that was started before an upgrade of Java.
+    -Djdk.lang.Process.launchMechanism=FORK
+  )
   choose_tmpdir
   ((java_release < 24)) || jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
   LC_ALL=C.UTF-8 MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2} \
-    exec "$JAVA_HOME/bin/java" "${jvm[@]}" -cp "$build/dbfs.jar" io.dbfs.daemon.keeper.KeeperMain "$1" "$build" "${@:2}"
+    exec "$JAVA_HOME/bin/java" "${jvm[@]}" -cp "$(IFS=: && echo "${jars[*]}")" io.dbfs.daemon.keeper.KeeperMain "$1" "$build" "${@:2}"
 }

@@ -85,9 +85,10 @@ restarts() {
   power_on a
   put_package "$place/new.deb" a
   follow install a
-  run_on a 'dbfs init --address a'
+  run_on a 'dbfs init --address a --replicas 1'
   mount_in_all_ways
   for way in "${ways[@]}"; do start_writer "$way"; done
+  for way in "${ways[@]}"; do await 60 "$way: the program has started" on a test -e "/tmp/$way.count"; done
   for way in "${ways[@]}"; do crash_and_reload "$way"; done
   upgrade_package
   expect "restarts of the unit" "$(on a systemctl show --value -p NRestarts dbfs-mount@unit)" 0
