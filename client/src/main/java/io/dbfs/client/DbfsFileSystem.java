@@ -275,7 +275,7 @@ public final class DbfsFileSystem implements FileSystem {
 
     @Override
     public int read(InodeId inode, HandleId handle, long offset, ByteBuffer target) {
-        int count = parts.files.read(handle, offset, target);
+        int count = parts.transfers.read(handle, offset, target);
         readBytes.add(count);
         return count;
     }
@@ -294,14 +294,14 @@ public final class DbfsFileSystem implements FileSystem {
     public void write(
             Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
         int count = source.remaining();
-        parts.files.write(caller, handle, offset, source, flags);
+        parts.transfers.write(caller, handle, offset, source, flags);
         writtenBytes.add(count);
     }
 
     @Override
     public void writePages(InodeId inode, HandleId handle, long offset, ByteBuffer source) {
         int count = source.remaining();
-        parts.files.writePages(handle, offset, source);
+        parts.transfers.writePages(handle, offset, source);
         writtenBytes.add(count);
     }
 
@@ -332,7 +332,7 @@ public final class DbfsFileSystem implements FileSystem {
 
     @Override
     public long copyRange(Caller caller, FileRange source, FileRange target, long lengthBytes) {
-        return parts.files.copyRange(caller, source, target, lengthBytes);
+        return parts.copies.copyRange(caller, source, target, lengthBytes);
     }
 
     @Override

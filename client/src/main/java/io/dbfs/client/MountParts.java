@@ -26,7 +26,9 @@ import io.dbfs.client.namespace.NameOperations;
 import io.dbfs.client.namespace.OwnedNames;
 import io.dbfs.client.operations.AttributeChanges;
 import io.dbfs.client.operations.CacheEviction;
+import io.dbfs.client.operations.FileCopies;
 import io.dbfs.client.operations.FileOperations;
+import io.dbfs.client.operations.FileTransfers;
 import io.dbfs.client.operations.FlagOperations;
 import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.client.operations.RemoteInvalidations;
@@ -64,6 +66,8 @@ final class MountParts {
     final AttributeService stats;
     final NameOperations names;
     final FileOperations files;
+    final FileTransfers transfers;
+    final FileCopies copies;
     final AttributeChanges changes;
     final FlagOperations flags;
     final OwnedNames owned;
@@ -156,6 +160,8 @@ final class MountParts {
                 locks,
                 xattrs,
                 quotas);
+        this.transfers = new FileTransfers(files, stats, kernel, locks, quotas);
+        this.copies = new FileCopies(files, kernel, quotas);
         this.changes = new AttributeChanges(names, files, stats, services.time().wallClock());
         this.directories = new Directories(
                 supernode, nameCaches, stats, services.budget(), threads.listings(), handles, session::releaseOrphan);
@@ -181,6 +187,7 @@ final class MountParts {
                 services.connection().snapshots(),
                 factory,
                 files,
+                copies,
                 objects,
                 services.budget(),
                 threads.timer(),

@@ -2,7 +2,6 @@ package io.dbfs.client.operations;
 
 import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.file.WriteErrors;
-import io.dbfs.client.file.WriteMode;
 import io.dbfs.client.handle.DropBehind;
 import io.dbfs.client.handle.FileHandle;
 import io.dbfs.client.handle.FileTable;
@@ -12,7 +11,6 @@ import io.dbfs.client.handle.OpenFile;
 import io.dbfs.client.handle.OpenFlags;
 import io.dbfs.client.handle.UnnamedFiles;
 import io.dbfs.client.kept.HandleRecords;
-import io.dbfs.client.kept.KeptBatch;
 import io.dbfs.client.lock.FileLocks;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.EntryName;
@@ -20,7 +18,6 @@ import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
-import io.dbfs.client.model.PastFile;
 import io.dbfs.client.namespace.NameOperations;
 import io.dbfs.client.quota.FileQuotas;
 import io.dbfs.client.read.FileReader;
@@ -38,20 +35,13 @@ import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.HandleId;
-import io.dbfs.natives.MemoryPages;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Operations on regular files by handle: open, read, write, flush, release. Thread-safe; blocks. */
+/** Operations on regular files by handle: open, lock, flush, release. Thread-safe; blocks. */
 public final class FileOperations {
-
-    /** How often a read begins again because the file grows meanwhile. One that always grows must not keep its readers waiting. */
-    private static final int RESTARTS_MAX = 16;
 
     private final NameOperations names;
     private final AttributeService stats;
@@ -191,7 +181,7 @@ public final class FileOperations {
         }
     }
 
-    private void loadMap(OpenFile file) {
+    void loadMap(OpenFile file) {
         FileExtents map = names.mapForOpen(file.identity());
         file.opened(map != null ? map : fetchExtents(file));
     }
@@ -236,7 +226,8 @@ public final class FileOperations {
         handles.restore(inherited, () -> files.reopen(identity, inherited, namesSync), this::release);
     }
 
-    private FileHandle loaded(HandleId id) {
+    /** Returns a handle whose file has known attributes, which an inherited one lacks until its first use. */
+    FileHandle loaded(HandleId id) {
         FileHandle handle = handles.get(id);
         if (handle.file().isUnknown()) {
             loadMap(handle.file());
@@ -248,120 +239,8 @@ public final class FileOperations {
         return loaded(id).file().contents().version();
     }
 
-    public int read(HandleId id, long offset, ByteBuffer target) {
-        FileHandle handle = loaded(id);
-        locks.requireKept(handle.file());
-        if (handle.file().lacksMap()) {
-            loadMap(handle.file());
-        }
-        int count = handle.usesPages(handle.flags())
-                ? readPages(handle, offset, target)
-                : readCurrent(handle, offset, target);
-        if (count > 0 && !handle.flags().keepsAccessTime()) {
-            stats.atimes().read(handle.file());
-        }
-        return count;
-    }
-
-    /** Reads into the kernel's pages, which need special care at the end of the file. */
-    private int readPages(FileHandle handle, long offset, ByteBuffer target) {
-        OpenFile file = handle.file();
-        int start = target.position();
-        long wanted = offset + target.remaining();
-        int changesBefore = file.remoteChanges();
-        int changes;
-        long end = offset;
-        int restarts = 0;
-        do {
-            changes = file.remoteChanges();
-            int count = readCurrent(handle, end, target);
-            if (count > 0 && end > offset && restarts < RESTARTS_MAX) {
-                // The file has grown, and what was read before may be of an older version.
-                restarts++;
-                target.position(start);
-                end = offset;
-                changes = file.remoteChanges();
-                count = readCurrent(handle, offset, target);
-            }
-            end += count;
-        } while (end < wanted && !kernel.eofPages().endsAt(file, end, wanted, changes));
-        if (end < wanted) {
-            kernel.eofPages().answerShort(file, offset, end, wanted, changesBefore);
-        }
-        return (int) (end - offset);
-    }
-
-    private int readCurrent(FileHandle handle, long offset, ByteBuffer target) {
-        stats.renew(handle.file());
-        return handle.file().reader().read(offset, target, handle.readAhead());
-    }
-
-    /** As {@link FileSystem#write}. */
-    public void write(Caller caller, HandleId id, long offset, ByteBuffer source, OptionalInt currentFlags) {
-        FileHandle handle = loaded(id);
-        OpenFile file = handle.file();
-        OpenFlags flags = currentFlags.isPresent() ? new OpenFlags(currentFlags.getAsInt()) : handle.flags();
-        if (!KeptBatch.hasEarlierWrite()) {
-            admitAndWrite(caller, handle, offset, source, flags);
-        }
-        if (flags.syncs()) {
-            sync(file, handle.errors(), handle.namesSync());
-        }
-    }
-
-    private void admitAndWrite(Caller caller, FileHandle handle, long offset, ByteBuffer source, OpenFlags flags) {
-        OpenFile file = handle.file();
-        int count = source.remaining();
-        if (flags.appends()) {
-            quotas.admitAppend(file, count);
-        } else {
-            quotas.admitWrite(file, offset, count);
-        }
-        dropCapability(caller, file);
-        if (!handle.usesPages(flags)) {
-            write(handle, offset, source, flags.appends() ? WriteMode.APPEND : WriteMode.POSITIONED);
-            kernel.eofPages().extendedPastPages(file);
-        } else if (flags.appends()) {
-            appendThroughPages(handle, offset, source);
-        } else {
-            write(handle, offset, source, WriteMode.POSITIONED);
-            kernel.eofPages().extendedHere(file, offset + count);
-            handle.dropBehind()
-                    .wrote(offset, count)
-                    .ifPresent(span -> kernel.notices().unneeded(file.inode(), span));
-        }
-    }
-
-    /** For a descriptor that got O_APPEND after its open. The kernel has cached the data at the offset, which may be wrong. */
-    private void appendThroughPages(FileHandle handle, long offset, ByteBuffer source) {
-        OpenFile file = handle.file();
-        long end = offset + source.remaining();
-        boolean mayBeSplit = offset % MemoryPages.BYTES != 0 && end % MemoryPages.BYTES == 0;
-        write(handle, offset, source, mayBeSplit ? WriteMode.APPEND_FIRST_PART : WriteMode.APPEND_LAST_PART);
-        kernel.eofPages().extendedHere(file, end);
-        kernel.pages().lost(file.inode());
-        if (file.contents().sizeBytes() != end) {
-            CompletableFuture<Void> unused = kernel.notices().contents(file.inode());
-        }
-    }
-
-    /** The kernel follows this with an fsync if one is needed. */
-    public void writePages(HandleId id, long offset, ByteBuffer source) {
-        FileHandle handle = loaded(id);
-        if (!KeptBatch.hasEarlierWrite()) {
-            quotas.chargePages(handle.file(), offset, source.remaining());
-            write(handle, offset, source, WriteMode.POSITIONED);
-        }
-    }
-
-    private void write(FileHandle handle, long offset, ByteBuffer source, WriteMode mode) {
-        locks.requireKept(handle.file());
-        handle.file().errors().check(handle.errors());
-        handle.file().writer().write(offset, source, mode);
-    }
-
     /** Makes everything durable. Fails only with errors allowed for fsync(2), which excludes ETIMEDOUT. */
-    private void sync(OpenFile file, WriteErrors.Cursor errors, Runnable namesSync) {
+    void sync(OpenFile file, WriteErrors.Cursor errors, Runnable namesSync) {
         try {
             // An open file cannot get another home, so its contents would block the journal if its cluster did not
             // answer.
@@ -519,57 +398,8 @@ public final class FileOperations {
         kernel.eofPages().extendedHere(file, size);
     }
 
-    /**
-     * copy_file_range(2): the target shares the source's chunks.
-     *
-     * @throws FsException EXDEV if the files are in different clusters; the kernel then copies the data itself
-     */
-    public long copyRange(Caller caller, FileSystem.FileRange source, FileSystem.FileRange target, long length) {
-        FileHandle from = loaded(source.handle());
-        FileHandle to = loaded(target.handle());
-        prepareClone(caller, from.file().identity(), from.file().contents().sizeBytes(), to);
-        quotas.admitClone(
-                to.file(),
-                target.offset(),
-                from.file().reader(),
-                source.offset(),
-                Math.min(length, from.file().contents().sizeBytes() - source.offset()));
-        commit(from);
-        return clone(source.inode(), 0, source.offset(), target, length);
-    }
-
-    /** As {@link #copyRange}, from a file in a snapshot. */
-    public long copyRange(
-            Caller caller, PastFile source, FileReader reader, long offset, FileSystem.FileRange target, long length) {
-        FileHandle to = loaded(target.handle());
-        prepareClone(caller, source.identity(), source.sizeBytes(), to);
-        quotas.admitClone(to.file(), target.offset(), reader, offset, Math.min(length, source.sizeBytes() - offset));
-        return clone(source.identity().inode(), source.epoch(), offset, target, length);
-    }
-
-    private void prepareClone(Caller caller, Identity source, long sourceBytes, FileHandle to) {
-        if (!source.home().equals(to.file().identity().home())) {
-            throw new FsException(
-                    Errno.EXDEV, source.inode() + " and " + to.file().inode() + " are in different clusters");
-        }
-        if (to.file().writer().canDefer(sourceBytes)) {
-            // The kernel then reads and writes by itself.
-            throw new FsException(
-                    Errno.EXDEV, "cloning " + source.inode() + " would require a commit, so copying is cheaper");
-        }
-        dropCapability(caller, to.file());
-    }
-
-    private long clone(InodeId source, long epoch, long offset, FileSystem.FileRange target, long length) {
-        FileHandle to = loaded(target.handle());
-        commit(to);
-        long copied = to.file().writer().copyFrom(source, epoch, offset, target.offset(), length);
-        kernel.eofPages().extendedPastPages(to.file());
-        return copied;
-    }
-
     /** Commits written data and reports write-back errors. */
-    private static void commit(FileHandle handle) {
+    static void commit(FileHandle handle) {
         handle.file().writer().flush(false);
         handle.file().errors().check(handle.errors());
     }

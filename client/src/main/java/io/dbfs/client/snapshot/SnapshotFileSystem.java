@@ -158,7 +158,7 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
             return super.copyRange(caller, source, target, lengthBytes);
         }
         OpenSnapshotFiles.Open open = files.get(source.handle());
-        return services.files().copyRange(caller, open.file(), open.reader(), source.offset(), target, lengthBytes);
+        return services.copies().copyRange(caller, open.file(), open.reader(), source.offset(), target, lengthBytes);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.dbfs.client.snapshot;
 
 import io.dbfs.client.connection.SnapshotClient;
 import io.dbfs.client.handle.FileFactory;
+import io.dbfs.client.operations.FileCopies;
 import io.dbfs.client.operations.FileOperations;
 import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.common.buffer.HeapBudget;
@@ -20,6 +21,7 @@ public record SnapshotServices(
         SnapshotClient client,
         FileFactory factory,
         FileOperations files,
+        FileCopies copies,
         ObjectOperations objects,
         HeapBudget budget,
         ScheduledExecutorService timer,

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /** Repeats a step that follows a key, if another client has changed the path at the same time. */
 final class Races {
-    /** Each lost race means that another request has succeeded. After this many, the client is told to slow down. */
+    /** Each lost race means that another request has succeeded. After this many, the request fails with SlowDown. */
     private static final int ATTEMPTS_MAX = 20;
 
     private static final Set<Errno> LOST = Set.of(Errno.EEXIST, Errno.ENOENT, Errno.ESTALE);

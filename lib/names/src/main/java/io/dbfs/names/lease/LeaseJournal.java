@@ -46,7 +46,7 @@ public final class LeaseJournal {
     public interface Observer {
         Observer NONE = new Observer() {};
 
-        /** {@code outcome} is what the program is told; null if the entry returns a lease. */
+        /** {@code outcome} is the result for the program; null if the entry returns a lease. */
         default void added(long number, JournalEntry entry, @Nullable NameOutcome outcome) {}
 
         default void replaced(long number, JournalEntry entry) {}

@@ -122,7 +122,7 @@ final class ReplicationPaceTest {
         assertEquals(List.of(), paced("c:1", "d:1"));
     }
 
-    /** The clock stands still, so a pause would never end. */
+    /** The clock does not advance, so a pause would never end. */
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aReplicaThatIsCatchingUpNeitherPausesNorWins() {

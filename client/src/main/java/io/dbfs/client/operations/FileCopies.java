@@ -1,0 +1,75 @@
+package io.dbfs.client.operations;
+
+import io.dbfs.client.handle.FileHandle;
+import io.dbfs.client.handle.KernelView;
+import io.dbfs.client.model.Identity;
+import io.dbfs.client.model.PastFile;
+import io.dbfs.client.quota.FileQuotas;
+import io.dbfs.client.read.FileReader;
+import io.dbfs.common.Caller;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.fs.FileSystem;
+
+/** Copies ranges of files by sharing their chunks. Thread-safe; blocks. */
+public final class FileCopies {
+    private final FileOperations files;
+    private final KernelView kernel;
+    private final FileQuotas quotas;
+
+    public FileCopies(FileOperations files, KernelView kernel, FileQuotas quotas) {
+        this.files = files;
+        this.kernel = kernel;
+        this.quotas = quotas;
+    }
+
+    /**
+     * copy_file_range(2): the target shares the source's chunks.
+     *
+     * @throws FsException EXDEV if the files are in different clusters; the kernel then copies the data itself
+     */
+    public long copyRange(Caller caller, FileSystem.FileRange source, FileSystem.FileRange target, long length) {
+        FileHandle from = files.loaded(source.handle());
+        FileHandle to = files.loaded(target.handle());
+        prepareClone(caller, from.file().identity(), from.file().contents().sizeBytes(), to);
+        quotas.admitClone(
+                to.file(),
+                target.offset(),
+                from.file().reader(),
+                source.offset(),
+                Math.min(length, from.file().contents().sizeBytes() - source.offset()));
+        FileOperations.commit(from);
+        return clone(source.inode(), 0, source.offset(), target, length);
+    }
+
+    /** As {@link #copyRange}, from a file in a snapshot. */
+    public long copyRange(
+            Caller caller, PastFile source, FileReader reader, long offset, FileSystem.FileRange target, long length) {
+        FileHandle to = files.loaded(target.handle());
+        prepareClone(caller, source.identity(), source.sizeBytes(), to);
+        quotas.admitClone(to.file(), target.offset(), reader, offset, Math.min(length, source.sizeBytes() - offset));
+        return clone(source.identity().inode(), source.epoch(), offset, target, length);
+    }
+
+    private void prepareClone(Caller caller, Identity source, long sourceBytes, FileHandle to) {
+        if (!source.home().equals(to.file().identity().home())) {
+            throw new FsException(
+                    Errno.EXDEV, source.inode() + " and " + to.file().inode() + " are in different clusters");
+        }
+        if (to.file().writer().canDefer(sourceBytes)) {
+            // The kernel then reads and writes by itself.
+            throw new FsException(
+                    Errno.EXDEV, "cloning " + source.inode() + " would require a commit, so copying is cheaper");
+        }
+        files.dropCapability(caller, to.file());
+    }
+
+    private long clone(InodeId source, long epoch, long offset, FileSystem.FileRange target, long length) {
+        FileHandle to = files.loaded(target.handle());
+        FileOperations.commit(to);
+        long copied = to.file().writer().copyFrom(source, epoch, offset, target.offset(), length);
+        kernel.eofPages().extendedPastPages(to.file());
+        return copied;
+    }
+}

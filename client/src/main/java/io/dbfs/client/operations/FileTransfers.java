@@ -1,0 +1,151 @@
+package io.dbfs.client.operations;
+
+import io.dbfs.client.attributes.AttributeService;
+import io.dbfs.client.file.WriteMode;
+import io.dbfs.client.handle.FileHandle;
+import io.dbfs.client.handle.KernelView;
+import io.dbfs.client.handle.OpenFile;
+import io.dbfs.client.handle.OpenFlags;
+import io.dbfs.client.kept.KeptBatch;
+import io.dbfs.client.lock.FileLocks;
+import io.dbfs.client.quota.FileQuotas;
+import io.dbfs.common.Caller;
+import io.dbfs.common.fs.FileSystem;
+import io.dbfs.common.fs.HandleId;
+import io.dbfs.natives.MemoryPages;
+import java.nio.ByteBuffer;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+
+/** Reads and writes through handles, and keeps the kernel's pages consistent with them. Thread-safe; blocks. */
+public final class FileTransfers {
+    /** How often a read begins again because the file grows meanwhile. One that always grows must not keep its readers waiting. */
+    private static final int RESTARTS_MAX = 16;
+
+    private final FileOperations files;
+    private final AttributeService stats;
+    private final KernelView kernel;
+    private final FileLocks locks;
+    private final FileQuotas quotas;
+
+    public FileTransfers(
+            FileOperations files, AttributeService stats, KernelView kernel, FileLocks locks, FileQuotas quotas) {
+        this.files = files;
+        this.stats = stats;
+        this.kernel = kernel;
+        this.locks = locks;
+        this.quotas = quotas;
+    }
+
+    public int read(HandleId id, long offset, ByteBuffer target) {
+        FileHandle handle = files.loaded(id);
+        locks.requireKept(handle.file());
+        if (handle.file().lacksMap()) {
+            files.loadMap(handle.file());
+        }
+        int count = handle.usesPages(handle.flags())
+                ? readPages(handle, offset, target)
+                : readCurrent(handle, offset, target);
+        if (count > 0 && !handle.flags().keepsAccessTime()) {
+            stats.atimes().read(handle.file());
+        }
+        return count;
+    }
+
+    /** Reads into the kernel's pages, which need special care at the end of the file. */
+    private int readPages(FileHandle handle, long offset, ByteBuffer target) {
+        OpenFile file = handle.file();
+        int start = target.position();
+        long wanted = offset + target.remaining();
+        int changesBefore = file.remoteChanges();
+        int changes;
+        long end = offset;
+        int restarts = 0;
+        do {
+            changes = file.remoteChanges();
+            int count = readCurrent(handle, end, target);
+            if (count > 0 && end > offset && restarts < RESTARTS_MAX) {
+                // The file has grown, and what was read before may be of an older version.
+                restarts++;
+                target.position(start);
+                end = offset;
+                changes = file.remoteChanges();
+                count = readCurrent(handle, offset, target);
+            }
+            end += count;
+        } while (end < wanted && !kernel.eofPages().endsAt(file, end, wanted, changes));
+        if (end < wanted) {
+            kernel.eofPages().answerShort(file, offset, end, wanted, changesBefore);
+        }
+        return (int) (end - offset);
+    }
+
+    private int readCurrent(FileHandle handle, long offset, ByteBuffer target) {
+        stats.renew(handle.file());
+        return handle.file().reader().read(offset, target, handle.readAhead());
+    }
+
+    /** As {@link FileSystem#write}. */
+    public void write(Caller caller, HandleId id, long offset, ByteBuffer source, OptionalInt currentFlags) {
+        FileHandle handle = files.loaded(id);
+        OpenFile file = handle.file();
+        OpenFlags flags = currentFlags.isPresent() ? new OpenFlags(currentFlags.getAsInt()) : handle.flags();
+        if (!KeptBatch.hasEarlierWrite()) {
+            admitAndWrite(caller, handle, offset, source, flags);
+        }
+        if (flags.syncs()) {
+            files.sync(file, handle.errors(), handle.namesSync());
+        }
+    }
+
+    private void admitAndWrite(Caller caller, FileHandle handle, long offset, ByteBuffer source, OpenFlags flags) {
+        OpenFile file = handle.file();
+        int count = source.remaining();
+        if (flags.appends()) {
+            quotas.admitAppend(file, count);
+        } else {
+            quotas.admitWrite(file, offset, count);
+        }
+        files.dropCapability(caller, file);
+        if (!handle.usesPages(flags)) {
+            write(handle, offset, source, flags.appends() ? WriteMode.APPEND : WriteMode.POSITIONED);
+            kernel.eofPages().extendedPastPages(file);
+        } else if (flags.appends()) {
+            appendThroughPages(handle, offset, source);
+        } else {
+            write(handle, offset, source, WriteMode.POSITIONED);
+            kernel.eofPages().extendedHere(file, offset + count);
+            handle.dropBehind()
+                    .wrote(offset, count)
+                    .ifPresent(span -> kernel.notices().unneeded(file.inode(), span));
+        }
+    }
+
+    /** For a descriptor that got O_APPEND after its open. The kernel has cached the data at the offset, which may be wrong. */
+    private void appendThroughPages(FileHandle handle, long offset, ByteBuffer source) {
+        OpenFile file = handle.file();
+        long end = offset + source.remaining();
+        boolean mayBeSplit = offset % MemoryPages.BYTES != 0 && end % MemoryPages.BYTES == 0;
+        write(handle, offset, source, mayBeSplit ? WriteMode.APPEND_FIRST_PART : WriteMode.APPEND_LAST_PART);
+        kernel.eofPages().extendedHere(file, end);
+        kernel.pages().lost(file.inode());
+        if (file.contents().sizeBytes() != end) {
+            CompletableFuture<Void> unused = kernel.notices().contents(file.inode());
+        }
+    }
+
+    /** The kernel follows this with an fsync if one is needed. */
+    public void writePages(HandleId id, long offset, ByteBuffer source) {
+        FileHandle handle = files.loaded(id);
+        if (!KeptBatch.hasEarlierWrite()) {
+            quotas.chargePages(handle.file(), offset, source.remaining());
+            write(handle, offset, source, WriteMode.POSITIONED);
+        }
+    }
+
+    private void write(FileHandle handle, long offset, ByteBuffer source, WriteMode mode) {
+        locks.requireKept(handle.file());
+        handle.file().errors().check(handle.errors());
+        handle.file().writer().write(offset, source, mode);
+    }
+}
