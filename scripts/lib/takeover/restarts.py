@@ -9,6 +9,7 @@ import signal
 import statistics
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 import urllib.parse
@@ -61,6 +62,22 @@ class Mount:
     def kill(self) -> float:
         return self.replace(lambda pid: os.kill(pid, signal.SIGKILL))
 
+    def exhaust(self) -> float:
+        """Moves the daemon to a cgroup without memory, so that the kernel kills it at its next allocation."""
+        first = Path("/sys/fs/cgroup/memory")
+        group = Path(tempfile.mkdtemp(prefix="dbfs-takeover-", dir=first if first.is_dir() else first.parent))
+        try:
+            (group / ("memory.limit_in_bytes" if first.is_dir() else "memory.max")).write_text("4096")
+            pause = self.replace(lambda pid: (group / "cgroup.procs").write_text(str(pid)))
+            events = (group / ("memory.oom_control" if first.is_dir() else "memory.events")).read_text()
+            if "oom_kill 0\n" in events:
+                raise AssertionError(f"{self.path}: the daemon has ended before the kernel could kill it")
+            return pause
+        finally:
+            while (group / "cgroup.procs").read_text():
+                time.sleep(0.1)
+            group.rmdir()
+
     def reload(self, dbfs: str) -> float:
         command = [dbfs, "mount", "--reload", str(self.path)]
         return self.replace(lambda _: subprocess.run(command, check=True, stdout=subprocess.DEVNULL))
@@ -80,6 +97,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--dbfs", required=True)
     parser.add_argument("--kills", type=int, required=True)
+    parser.add_argument("--oom-kills", type=int, required=True)
     parser.add_argument("--reloads", type=int, required=True)
     parser.add_argument("--seed", type=int, required=True)
     parser.add_argument("--workloads", nargs="*", default=[workload.__name__ for workload in workloads.ALL])
@@ -94,15 +112,20 @@ def main() -> int:
             jobs.append(multiprocessing.Process(target=work, args=(workload, job), name=job.name, daemon=True))
             jobs[-1].start()
     mounts = [Mount(path) for path in options.mounts]
-    events = ["kill"] * options.kills + ["reload"] * options.reloads
+    actions: dict[str, tuple[int, Callable[[Mount], float]]] = {
+        "kills": (options.kills, Mount.kill),
+        "out-of-memory kills": (options.oom_kills, Mount.exhaust),
+        "reloads": (options.reloads, lambda mount: mount.reload(options.dbfs)),
+    }
+    events = [event for event, (count, _) in actions.items() for _ in range(count)]
     chance.shuffle(events)
     pending = iter(events)
-    pauses: dict[str, list[float]] = {"kill": [], "reload": []}
+    pauses: dict[str, list[float]] = {event: [] for event in actions}
 
     def disturb(mount: Mount) -> None:
         while all(job.exitcode is None for job in jobs) and (event := next(pending, None)):
             time.sleep(chance.uniform(0.1, 1.5))
-            pauses[event].append(mount.kill() if event == "kill" else mount.reload(options.dbfs))
+            pauses[event].append(actions[event][1](mount))
 
     # Independently, so that a successor sometimes meets a busy mount and sometimes another successor.
     with ThreadPoolExecutor() as threads:
@@ -110,8 +133,8 @@ def main() -> int:
     stop.set()
     for process in jobs:
         process.join(TIMEOUT_SECONDS)
-    print(summary("kills", pauses["kill"]))
-    print(summary("reloads", pauses["reload"]))
+    for event, seconds in pauses.items():
+        print(summary(event, seconds))
     failed = [job.name for job in jobs if job.exitcode != 0]
     if failed:
         print(f"failed: {', '.join(failed)}", file=sys.stderr)
