@@ -20,6 +20,13 @@ spec:
       priorityClassName: system-node-critical
       tolerations:
         - operator: Exists
+      initContainers:
+        - name: configure
+          image: dbfs
+          command: [mkdir, -p, /var/lib/kubelet/plugins/csi.dbfs.io]
+          volumeMounts:
+            - name: kubelet
+              mountPath: /var/lib/kubelet
       containers:
         - name: driver
           image: dbfs
