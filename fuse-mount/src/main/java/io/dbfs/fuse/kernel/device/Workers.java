@@ -27,6 +27,9 @@ public final class Workers {
 
     /** How long an idle thread keeps its memory. */
     private static final Duration MEMORY_KEPT = Duration.ofSeconds(1);
+    /** The same with a keeper. All pages of a {@link RequestSlot} must be touched again afterwards, which takes milliseconds. */
+    private static final Duration SLOT_KEPT = Duration.ofSeconds(15);
+
     /** How long it lives after that. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -119,7 +122,7 @@ public final class Workers {
     }
 
     private boolean takeTurn(RequestMemory memory) throws InterruptedException {
-        if (turns.take(MEMORY_KEPT)) {
+        if (turns.take(store.isKept() ? SLOT_KEPT : MEMORY_KEPT)) {
             return true;
         }
         memory.clear();
