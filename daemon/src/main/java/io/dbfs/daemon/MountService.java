@@ -185,7 +185,18 @@ public final class MountService {
 
     private WaitingMount register(WaitingMount mount, SupernodeAddresses supernodes) throws IOException {
         lifetime.add("idle memory", IdleMemory.start(mount::trimBuffers));
-        lifetime.add("run record", RunRecord.write(RunDirectory.ofThisUser(), run, supernodes));
+        try {
+            lifetime.add("run record", RunRecord.write(RunDirectory.ofThisUser(), run, supernodes));
+        } catch (IOException e) {
+            if (!keeper.inherits()) {
+                throw e;
+            }
+            // That is no reason to lose the mount. For example, the directory is deleted when its user logs out.
+            LOG.warn(
+                    "{}: commands such as `dbfs mount --reload` will not find this daemon: {}",
+                    plan.mountPoint(),
+                    e.toString());
+        }
         return mount;
     }
 

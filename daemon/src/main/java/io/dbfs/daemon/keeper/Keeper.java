@@ -142,7 +142,7 @@ public final class Keeper {
     }
 
     private DaemonProcess start(DaemonCommand with, boolean isFirst) throws IOException {
-        Process process = with.start(socket, isFirst);
+        Process process = with.start(socket, isFirst, custody.mountPoint());
         CompletableFuture<?> unused = process.onExit().thenRun(() -> events.add(() -> {}));
         DaemonProcess daemon = new DaemonProcess(process, with, time.monotonic());
         if (custody.hasMount()) {
@@ -364,7 +364,13 @@ public final class Keeper {
         report("the mount's daemon has died with status " + status + " and is restarted");
         TimeUnit.NANOSECONDS.sleep(
                 backoff.multipliedBy(Math.max(0, failedStarts - 1)).toNanos());
-        current = start(command, false);
+        try {
+            current = start(command, false);
+        } catch (IOException e) {
+            // The next check finds the old daemon again, and counts a failed start.
+            report("the mount's daemon cannot be started: " + e.getMessage());
+            current.reach(Stage.STARTING);
+        }
     }
 
     private boolean canRestart() {

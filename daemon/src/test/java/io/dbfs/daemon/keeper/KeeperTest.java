@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +55,36 @@ final class KeeperTest {
         keeper.stop();
 
         assertEquals("143 start", outcome(keeper));
+    }
+
+    @Test
+    void aSuccessorGetsNoDirectoryOfItsMountInItsEnvironment() {
+        Map<String, String> environment = new HashMap<>(Map.of(
+                "PATH",
+                "/mnt/a/bin:/usr/bin:/mnt/ab",
+                "TMPDIR",
+                "/mnt/a",
+                "PWD",
+                "/link",
+                "OLDPWD",
+                "/mnt/a/old",
+                "OTHER",
+                "/mnt/a"));
+
+        DaemonCommand.avoid("/mnt/a", environment);
+
+        assertEquals(Map.of("PATH", "/usr/bin:/mnt/ab", "OTHER", "/mnt/a"), environment);
+    }
+
+    @Test
+    void aLauncherThatCannotBeRunCountsAsAFailedStart() throws IOException, InterruptedException {
+        Path launcher = Files.createSymbolicLink(directory.resolve("launcher"), Path.of("/bin/sh"));
+        List<String> arguments = List.of("-c", "rm '" + launcher + "'; kill -KILL $$", "--wait");
+
+        assertEquals(
+                1,
+                new Keeper(new DaemonCommand(launcher.toString(), "", arguments), TimeSource.SYSTEM, Duration.ZERO)
+                        .run());
     }
 
     @Test

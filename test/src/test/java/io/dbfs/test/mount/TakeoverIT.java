@@ -71,6 +71,13 @@ final class TakeoverIT {
     }
 
     @Test
+    void aSuccessorNeedsNoRunDirectory() throws InterruptedException {
+        mount.run("pid=$(daemon); rm -r $home/run; : > $home/run; kill -KILL $pid; touch file");
+
+        assertEquals(0, mount.unmount());
+    }
+
+    @Test
     void aFailedReloadChangesNothingAndACrashLoopEndsInErrors() throws IOException, InterruptedException {
         mount.breakNewDaemons();
         String daemon = mount.run("daemon");
