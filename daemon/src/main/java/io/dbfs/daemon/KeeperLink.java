@@ -142,6 +142,17 @@ public final class KeeperLink {
         }
     }
 
+    /** @throws CommandFailure if the plan does not fit the mount that this daemon inherits */
+    void requireSameMount(MountPlan plan) {
+        if (!plan.mountPoint().toString().equals(welcome.argument(0))) {
+            throw CommandFailure.usage(plan.mountPoint() + ": cannot take over the mount at " + welcome.argument(0)
+                    + "; a reload cannot change the mount point, and each mount needs its own host keeper");
+        }
+        if (plan.options().adapter() != Adapter.KERNEL) {
+            throw CommandFailure.usage(plan.mountPoint() + ": fuse=jnr cannot take over a mount; unmount it first");
+        }
+    }
+
     /**
      * Makes the previous daemon exit, if it still runs, and opens its store. Programs wait from then on.
      *
@@ -150,11 +161,7 @@ public final class KeeperLink {
      */
     public int inherit(MountPlan plan) throws IOException {
         KeeperSocket keeper = Objects.requireNonNull(socket);
-        if (!plan.mountPoint().toString().equals(welcome.argument(0))
-                || plan.options().adapter() != Adapter.KERNEL) {
-            throw CommandFailure.usage(
-                    "the mount point and the adapter of " + welcome.argument(0) + " cannot change while it is mounted");
-        }
+        requireSameMount(plan);
         MappedMemory inherited = MappedMemory.of(Objects.requireNonNull(welcome.file()));
         try {
             KeptStore.requireReadable(inherited);

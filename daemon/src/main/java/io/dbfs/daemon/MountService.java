@@ -116,6 +116,7 @@ public final class MountService {
     public WaitingMount takeOver(TransportSecurity protection, boolean persistent)
             throws IOException, InterruptedException {
         TransportSecurity security = protection.identified();
+        keeper.requireSameMount(plan);
         if (keeper.isReload()) {
             Rehearsal.run(connect(plan, security, new Channels(security), KeptStore.NONE, Optional.empty()), plan);
         }
@@ -167,6 +168,9 @@ public final class MountService {
                     return;
                 }
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+            } catch (CommandFailure stopping) {
+                LOG.debug("metrics are not served: {}", stopping.getMessage());
+                return;
             }
         }
     }

@@ -28,16 +28,16 @@ final class Retirement {
     static void run(Mount mount, @Nullable DbfsFileSystem fileSystem, Duration flushTimeout) {
         try {
             if (!mount.pause(REQUESTS_TIMEOUT)) {
-                LOG.info("reload: the successor will complete some requests");
+                LOG.info("handover: the successor will complete some requests");
             }
             if (fileSystem != null) {
                 FutureTask<?> flush = new FutureTask<>(fileSystem::prepareHandover, true);
                 DaemonThreads.start("handover", flush);
                 flush.get(flushTimeout.toMillis(), TimeUnit.MILLISECONDS);
             }
-            LOG.info("reload: the mount is handed over");
+            LOG.info("handover: flushed, and exiting without unmounting");
         } catch (ExecutionException | TimeoutException e) {
-            LOG.info("reload: the mount is handed over with changes that the successor will flush: {}", e.toString());
+            LOG.info("handover: exiting with changes that the successor will flush: {}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

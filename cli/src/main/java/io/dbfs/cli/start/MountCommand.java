@@ -18,6 +18,7 @@ import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.ShutdownSequence;
 import io.dbfs.daemon.process.SystemdNotifier;
 import io.dbfs.daemon.process.User;
+import io.dbfs.fuse.Adapter;
 import io.dbfs.fuse.mount.MountPoints;
 import io.dbfs.host.access.HostSettings;
 import io.dbfs.host.persistent.HostMounts;
@@ -104,8 +105,8 @@ public final class MountCommand extends BaseCommand {
             names = "--host-keeper",
             paramLabel = "SOCKET",
             description =
-                    "Leave the mount with this `dbfs host-keeper`, so that it outlives this container, or take over the mount"
-                            + " that it holds. SIGTERM then flushes, but does not unmount.")
+                    "Let the `dbfs host-keeper` on this socket hold the mount, so that the mount survives this container. If it already"
+                            + " holds the mount, take that over. SIGTERM then flushes, but does not unmount.")
     private @Nullable Path hostKeeper;
 
     @Mixin
@@ -114,6 +115,7 @@ public final class MountCommand extends BaseCommand {
     @Override
     protected void run() throws IOException {
         PrintWriter out = out();
+        flags.requireConsistent();
         if (hostKeeper != null && (persistent || reload || flags.refusesKeeper())) {
             throw CommandFailure.usage(
                     "mount --host-keeper: cannot be combined with --persistent, --reload or --no-keeper (see: dbfs mount --help)");
@@ -150,6 +152,10 @@ public final class MountCommand extends BaseCommand {
     }
 
     private void start(MountPlan plan, KeeperLink keeper, PrintWriter out) {
+        if (hostKeeper != null && plan.options().adapter() == Adapter.JNR) {
+            throw CommandFailure.usage(
+                    "mount --host-keeper: a mount with fuse=jnr cannot be taken over; omit one of the two options");
+        }
         try {
             if (flags.daemon()) {
                 prepare(plan, out);

@@ -1,5 +1,6 @@
 package io.dbfs.cli.start;
 
+import io.dbfs.common.CommandFailure;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,11 +29,17 @@ final class MountFlags {
             description =
                     "Run under a keeper process, so that the mount survives a crash of its daemon and can be reloaded."
                             + " This is the default in the background and with --wait.")
-    @SuppressWarnings("UnusedVariable") // The launcher acts on it.
     private boolean keeper;
 
     @Option(names = "--no-keeper", description = "Run without a keeper, so that the mount ends with its daemon.")
     private boolean noKeeper;
+
+    /** The launcher has acted on these options. */
+    void requireConsistent() {
+        if (keeper && noKeeper) {
+            throw CommandFailure.usage("--keeper: cannot be combined with --no-keeper");
+        }
+    }
 
     boolean refusesKeeper() {
         return noKeeper;

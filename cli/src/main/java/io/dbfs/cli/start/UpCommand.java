@@ -94,6 +94,7 @@ public final class UpCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
+        flags.requireConsistent();
         Path data = dataOption == null
                 ? DefaultData.directory()
                 : dataOption.toAbsolutePath().normalize();

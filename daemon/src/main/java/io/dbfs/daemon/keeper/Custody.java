@@ -2,9 +2,11 @@ package io.dbfs.daemon.keeper;
 
 import io.dbfs.daemon.keeper.KeeperSocket.Message;
 import io.dbfs.daemon.keeper.KeeperSocket.Verb;
+import io.dbfs.fuse.MountTable;
 import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.natives.ReadableFile;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What a keeper holds of its mount. The kernel keeps the connection open for as long as any process has its descriptor. */
@@ -64,6 +66,11 @@ final class Custody {
             peer.offer(Verb.KEEP_MEMORY, memory);
             peer.offer(Verb.KEEP_MOUNT, connection, mountPoint, device);
         }
+    }
+
+    /** Whether the mount is still attached to its directory. */
+    boolean isMounted() {
+        return MountTable.read().deviceAt(Path.of(mountPoint)).equals(Optional.of(device));
     }
 
     /** Closes this process's descriptors. */

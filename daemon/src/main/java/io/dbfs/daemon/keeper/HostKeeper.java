@@ -8,9 +8,7 @@ import io.dbfs.natives.UnixListener;
 import io.dbfs.natives.UnixSocket;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -18,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +36,8 @@ import org.slf4j.LoggerFactory;
 public final class HostKeeper {
     /** Longer than the five minutes for which Kubernetes may delay the restart of a container. */
     static final Duration UNSERVED_TIMEOUT = Duration.ofMinutes(10);
+
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(20);
 
     private static final Logger LOG = LoggerFactory.getLogger(HostKeeper.class);
 
@@ -66,18 +67,29 @@ public final class HostKeeper {
     /**
      * Listens for the rest of the process. The socket of a previous host keeper is replaced.
      *
-     * @throws IOException if the file is in use or cannot be created
+     * @throws IOException if the socket is in use or cannot be created
+     * @throws IllegalArgumentException if the path is not suitable
      */
     public static HostKeeper start(Path socket, TimeSource time) throws IOException {
-        if (Files.exists(socket, LinkOption.NOFOLLOW_LINKS)) {
-            if (!Files.readAttributes(socket, BasicFileAttributes.class).isOther() || isServed(socket)) {
-                throw new IOException("the file is in use; stop the other host keeper, or choose another path");
-            }
-            Files.delete(socket);
+        requireSocketPath(socket);
+        if (isServed(socket)) {
+            throw new IOException("another host keeper is listening; stop it, or choose another path");
         }
+        Files.deleteIfExists(socket);
         HostKeeper keeper = new HostKeeper(time);
         KeeperListener.start(UnixListener.bind(socket), keeper::received);
         return keeper;
+    }
+
+    static void requireSocketPath(Path socket) {
+        if (Files.isRegularFile(socket) || Files.isDirectory(socket)) {
+            throw new IllegalArgumentException(socket + ": not a socket; choose another path for the host keeper");
+        }
+        Path directory = socket.toAbsolutePath().getParent();
+        if (directory != null && !Files.isDirectory(directory)) {
+            throw new IllegalArgumentException(
+                    socket + ": its directory does not exist; create it with: mkdir -p " + directory);
+        }
     }
 
     private static boolean isServed(Path socket) {
@@ -126,7 +138,9 @@ public final class HostKeeper {
             case SERVING -> {
                 counts = RestartCounts.of(message, 0);
                 unservedSinceNanos = OptionalLong.empty();
-                LOG.info("{} is held, and served by daemon {}", custody.mountPoint(), daemon);
+                if (custody.hasMount()) {
+                    LOG.info("{} is held, and served by daemon {}", custody.mountPoint(), daemon);
+                }
             }
             case RETIRED -> {
                 retired.add(peer);
@@ -186,7 +200,8 @@ public final class HostKeeper {
     }
 
     private void keep(KeeperSocket peer, Message message) {
-        if (!peer.equals(owner) && custody.hasMount()) {
+        boolean replacesUnmounted = owner == null && candidates.remove(peer);
+        if (!peer.equals(owner) && custody.hasMount() && !replacesUnmounted) {
             peer.offer(Verb.FAILED, null, "the host keeper holds another mount");
             Optional.ofNullable(message.file()).ifPresent(ReadableFile::close);
             return;
@@ -229,10 +244,18 @@ public final class HostKeeper {
         }
     }
 
-    /** Waits until this process can exit without losing the mount. */
+    /** Waits a limited time until this process can exit without losing the mount. */
     public synchronized void awaitDispensable() throws InterruptedException {
+        long end = time.monotonicNanos() + EXIT_TIMEOUT.toNanos();
         while (custody.hasMount() && (owner == null || !waiting.isEmpty())) {
-            wait();
+            long left = end - time.monotonicNanos();
+            if (left <= 0) {
+                LOG.error(
+                        "{} has no daemon, so it is lost with this process, and programs get errors",
+                        custody.mountPoint());
+                return;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
         }
     }
 }

@@ -34,12 +34,14 @@ final class HostKeeperLink {
      * Puts the host keeper's mount into custody, if there is one, and returns its counts.
      *
      * @throws IOException if the host keeper refuses this keeper
+     * @throws IllegalArgumentException if no host keeper could listen on the path
      */
     RestartCounts join() throws IOException {
+        path.ifPresent(HostKeeper::requireSocketPath);
         KeeperSocket host = connect();
         if (host == null) {
             path.ifPresent(file -> Keeper.report(
-                    file + ": no host keeper is listening; until one does, the mount ends with this process"));
+                    file + ": no host keeper is running; until one starts, the mount does not survive this process"));
             return counts;
         }
         host.send(Verb.HELLO, null, HostKeeper.pidNamespace());
@@ -55,9 +57,13 @@ final class HostKeeperLink {
                 default -> Keeper.report("the keeper ignores a message of a later release");
             }
         }
-        owns = !custody.hasMount();
         replacesOwner = Boolean.parseBoolean(message.argument(0));
-        counts = RestartCounts.of(message, 1);
+        if (!replacesOwner && custody.hasMount() && !custody.isMounted()) {
+            // It was unmounted while it had no daemon, which the host keeper cannot notice.
+            custody.release();
+        }
+        owns = !custody.hasMount();
+        counts = owns ? RestartCounts.NONE : RestartCounts.of(message, 1);
         use(host);
         return counts;
     }
@@ -103,7 +109,7 @@ final class HostKeeperLink {
     }
 
     void refused(String reason) {
-        path.ifPresent(file -> Keeper.report(file + ": " + reason + ", so this one ends with this process"));
+        path.ifPresent(file -> Keeper.report(file + ": " + reason + ", so this mount does not survive this process"));
         path = Optional.empty();
         socket = null;
     }
@@ -125,10 +131,10 @@ final class HostKeeperLink {
 
     /** Passes on the new mount in custody. */
     void mounted(WatchedProcess by) {
-        announce(by);
         if (socket != null) {
             custody.share(socket);
         }
+        announce(by);
     }
 
     /** Names the daemon that the next owner must wait for. This must precede the daemon's use of the mount. */

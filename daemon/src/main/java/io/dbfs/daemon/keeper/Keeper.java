@@ -114,15 +114,17 @@ public final class Keeper {
 
     /** Asks the daemon to unmount and exit, or only to flush and exit if a host keeper holds the mount. Thread-safe. */
     void stop() {
-        events.add(() -> {
-            stopping = true;
-            if (host.holdsMount()) {
-                leave(LAST_FLUSH);
-            } else if (current.stage() == Stage.SERVING || !hasServed || !custody.hasMount()) {
-                // A successor must first take over, or nothing would write back and unmount.
-                current.watched().stop();
-            }
-        });
+        events.add(() -> stop(!host.holdsMount()));
+    }
+
+    private void stop(boolean unmounts) {
+        stopping = true;
+        if (!unmounts) {
+            leave(LAST_FLUSH);
+        } else if (current.stage() == Stage.SERVING || !(hasServed && custody.hasMount())) {
+            // A successor must first take over, or nothing would write back and unmount.
+            current.watched().stop();
+        }
     }
 
     /** Returns the exit status when the mount has ended. */
@@ -158,6 +160,8 @@ public final class Keeper {
                 : isFrom(current, peer, message) ? current : null;
         if (message.verb() == Verb.RELOAD) {
             reload(peer, command.with(message.argument(0), message.argument(1)));
+        } else if (message.verb() == Verb.UNMOUNT) {
+            stop(true);
         } else if (daemon != null) {
             received(daemon, peer, message);
         } else if (message.verb() == Verb.HELLO) {

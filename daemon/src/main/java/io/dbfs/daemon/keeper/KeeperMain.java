@@ -16,7 +16,10 @@ public final class KeeperMain {
         int status = 1;
         try {
             status = run(new DaemonCommand(words.get(0), words.get(1), words.subList(2, words.size())));
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IllegalArgumentException e) {
+            status = 2;
+            Keeper.report(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
             Keeper.report(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             Keeper.report("the keeper has failed: " + e);

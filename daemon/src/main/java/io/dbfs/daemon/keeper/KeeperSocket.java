@@ -45,6 +45,8 @@ public final class KeeperSocket implements AutoCloseable {
         FAILED,
         /** From a command: the launcher and the build of the next daemon. */
         RELOAD,
+        /** From a command: end the mount, even if a host keeper could hold it. */
+        UNMOUNT,
         /** To a host keeper: the {@link WatchedProcess#identity} of the daemon that gets the mount. */
         DAEMON,
         /** To a host keeper: the sender's last daemon has exited without unmounting. */

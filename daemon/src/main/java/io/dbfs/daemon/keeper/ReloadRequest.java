@@ -20,8 +20,8 @@ public final class ReloadRequest {
     public static String send(Path mountPoint) throws IOException {
         Run run = RunDirectory.ofThisUser()
                 .find(mountPoint)
-                .orElseThrow(() -> CommandFailure.unavailable(
-                        mountPoint + ": not mounted by this user, so there is nothing to reload"));
+                .orElseThrow(() -> CommandFailure.unavailable(mountPoint
+                        + ": not mounted, or not served by a daemon of this user, so there is nothing to reload"));
         Run.KeeperAddress keeper = run.keeper()
                 .filter(address -> address.process().handle().isPresent())
                 .orElseThrow(

@@ -172,7 +172,7 @@ final class HostKeeperTest {
     @Test
     void onlyAnAbandonedSocketIsReplaced() throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "kept");
-        assertThrows(IOException.class, () -> HostKeeper.start(file, time));
+        assertThrows(IllegalArgumentException.class, () -> HostKeeper.start(file, time));
         assertEquals("kept", Files.readString(file));
         assertThrows(IOException.class, () -> HostKeeper.start(socket, time));
 

@@ -102,4 +102,13 @@ public final class Mounts {
             unmounter.unmount();
         }
     }
+
+    /**
+     * Unmounts a directory without accessing it, and fails the calls that are waiting.
+     *
+     * @throws MountException if that is not permitted
+     */
+    public static void abort(Path mountPoint) {
+        Unmounter.of(MountPoints.locate(mountPoint)).force();
+    }
 }

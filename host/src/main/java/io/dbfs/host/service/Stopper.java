@@ -2,17 +2,20 @@ package io.dbfs.host.service;
 
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.daemon.keeper.UnmountRequest;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
 import io.dbfs.daemon.process.RunningProcess;
 import io.dbfs.daemon.process.User;
 import io.dbfs.fuse.mount.MountPoints;
+import io.dbfs.fuse.mount.Mounts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -25,6 +28,8 @@ public final class Stopper {
 
     /** Longer than an election and a cluster's replacement by its mirror. */
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(20);
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
     private Stopper() {}
 
@@ -53,6 +58,10 @@ public final class Stopper {
             }
         }
         end(run);
+        if (MountPoints.typeAt(located).equals(Optional.of(MountPoints.DBFS))) {
+            withoutDaemon(located, force, out);
+            return;
+        }
         out.println(located + ": " + (kind.equals(Run.UP) ? "stopped" : "unmounted"));
     }
 
@@ -70,7 +79,18 @@ public final class Stopper {
         if (!type.get().equals(MountPoints.DBFS)) {
             throw CommandFailure.failed(located + ": the filesystem mounted there is " + type.get() + ", not dbfs");
         }
-        if (MountPoints.isDead(located)) {
+        Optional<Boolean> dead = isDead(located);
+        if (dead.isEmpty() && force) {
+            Mounts.abort(located);
+            out.println(located + ": unmounted by force, because no daemon answered");
+            return;
+        }
+        if (dead.isEmpty()) {
+            throw CommandFailure.failed(
+                    located + ": no daemon answers; if a host keeper holds the mount, run `dbfs mount --host-keeper`"
+                            + " first, or add --force, which may lose the latest changes");
+        }
+        if (dead.get()) {
             MountPoints.clearDeadMount(located);
             out.println(located + ": removed the stale mount left by a killed daemon");
             return;
@@ -131,7 +151,30 @@ public final class Stopper {
     }
 
     private static void end(Run run) {
-        run.process().ifPresent(process -> end(process, "; its log: " + run.log()));
+        run.process().ifPresent(process -> {
+            RunningProcess ending = RunningProcess.of(process);
+            if (!run.keeper().map(UnmountRequest::send).orElse(false)) {
+                process.destroy();
+            }
+            awaitEnd(ending, "; its log: " + run.log());
+        });
+    }
+
+    /** Returns empty if nothing answers on the mount, as when a host keeper holds it without a daemon. */
+    private static Optional<Boolean> isDead(Path located) {
+        FutureTask<Boolean> probe = new FutureTask<>(() -> MountPoints.isDead(located));
+        DaemonThreads.start("probe", probe);
+        try {
+            return Optional.of(probe.get(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (TimeoutException e) {
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            throw CommandFailure.failed(
+                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw CommandFailure.failed("interrupted");
+        }
     }
 
     /**
@@ -142,6 +185,10 @@ public final class Stopper {
     public static void end(ProcessHandle process, String hint) {
         RunningProcess ending = RunningProcess.of(process);
         process.destroy();
+        awaitEnd(ending, hint);
+    }
+
+    private static void awaitEnd(RunningProcess ending, String hint) {
         try {
             if (!ending.awaitEnd(EXIT_TIMEOUT)) {
                 throw CommandFailure.failed("process " + ending.pid() + " did not exit within "

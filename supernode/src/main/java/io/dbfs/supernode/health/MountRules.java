@@ -36,7 +36,9 @@ final class MountRules {
                 found.accept(new Finding(
                         HealthCode.MOUNT_RESTARTED,
                         ProcessRules.subject(mount),
-                        "crashes since it was mounted: " + restarts.getCrashes()));
+                        "its daemon has crashed "
+                                + (restarts.getCrashes() == 1 ? "once" : restarts.getCrashes() + " times")
+                                + " since it was mounted"));
             }
         }
         for (SlowMount mount : system.slow()) {

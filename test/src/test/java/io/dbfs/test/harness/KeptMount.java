@@ -12,6 +12,17 @@ import java.util.stream.Collectors;
 
 /** A mount with a keeper. Its launcher is a script that runs the classes under test. */
 public final class KeptMount implements AutoCloseable {
+    /** The shell functions of {@link #run}. */
+    public static final String FUNCTIONS = """
+            daemon() { grep -oP '"pid":\\K[0-9]+' "$home"/run/*.json; }
+            crash() { kill -KILL "$(daemon)"; }
+            reload() {
+              until "$home/dbfs" mount --reload "$home/mnt" > "$home/reload" 2>&1; do
+                grep -q 'try again\\|not mounted' "$home/reload" || { cat "$home/reload"; return 1; }
+              done
+            }
+            """;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int HEAP_MEGABYTES = 192;
 
@@ -76,16 +87,7 @@ public final class KeptMount implements AutoCloseable {
      * {@code crash}, and {@code reload}. The script {@code $home/keeper} starts another keeper with the same arguments.
      */
     public String run(String script) {
-        return Shell.run(path, """
-                home='%s'
-                daemon() { grep -oP '"pid":\\K[0-9]+' "$home"/run/*.json; }
-                crash() { kill -KILL "$(daemon)"; }
-                reload() {
-                  until "$home/dbfs" mount --reload "$home/mnt" > "$home/reload" 2>&1; do
-                    grep -q 'try again\\|not mounted' "$home/reload" || { cat "$home/reload"; return 1; }
-                  done
-                }
-                """.formatted(home) + script);
+        return Shell.run(path, "home='" + home + "'\n" + FUNCTIONS + script);
     }
 
     /**

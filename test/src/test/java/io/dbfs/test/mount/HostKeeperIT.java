@@ -79,7 +79,18 @@ final class HostKeeperIT {
                             .anyMatch(status -> status.getRestarts().getCrashes() == 2
                                     && status.getRestarts().getReloads() == 2));
 
-            Shell.run(home, "fusermount3 -u mnt");
+            // A mount without a daemon is only unmounted by force, and the next container mounts anew.
+            Shell.run(home, "home='" + home + "'\n" + KeptMount.FUNCTIONS + FUNCTIONS + """
+                    keeper=$(parent)
+                    kill $keeper
+                    until_true "[[ ! -e /proc/$keeper/fd/0 ]]"
+                    fails ./dbfs umount mnt
+                    ./dbfs umount --force mnt
+                    start_container
+                    ls mnt/kept/log
+                    ./dbfs umount mnt
+                    fails grep -F " $home/mnt " /proc/mounts
+                    """);
             Await.until(
                     "the host keeper has released the mount",
                     Duration.ofSeconds(90),
