@@ -28,6 +28,7 @@ final class ManualTest {
             "encryption recover",
             "encryption rotate",
             "csi",
+            "host-keeper",
             "init",
             "node add",
             "join",

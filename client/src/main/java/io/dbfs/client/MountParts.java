@@ -26,11 +26,11 @@ import io.dbfs.client.namespace.NameOperations;
 import io.dbfs.client.namespace.OwnedNames;
 import io.dbfs.client.operations.AttributeChanges;
 import io.dbfs.client.operations.CacheEviction;
-import io.dbfs.client.operations.FileCopies;
 import io.dbfs.client.operations.FileOperations;
 import io.dbfs.client.operations.FileTransfers;
 import io.dbfs.client.operations.FlagOperations;
 import io.dbfs.client.operations.ObjectOperations;
+import io.dbfs.client.operations.RangeCopies;
 import io.dbfs.client.operations.RemoteInvalidations;
 import io.dbfs.client.operations.StatfsCache;
 import io.dbfs.client.operations.XattrOperations;
@@ -67,7 +67,7 @@ final class MountParts {
     final NameOperations names;
     final FileOperations files;
     final FileTransfers transfers;
-    final FileCopies copies;
+    final RangeCopies copies;
     final AttributeChanges changes;
     final FlagOperations flags;
     final OwnedNames owned;
@@ -151,17 +151,10 @@ final class MountParts {
         KernelView kernel = new KernelView(kernelPages, notices, eofPages);
         this.eviction = new CacheEviction(supernode, watches, stats, buffers.blocks(), kernel);
         HandleRecords handles = HandleRecords.live(services.store());
-        this.files = new FileOperations(
-                names,
-                stats,
-                new FileTable(open, factory, services.budget(), handles, session::releaseOrphan),
-                kernel,
-                statistics,
-                locks,
-                xattrs,
-                quotas);
+        FileTable table = new FileTable(open, factory, services.budget(), handles, session::releaseOrphan);
+        this.files = new FileOperations(names, stats, table, kernel, statistics, locks, xattrs, quotas);
         this.transfers = new FileTransfers(files, stats, kernel, locks, quotas);
-        this.copies = new FileCopies(files, kernel, quotas);
+        this.copies = new RangeCopies(files, kernel, quotas);
         this.changes = new AttributeChanges(names, files, stats, services.time().wallClock());
         this.directories = new Directories(
                 supernode, nameCaches, stats, services.budget(), threads.listings(), handles, session::releaseOrphan);

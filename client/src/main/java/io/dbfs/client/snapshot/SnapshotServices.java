@@ -2,9 +2,9 @@ package io.dbfs.client.snapshot;
 
 import io.dbfs.client.connection.SnapshotClient;
 import io.dbfs.client.handle.FileFactory;
-import io.dbfs.client.operations.FileCopies;
 import io.dbfs.client.operations.FileOperations;
 import io.dbfs.client.operations.ObjectOperations;
+import io.dbfs.client.operations.RangeCopies;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.kept.KeptStore;
 import java.time.InstantSource;
@@ -21,7 +21,7 @@ public record SnapshotServices(
         SnapshotClient client,
         FileFactory factory,
         FileOperations files,
-        FileCopies copies,
+        RangeCopies copies,
         ObjectOperations objects,
         HeapBudget budget,
         ScheduledExecutorService timer,

@@ -13,12 +13,12 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem;
 
 /** Copies ranges of files by sharing their chunks. Thread-safe; blocks. */
-public final class FileCopies {
+public final class RangeCopies {
     private final FileOperations files;
     private final KernelView kernel;
     private final FileQuotas quotas;
 
-    public FileCopies(FileOperations files, KernelView kernel, FileQuotas quotas) {
+    public RangeCopies(FileOperations files, KernelView kernel, FileQuotas quotas) {
         this.files = files;
         this.kernel = kernel;
         this.quotas = quotas;
