@@ -76,6 +76,7 @@ missing_packages() {
         command -v ps >/dev/null || echo procps
         command -v prometheus >/dev/null || echo prometheus
         command -v strace >/dev/null || echo strace
+        command -v curl >/dev/null || echo curl
         command -v mkfs.ext4 >/dev/null || [[ -x /usr/sbin/mkfs.ext4 ]] || echo e2fsprogs
         command -v ip >/dev/null || echo iproute2
         command -v nsenter >/dev/null || echo util-linux
@@ -175,7 +176,7 @@ require_packages() {
   find_java $compiler || true
   mapfile -t missing < <(missing_packages "$@")
   [[ ${#missing[@]} -eq 0 ]] || install_packages "${missing[@]}"
-  [[ $* == lint ]] || find_java $compiler || die "no Java ${compiler:+compiler }of release $java_oldest or newer found; set JAVA_HOME"
+  find_java $compiler || die "no Java ${compiler:+compiler }of release $java_oldest or newer found; set JAVA_HOME"
 }
 
 install_packages() {

@@ -12,7 +12,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One {@code dbfs} process, a JVM of its own, that can be killed, paused and started again. */
+/**
+ * One {@code dbfs} process, a JVM of its own, that can be killed, paused and started again. For a mount with a keeper,
+ * it stands for both the keeper and the daemon.
+ */
 public final class ServerProcess implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(3);
 
@@ -20,10 +23,13 @@ public final class ServerProcess implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final int LOG_END_LINES = 15;
 
+    private static final String KEEPER_CLASS = "io.dbfs.daemon.keeper.KeeperMain";
+
     private final String name;
     private final Supplier<ProcessBuilder> command;
     private final Path log;
     private @Nullable Process process;
+    private boolean hasKeeper;
 
     ServerProcess(String name, Path log, Supplier<ProcessBuilder> command) {
         this.name = name;
@@ -39,6 +45,7 @@ public final class ServerProcess implements AutoCloseable {
     public void start() {
         ProcessBuilder builder =
                 command.get().redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        hasKeeper = builder.command().contains(KEEPER_CLASS);
         try {
             process = builder.start();
         } catch (IOException e) {
@@ -65,14 +72,21 @@ public final class ServerProcess implements AutoCloseable {
         return process != null && process.isAlive();
     }
 
+    /** Returns the ID of the process that does the work, which for a keeper is its current daemon. */
     public long pid() {
-        return running().pid();
+        return hasKeeper
+                ? requireAlive()
+                        .children()
+                        .findFirst()
+                        .orElseThrow(() -> new AssertionError(name + " has no daemon; its log ends:\n" + logEnd()))
+                        .pid()
+                : running().pid();
     }
 
-    /** SIGKILL, and waits until it is gone. */
+    /** Sends SIGKILL, and waits until it is gone. A keeper dies with its daemon, as in a crash of the host. */
     public void kill() {
-        requireAlive().destroyForcibly();
-        awaitExit();
+        requireAlive();
+        close();
     }
 
     /** SIGSTOP. */
@@ -107,7 +121,8 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     private void signal(String signal) {
-        Shell.run(Path.of("/"), "kill -" + signal + " " + requireAlive().pid());
+        requireAlive();
+        Shell.run(Path.of("/"), "kill -" + signal + " " + pid());
     }
 
     /** Fails with the exit status and the log if the process has exited although the test did not stop it. */
@@ -142,9 +157,16 @@ public final class ServerProcess implements AutoCloseable {
     /** Ends it whatever it does. */
     @Override
     public void close() {
-        if (process != null) {
-            process.destroyForcibly();
-            awaitExit();
+        if (process == null) {
+            return;
         }
+        List<ProcessHandle> daemons = hasKeeper ? process.children().toList() : List.of();
+        // The keeper goes first, or it would start another daemon.
+        process.destroyForcibly();
+        daemons.forEach(ProcessHandle::destroyForcibly);
+        awaitExit();
+        daemons.forEach(daemon -> daemon.onExit()
+                .orTimeout(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .join());
     }
 }

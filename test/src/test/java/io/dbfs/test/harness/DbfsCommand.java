@@ -1,6 +1,7 @@
 package io.dbfs.test.harness;
 
 import io.dbfs.cli.Dbfs;
+import io.dbfs.daemon.keeper.KeeperMain;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,11 +26,21 @@ public final class DbfsCommand {
     static final int SERVER_HEAP_MEGABYTES = 128;
     private static final int MOUNT_HEAP_MEGABYTES = 192;
 
-    /** Runs servers and mounts with small heaps. */
-    public static final DbfsLauncher DAEMONS = arguments ->
-            builder(arguments.get(0).equals("mount") ? MOUNT_HEAP_MEGABYTES : SERVER_HEAP_MEGABYTES, arguments);
+    private static final int KEEPER_HEAP_MEGABYTES = 32;
+
+    /** Runs servers and mounts with small heaps. Mounts have a keeper, like those that users start. */
+    public static final DbfsLauncher DAEMONS = arguments -> arguments.get(0).equals("mount")
+            ? withKeeper(builder(MOUNT_HEAP_MEGABYTES, arguments).command())
+            : builder(SERVER_HEAP_MEGABYTES, arguments);
 
     private DbfsCommand() {}
+
+    private static ProcessBuilder withKeeper(List<String> daemon) {
+        List<String> arguments = new ArrayList<>(daemon);
+        // The keeper expects the directory of a build after the program. Only the launcher script needs one.
+        arguments.add(1, "");
+        return builder(SharedClasses.flags(), KeeperMain.class.getName(), KEEPER_HEAP_MEGABYTES, arguments);
+    }
 
     /** How it ended and what it printed. */
     public record Result(int status, String out, String err) {}

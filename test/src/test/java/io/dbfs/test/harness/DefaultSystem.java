@@ -1,27 +1,37 @@
 package io.dbfs.test.harness;
 
+import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.snapshot.SnapshotAdmin;
+import io.dbfs.admin.snapshot.SnapshotViews.Rule;
+import io.dbfs.common.security.Role;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 
 /**
- * The system that test classes share, in the default configuration: three supernode processes, three nodes, a mount,
- * TLS and directory leases. It starts on first use and stops when the JVM exits. A test may kill its processes, but must
- * restart them; it must not change the membership or assume that the filesystem is empty.
+ * The system that test classes share. It is what {@code dbfs init} and {@code dbfs join} set up on three hosts: three
+ * supernode processes, three nodes, TLS, scheduled snapshots, and a mount with directory leases and a keeper. It also
+ * serves S3. It starts on first use and stops when the JVM exits. A test may kill its processes, but must restart them;
+ * it must not change the membership or assume that the filesystem is empty.
  */
 public final class DefaultSystem implements AutoCloseable {
-    /** Every user can reach this directory, and it is on a disk, which /tmp may not be. */
-    private static final Path SCRATCH = Path.of("/var/tmp");
-
     private final Path directory;
     private final Deployment deployment;
 
     private DefaultSystem() {
         try {
-            directory = Files.createTempDirectory(SCRATCH, "dbfs-default");
+            directory = Files.createTempDirectory("dbfs-default");
             Shell.run(directory, "chmod 0755 .");
-            deployment = Deployment.start(directory, 3, 3);
+            deployment = Deployment.startWithS3(directory);
+            try (AdminClient admin = new AdminClient(
+                    deployment.supernodeAddresses(),
+                    Duration.ofMinutes(2),
+                    deployment.security().open(Role.ADMIN))) {
+                List<Rule> unused = admin.snapshots().setSchedule(SnapshotAdmin.DEFAULT_SCHEDULE);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -42,6 +52,6 @@ public final class DefaultSystem implements AutoCloseable {
     @Override
     public void close() {
         deployment.close();
-        Shell.run(SCRATCH, "rm -rf --one-file-system '" + directory + "'");
+        Shell.run(directory.resolve(".."), "rm -rf --one-file-system '" + directory + "'");
     }
 }

@@ -36,7 +36,7 @@ import picocli.CommandLine;
 
 /**
  * Supernodes, clusters and one mount on loopback, each process a JVM of its own. Unless a test asks for something else,
- * the system has the default configuration: TLS on every connection, and directory leases.
+ * the system has the default configuration: TLS on every connection, directory leases, and mounts with a keeper.
  */
 public final class Deployment implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
@@ -97,6 +97,14 @@ public final class Deployment implements AutoCloseable {
     public static Deployment startOnSeparateHosts(Path directory, int nodes) throws IOException {
         Deployment deployment = new Deployment(directory, 1, List.of(), nodes, List.of(), true);
         List<Server> unused = deployment.system.addCluster("main", nodes, node -> "host: " + node);
+        return started(deployment);
+    }
+
+    /** Starts three supernode processes and three nodes, of which the first serves S3. */
+    static Deployment startWithS3(Path directory) throws IOException {
+        Deployment deployment = new Deployment(directory, 3, List.of(), 0, List.of(), true);
+        String s3 = "s3: " + YamlAddresses.value(TestPorts.nextLoopback());
+        List<Server> unused = deployment.system.addCluster("main", 3, node -> node.equals("main1") ? s3 : "");
         return started(deployment);
     }
 

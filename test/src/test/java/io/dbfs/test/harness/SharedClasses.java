@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The JVM flags for the classes of {@code dbfs}: a class path, and an archive of loaded classes, which takes away half of the processor
- * time with which each process of a test starts. A whole system makes the archive once for each test run.
+ * The JVM flags for the classes of {@code dbfs}: a class path, and an archive of loaded classes, which halves the CPU time
+ * that each process of a test needs to start. The archive is recorded from a whole system. {@code scripts/test} names a
+ * file in which it is kept for the other test JVMs, until the next build.
  */
 final class SharedClasses {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -45,15 +47,25 @@ final class SharedClasses {
         String jars = Stream.of(CLASS_PATH.split(File.pathSeparator))
                 .filter(entry -> entry.endsWith(".jar"))
                 .collect(Collectors.joining(File.pathSeparator));
+        return List.of("-XX:SharedArchiveFile=" + archive(jars), "-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-cp", jars);
+    }
+
+    private static Path archive(String jars) {
         try {
+            String kept = System.getProperty("dbfs.test.archive");
+            if (kept != null && Files.exists(Path.of(kept))) {
+                return Path.of(kept);
+            }
             Path directory = Files.createTempDirectory("dbfs-classes");
             try {
-                return List.of(
-                        "-XX:SharedArchiveFile=" + archive(directory, jars),
-                        "-Xlog:cds=off",
-                        "-Xlog:cds+dynamic=off",
-                        "-cp",
-                        jars);
+                Path archive = kept == null ? Files.createTempFile("dbfs-classes", ".jsa") : Path.of(kept);
+                if (kept == null) {
+                    archive.toFile().deleteOnExit();
+                }
+                // The second move is atomic, so that a killed run leaves no incomplete archive.
+                Path complete = archive.resolveSibling(archive.getFileName() + ".new");
+                Files.move(record(directory, jars), complete, StandardCopyOption.REPLACE_EXISTING);
+                return Files.move(complete, archive, StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 Shell.run(Path.of("/"), "rm -rf '" + directory + "'");
             }
@@ -63,11 +75,8 @@ final class SharedClasses {
     }
 
     /** Runs a system that serves a file, and is stopped again. */
-    private static Path archive(Path directory, String jars) throws IOException {
-        Path archive = Files.createTempFile("dbfs-classes", ".jsa");
-        archive.toFile().deleteOnExit();
-        // The JVM makes the file itself.
-        Files.delete(archive);
+    private static Path record(Path directory, String jars) throws IOException {
+        Path archive = directory.resolve("classes.jsa");
         Path mountPoint = Files.createDirectory(directory.resolve("mnt"));
         Path log = directory.resolve("log");
         List<String> flags = new ArrayList<>(List.of("-XX:ArchiveClassesAtExit=" + archive, "-cp", jars));
