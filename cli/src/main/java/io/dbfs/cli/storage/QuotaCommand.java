@@ -85,6 +85,9 @@ public final class QuotaCommand extends BaseCommand {
         QuotaSubject find() throws IOException {
             if (path != null && user == null && group == null) {
                 return admin().quotas().directory(SystemPath.fromRoot(path));
+            } else if (path != null && !Running.isInMount(LocalPaths.of(path).normalize())) {
+                throw CommandFailure.usage(path + ": not a mount point of this user; the quota of a user or group"
+                        + " applies to the whole filesystem, so omit the directory");
             } else if (user != null && group == null) {
                 return QuotaAdmin.owner(QuotaSubject.Kind.USER, UserIds.of("--user", user));
             } else if (user == null && group != null) {
