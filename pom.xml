@@ -52,17 +52,8 @@
     <protobuf.version>3.25.9</protobuf.version>
     <prometheus.version>1.10.0</prometheus.version>
     <junit.version>5.14.5</junit.version>
-    <!-- scripts/verify runs these. -->
+    <!-- Surefire serves `mvn test` in a single module. scripts/test starts its own JVMs, with the flags in surefire.argLine. -->
     <excludedGroups>long,aging,browser</excludedGroups>
-    <!-- scripts/test sets a fresh seed and a random order if it runs all tests. -->
-    <dbfs.test.seed>0</dbfs.test.seed>
-    <test.order>alphabetical</test.order>
-    <test.methodOrder>org.junit.jupiter.api.MethodOrderer$MethodName</test.methodOrder>
-    <!-- JVMs for the tests of one module. Tests spend as much time waiting for elections and leases as computing. -->
-    <test.forks>2</test.forks>
-    <!-- Skips the tests of all modules except "test". -->
-    <test.skipModules>false</test.skipModules>
-    <skipTests>${test.skipModules}</skipTests>
     <!-- Counting coverage costs every test processor time: mvn verify -Djacoco.skip=false. -->
     <jacoco.skip>true</jacoco.skip>
     <argLine/>
@@ -258,36 +249,16 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
         <configuration>
-          <argLine>@{argLine} ${surefire.argLine} -Ddbfs.test.fork=${surefire.forkNumber}</argLine>
+          <argLine>@{argLine} ${surefire.argLine}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-          <forkCount>${test.forks}</forkCount>
           <!-- At exit a JVM stops the systems that its classes shared. -->
           <forkedProcessExitTimeoutInSeconds>180</forkedProcessExitTimeoutInSeconds>
-          <runOrder>${test.order}</runOrder>
-          <runOrderRandomSeed>${dbfs.test.seed}</runOrderRandomSeed>
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
-            <junit.jupiter.testmethod.order.default>${test.methodOrder}</junit.jupiter.testmethod.order.default>
-            <junit.jupiter.execution.order.random.seed>${dbfs.test.seed}</junit.jupiter.execution.order.random.seed>
+            <junit.jupiter.testmethod.order.default>org.junit.jupiter.api.MethodOrderer$MethodName</junit.jupiter.testmethod.order.default>
           </systemPropertyVariables>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
-        <configuration>
-          <argLine>@{argLine} ${surefire.argLine} -Ddbfs.test.fork=${surefire.forkNumber}</argLine>
-          <trimStackTrace>false</trimStackTrace>
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-          <forkCount>${test.forks}</forkCount>
-          <forkedProcessExitTimeoutInSeconds>180</forkedProcessExitTimeoutInSeconds>
-          <runOrder>${test.order}</runOrder>
-          <runOrderRandomSeed>${dbfs.test.seed}</runOrderRandomSeed>
-          <systemPropertyVariables>
-            <junit.jupiter.testmethod.order.default>${test.methodOrder}</junit.jupiter.testmethod.order.default>
-            <junit.jupiter.execution.order.random.seed>${dbfs.test.seed}</junit.jupiter.execution.order.random.seed>
-          </systemPropertyVariables>
-        </configuration>
-        <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
       </plugin>
       <plugin>
         <groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.14</version>
@@ -301,8 +272,8 @@
 
   <profiles>
     <profile>
-      <!-- For who only wants to run it: the checks of the code take two thirds of a build. Has an output of its own, so that no
-           check is skipped because a class is up to date. -->
+      <!-- The build of scripts/dbfs and scripts/test. It omits the static checks, which take two thirds of a build and which
+           scripts/lint runs. It has an output of its own, so that no check is skipped because a class is up to date. -->
       <id>unchecked</id>
       <properties><output>target/unchecked</output></properties>
       <build>

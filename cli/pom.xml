@@ -7,10 +7,6 @@
   <artifactId>dbfs-cli</artifactId>
   <name>DBFS command</name>
   <description>The dbfs command, which parses arguments and prints results.</description>
-  <properties>
-    <!-- These tests mostly wait for timeouts. -->
-    <test.forks>3</test.forks>
-  </properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-host</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>

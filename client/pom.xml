@@ -7,10 +7,6 @@
   <artifactId>dbfs-client</artifactId>
   <name>DBFS client</name>
   <description>DBFS as a library, without a kernel: caches, write-back, read-ahead, locks, routing.</description>
-  <properties>
-    <!-- These tests mostly wait for timeouts. -->
-    <test.forks>3</test.forks>
-  </properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId></dependency>

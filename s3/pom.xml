@@ -7,10 +7,6 @@
   <artifactId>dbfs-s3</artifactId>
   <name>DBFS S3</name>
   <description>The S3 endpoint of a gateway: buckets are directories, and objects are files.</description>
-  <properties>
-    <!-- The tests share one system, and loading the AWS SDK takes longer than most of them. -->
-    <test.forks>1</test.forks>
-  </properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-services</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>

@@ -7,10 +7,6 @@
   <artifactId>dbfs-services</artifactId>
   <name>DBFS services</name>
   <description>Files for programs without a mount, over gRPC: the gateway.</description>
-  <properties>
-    <!-- These tests mostly wait for timeouts. -->
-    <test.forks>3</test.forks>
-  </properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-client</artifactId></dependency>

@@ -10,9 +10,6 @@
   <properties>
     <!-- The architecture rules load all classes of the project at once. -->
     <surefire.heap>1g</surefire.heap>
-    <!-- One JVM runs all classes, so that they share one system in a repeatable order. -->
-    <test.forks>1</test.forks>
-    <skipTests>false</skipTests>
   </properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId></dependency>

@@ -6,5 +6,8 @@
   <parent><groupId>io.dbfs</groupId><artifactId>dbfs</artifactId><version>0.3.0</version></parent>
   <artifactId>dbfs-testing</artifactId>
   <name>DBFS testing</name>
-  <description>Seeds, TCP ports and fuzz inputs for the tests of all modules.</description>
+  <description>The test runner, and seeds, TCP ports and fuzz inputs for the tests of all modules.</description>
+  <dependencies>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>
+  </dependencies>
 </project>

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import io.dbfs.common.security.CallPolicy;
@@ -14,13 +13,12 @@ import io.grpc.MethodDescriptor;
 import java.util.List;
 
 /** Commands run with an administrator's certificate, so the option {@code call} has to allow what they call. */
-@AnalyzeClasses(
-        packages = {"io.dbfs.admin", "io.dbfs.console", "io.dbfs.host", "io.dbfs.cli"},
-        importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.dbfs", importOptions = MainClasses.class)
 final class AdministratorCallsTest {
     @ArchTest
-    static void administratorsMayCallWhatCommandsCall(JavaClasses commands) {
-        List<MethodDescriptor<?, ?>> called = commands.stream()
+    static void administratorsMayCallWhatCommandsCall(JavaClasses classes) {
+        List<MethodDescriptor<?, ?>> called = classes.stream()
+                .filter(type -> type.getPackageName().matches("io\\.dbfs\\.(admin|console|host|cli)\\b.*"))
                 // This package is part of the servers, and uses their certificates.
                 .filter(type -> !type.getPackageName().equals("io.dbfs.host.encryption"))
                 .flatMap(type -> type.getMethodCallsFromSelf().stream())

@@ -2,16 +2,13 @@ package io.dbfs.test.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.Random;
 
 /** Clocks, randomness and waiting come in through constructors: what takes them from the air cannot be tested. */
-@AnalyzeClasses(
-        packages = "io.dbfs",
-        importOptions = {ImportOption.DoNotIncludeTests.class, NoGeneratedClasses.class})
+@AnalyzeClasses(packages = "io.dbfs", importOptions = MainClasses.class)
 final class BannedCallsTest {
     @ArchTest
     static final ArchRule nobodySleeps = noClasses().should().callMethod(Thread.class, "sleep", long.class);

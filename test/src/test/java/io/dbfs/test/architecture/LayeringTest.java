@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -13,9 +12,7 @@ import com.tngtech.archunit.library.Architectures;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 
 /** The arrows between the modules, and which of them may know which library. */
-@AnalyzeClasses(
-        packages = "io.dbfs",
-        importOptions = {ImportOption.DoNotIncludeTests.class, NoGeneratedClasses.class})
+@AnalyzeClasses(packages = "io.dbfs", importOptions = MainClasses.class)
 final class LayeringTest {
     private static final String NATIVE = "io.dbfs.natives..";
     /** Belongs to the module {@code rpc}. It keeps this name because the Java SDK exposes it. */

@@ -1,0 +1,129 @@
+"""The command scripts/explore."""
+
+import random
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+
+from . import summary
+from .checkout import Checkout
+from .options import Parser, UsageError, minutes_number, seed_number
+from .steps import run_step
+
+SYSTEM_TESTS = "scripts/system-tests"
+# A part plans to use this share of its time. The rest is for its start and its final checks.
+PLANNED_SHARE = 0.6
+
+
+@dataclass(frozen=True)
+class Part:
+    description: str
+    # The least time in which it can find something. The parts share the time in these proportions.
+    minutes: int
+    # Returns the commands for a seed and a number of minutes.
+    commands: Callable[[int, float], list[str]]
+    busy_loops: int = 0
+
+
+def tests(selection: str) -> Callable[[int, float], list[str]]:
+    return lambda seed, minutes: [f"scripts/test --all --shuffle --seed {seed} {selection} --minutes {minutes:.2f}"]
+
+
+def scaled(minutes: float, per_minute: float) -> int:
+    return max(1, int(minutes * PLANNED_SHARE * per_minute))
+
+
+def takeover(seed: int, minutes: float) -> list[str]:
+    command = f"{SYSTEM_TESTS}/takeover --seed {seed}"
+    kills = scaled(minutes, 10)
+    return [f"{command} --kills {kills} --reloads {kills // 10} --oom {kills // 20}",
+            f"{command} --up --kills {kills // 5} --reloads {kills // 50}"]
+
+
+def catch_up(_seed: int, minutes: float) -> list[str]:
+    mebibytes = min(2048, scaled(minutes, 64))
+    return [f"{SYSTEM_TESTS}/catch-up {mebibytes} {max(60, mebibytes * 300 // 2048)}"]
+
+
+def fuzz(_seed: int, minutes: float) -> list[str]:
+    targets = len([*Path().glob("*/src/test/java/**/*FuzzTest.java"), *Path().glob("lib/*/src/**/*FuzzTest.java")])
+    return [f"{SYSTEM_TESTS}/fuzz --seconds {scaled(minutes, 60 / max(1, targets))}"]
+
+
+POSIX_TESTS = "-DexcludedGroups=long --only io.dbfs.test.posix.*Test"
+PARTS = {
+    "histories": Part(
+        "histories of concurrent calls under all kinds of faults (docs/history-checking.md)", 5,
+        lambda seed, minutes: [f"{SYSTEM_TESTS}/history --seed {seed} --runs {scaled(minutes, 0.7)} --seconds 60"]),
+    "soak": Part(
+        "random system calls, compared with the local disk", 8,
+        lambda seed, minutes: [f"{SYSTEM_TESTS}/soak {scaled(minutes, 0.5)} {seed}"]),
+    "fuzz": Part("the parsers under Jazzer", 3, fuzz),
+    "long": Part('the tests tagged "long", which kill many processes or run many rounds', 10, tests("--tag long")),
+    "takeover": Part("kills and reloads of the daemons of two busy mounts, and of dbfs up", 8, takeover),
+    "aging": Part("twelve years on three hosts, with outages and wrong clocks", 20, tests("--tag aging")),
+    "catchup": Part(
+        "a node and a supernode process copy the metadata over a slow link, with an interruption", 8,
+        catch_up),
+    "unleased": Part(
+        "the POSIX and differential tests without directory leases", 5,
+        tests(f"-Ddbfs.leases=false {POSIX_TESTS},io.dbfs.test.differential.*Test")),
+    "ipv6": Part(
+        "the tests of mounts, and a backup and restore, with all servers on [::1]", 5,
+        tests(f"-Ddbfs.test.ipv6=true {POSIX_TESTS},io.dbfs.test.mount.*Test,ScheduledBackupsIT")),
+    "suite": Part("scripts/test --all in random order, beside two busy loops", 10, tests(""), busy_loops=2),
+}
+
+HELP = """\
+usage: scripts/explore --minutes N [--seed N] [PART...]
+
+Searches for new faults with fresh seeds, random order and load, and stops after N minutes. The time is divided among
+the parts. If it is too short for all of them, the seed selects some. The output of each part goes to
+target/explore/PART.log. Turn each failure into a regression test with a fixed seed.
+
+  --minutes N  the total time
+  --seed N     the seed of the selection and of all parts (default: a fresh one)
+
+Parts, with the least number of minutes that each needs:
+
+""" + "".join(f"  {name:<10}{part.minutes:3}  {part.description}\n" for name, part in PARTS.items()) + """
+Exit status: 0 nothing was found, 1 a part failed, 2 wrong usage.
+"""
+
+
+def fresh_seed() -> int:
+    return random.SystemRandom().randrange(1 << 30)
+
+
+def choose(minutes: float, seed: int) -> list[str]:
+    """Returns parts that fit into the time, in random order."""
+    chosen: list[str] = []
+    for name in random.Random(seed).sample(list(PARTS), len(PARTS)):
+        if sum(PARTS[part].minutes for part in [*chosen, name]) <= minutes:
+            chosen.append(name)
+    return chosen or [min(PARTS, key=lambda name: PARTS[name].minutes)]
+
+
+def main(_checkout: Checkout, arguments: list[str]) -> int:
+    parser = Parser(add_help=False, allow_abbrev=False)
+    parser.add_argument("--minutes", type=minutes_number, required=True)
+    parser.add_argument("--seed", type=seed_number, default=fresh_seed())
+    parser.add_argument("parts", nargs="*")
+    options = parser.parse_intermixed_args(arguments)
+    for name in options.parts:
+        if name not in PARTS:
+            raise UsageError(f"{name}: no such part (expected: {' '.join(PARTS)})")
+    if options.seed < 0:
+        raise UsageError(f"seed: {options.seed} (expected: a number that is not negative)")
+    names = options.parts or choose(options.minutes, options.seed)
+    print(f"exploring for {options.minutes:g} minutes with seed {options.seed}: {' '.join(names)}", flush=True)
+    end = time.monotonic() + options.minutes * 60
+    results = []
+    for number, name in enumerate(names):
+        part, now = PARTS[name], time.monotonic()
+        # The time that a part leaves unused goes to those after it.
+        seconds = max(1, (end - now) * part.minutes / sum(PARTS[later].minutes for later in names[number:]))
+        commands = part.commands(options.seed, seconds / 60)
+        results.append(run_step(name, commands, Path(f"target/explore/{name}.log"), now + seconds, part.busy_loops))
+    return summary.conclude_steps(results)

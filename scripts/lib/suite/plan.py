@@ -1,0 +1,69 @@
+"""Divides test classes among JVMs, and decides which of these may run at the same time."""
+
+import random
+from dataclasses import dataclass, replace
+
+from .checkout import TestClass
+
+SYSTEM_MODULE = "test"
+ARCHITECTURE_PACKAGE = "io.dbfs.test.architecture."
+# A JVM needs seconds to load and compile the libraries. Still, a large module must not outlast all others.
+CLASSES_PER_JVM = 40
+
+
+@dataclass(frozen=True)
+class Job:
+    """Test classes of one module, which run one after the other in one JVM with namespaces of its own."""
+
+    classes: tuple[TestClass, ...]
+
+    @property
+    def module(self) -> str:
+        return self.classes[0].module
+
+    def without(self, names: set[str]) -> "Job":
+        return replace(self, classes=tuple(test for test in self.classes if test.name not in names))
+
+
+@dataclass(frozen=True)
+class Plan:
+    # These run before all others.
+    architecture: list[Job]
+    # These start systems of several processes, and run one at a time.
+    systems: list[Job]
+    # These run in a single process, beside the systems.
+    modules: list[Job]
+
+
+def starts_systems(test: TestClass) -> bool:
+    return test.module == SYSTEM_MODULE and not test.name.startswith(ARCHITECTURE_PACKAGE)
+
+
+def make_plan(classes: list[TestClass], shuffler: random.Random | None) -> Plan:
+    if shuffler:
+        classes = shuffler.sample(classes, len(classes))
+    architecture = [test for test in classes if test.name.startswith(ARCHITECTURE_PACKAGE)]
+    of_systems = [test for test in classes if starts_systems(test)]
+    shared = [test for test in of_systems if test.uses_shared_system()]
+    systems = together(shared) + divide([test for test in of_systems if test not in shared])
+    modules = []
+    for module in dict.fromkeys(test.module for test in classes if test.module != SYSTEM_MODULE):
+        modules += divide([test for test in classes if test.module == module])
+    if shuffler:
+        shuffler.shuffle(systems)
+    else:
+        # Modules that come later in the build start whole systems in their tests, and take longest.
+        modules.reverse()
+    return Plan(together(architecture), systems, modules)
+
+
+def together(classes: list[TestClass]) -> list[Job]:
+    return [Job(tuple(classes))] if classes else []
+
+
+def divide(classes: list[TestClass]) -> list[Job]:
+    """Gives each class named *IT a JVM of its own, and distributes the others evenly."""
+    alone = [test for test in classes if test.name.endswith("IT")]
+    others = [test for test in classes if test not in alone]
+    count = -(-len(others) // CLASSES_PER_JVM)
+    return [Job(tuple(others[first::count])) for first in range(count)] + [Job((test,)) for test in alone]

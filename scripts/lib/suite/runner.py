@@ -1,0 +1,145 @@
+"""Runs the jobs of a plan."""
+
+import os
+import queue
+import shutil
+import subprocess
+import tempfile
+import threading
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from . import build
+from .checkout import Checkout
+from .jvm import Limits, Transcript, run_jvm
+from .plan import Job, Plan
+from .processes import isolation
+from .record import Result
+
+# The tests of modules spend about as much time waiting for elections and leases as computing.
+MODULE_JVMS = 2
+# Every user can reach this directory, and it is on a disk, which /tmp may not be.
+SCRATCH = "/var/tmp"
+
+
+@dataclass(frozen=True)
+class Settings:
+    # A JUnit tag expression.
+    tags: str
+    # The system properties of each JVM.
+    properties: dict[str, str]
+    hang_seconds: float
+    # The value of time.monotonic() at which the run stops.
+    deadline: float
+    # Whether the output of the tests also goes to the terminal.
+    echo: bool
+    # For the classes of which only some methods run, a regular expression that selects these.
+    methods: dict[str, str] = field(default_factory=dict)
+
+
+class Runner:
+    def __init__(self, checkout: Checkout, settings: Settings, report: Callable[[Result], None]) -> None:
+        self.checkout, self.settings, self.unlocked_report = checkout, settings, report
+        self.logs = checkout.output / "logs"
+        self.lock = threading.Lock()
+        self.stopped = threading.Event()
+        self.isolation = isolation()
+
+    def run(self, plan: Plan) -> None:
+        if not self.isolation:
+            print("the tests share the network and the mount table of this host: namespaces need root")
+        self.logs.mkdir(exist_ok=True)
+        # A run that is killed cannot remove its files, so the next one does.
+        link = self.checkout.output / "scratch"
+        remove_scratch(link)
+        link.symlink_to(tempfile.mkdtemp(prefix="dbfs-test-", dir=SCRATCH))
+        link.chmod(0o755)
+        try:
+            self.run_lanes(plan)
+        finally:
+            remove_scratch(link)
+
+    def run_lanes(self, plan: Plan) -> None:
+        systems, modules = as_queue(plan.systems), as_queue(plan.architecture + plan.modules)
+        # Output on the terminal is only readable if one JVM runs at a time.
+        with ThreadPoolExecutor(1 if self.settings.echo else 1 + MODULE_JVMS) as threads:
+            try:
+                lanes = [threads.submit(self.run_lane, 0, [systems, modules])]
+                lanes += [threads.submit(self.run_lane, 1 + number, [modules]) for number in range(MODULE_JVMS)]
+                for lane in lanes:
+                    lane.result()
+            finally:
+                self.stopped.set()
+
+    def run_lane(self, lane: int, sources: list["queue.SimpleQueue[Job | None]"]) -> None:
+        for source in sources:
+            while not self.is_over() and (job := source.get()):
+                # After a crash, a new JVM runs the remaining classes.
+                while job.classes and not self.is_over():
+                    job = job.without(self.run_job(job, lane))
+            source.put(None)
+
+    def run_job(self, job: Job, lane: int) -> set[str]:
+        """Returns the names of the classes that have a result."""
+        scratch = (self.checkout.output / "scratch").resolve() / str(lane)
+        scratch.mkdir()
+        scratch.chmod(0o1777)
+        transcript = Transcript(job.classes[0].name, self.logs, self.settings.echo, self.report)
+        variables = {} if self.isolation else {"DBFS_RUN": str(scratch / "run")}
+        limits = Limits(self.settings.hang_seconds, self.is_over)
+        run_jvm(self.command(job, lane, scratch), self.checkout.root / job.module, variables, transcript, limits,
+                len(job.classes))
+        remove_tree(scratch)
+        return transcript.finished
+
+    def command(self, job: Job, lane: int, scratch: Path) -> list[str]:
+        properties = {
+            "java.io.tmpdir": str(scratch),
+            "dbfs.test.fork": str(lane),
+            "dbfs.test.archive": str(build.class_archive(self.checkout)),
+        } | self.settings.properties
+        methods = self.settings.methods
+        return [
+            *self.isolation,
+            str(Path(os.environ["JAVA_HOME"], "bin/java")),
+            "-ea",
+            "-XX:+ExitOnOutOfMemoryError",
+            f"-XX:ErrorFile={self.logs}/crash-of-{job.classes[0].name}.log",
+            *self.checkout.maven_property(job.module, "surefire.argLine").split(),
+            *(f"-D{name}={value}" for name, value in properties.items()),
+            "-cp",
+            os.pathsep.join(build.class_path(self.checkout, job.module)),
+            "io.dbfs.testing.TestRunner",
+            self.settings.tags,
+            *(test.name + (f"#{methods[test.name]}" if test.name in methods else "") for test in job.classes),
+        ]
+
+    def report(self, result: Result) -> None:
+        with self.lock:
+            self.unlocked_report(result)
+
+    def is_over(self) -> bool:
+        return self.stopped.is_set() or time.monotonic() > self.settings.deadline
+
+
+def as_queue(jobs: list[Job]) -> "queue.SimpleQueue[Job | None]":
+    """None marks the end. A lane that takes it puts it back for the others."""
+    result: queue.SimpleQueue[Job | None] = queue.SimpleQueue()
+    for job in [*jobs, None]:
+        result.put(job)
+    return result
+
+
+def remove_scratch(link: Path) -> None:
+    if link.exists():
+        remove_tree(link.resolve())
+    link.unlink(missing_ok=True)
+
+
+def remove_tree(directory: Path) -> None:
+    """Without namespaces, a failed test can leave a mount behind, whose files must stay."""
+    if subprocess.call(["rm", "-rf", "--one-file-system", str(directory)]) != 0:
+        print(f"files of a test remain in {shutil.move(directory, tempfile.mkdtemp(dir=SCRATCH))}")

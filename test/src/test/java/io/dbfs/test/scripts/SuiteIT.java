@@ -1,0 +1,199 @@
+package io.dbfs.test.scripts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.dbfs.daemon.process.User;
+import io.dbfs.test.scripts.SampleCheckout.Output;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands scripts/test, scripts/verify and scripts/explore, on a {@link SampleCheckout}. */
+final class SuiteIT {
+    /** Kills a command as soon as a test or a step has created the file {@code blocked}. */
+    private static final String INTERRUPT =
+            "touch ../block; %s & until [ -e ../blocked ]; do sleep 0.05; done; kill -KILL $!; rm ../block";
+
+    @TempDir
+    Path home;
+
+    private SampleCheckout checkout;
+
+    @BeforeEach
+    void createCheckout() throws IOException {
+        checkout = new SampleCheckout(home);
+        checkout.addClass("GoodTest", "@Test void works() {}");
+    }
+
+    @Test
+    void theGateOmitsSlowTestsAndCountsSkippedOnesByReason() throws IOException {
+        checkout.addClass("MixedTest", """
+                @Test @Tag("slow") void slow() {}
+                @Test @Tag("long") void endless() { fail(); }
+                @Test void needsRoot() { Assumptions.assumeTrue(false, "not root"); }
+                """);
+        checkout.addClass("ProcessIT", "@Test void works() {}");
+
+        Output gate = checkout.run("$suite test");
+
+        assertEnd(0, gate, " 1  not root\n", "some were skipped", "\n1 passed, 0 failed, 1 skipped\n");
+        assertEnd(0, checkout.run("$suite test --all"), "\n3 passed, 0 failed, 1 skipped\n");
+        assertEnd(0, checkout.run("$suite test"), "GoodTest: 1 passed");
+        assertEnd(1, checkout.run("$suite test --only 'Mixed*#need*'"), "FAILED (no test ran)");
+    }
+
+    @Test
+    void theEndNamesEveryFailureAndEveryJvmThatDied() throws IOException {
+        checkout.addClass("AbortTest", "@Test void halts() { Runtime.getRuntime().halt(134); }");
+        checkout.addClass("BadTest", "@Test void fails() { fail(\"first line\\nsecond line\"); }");
+        checkout.addClass("ExitTest", "@Test void exits() { System.exit(0); }");
+        checkout.addClass("FullTest", "@Test void fills() { assertNotNull(new long[100_000_000]); }");
+        checkout.addClass("SetupTest", """
+                @BeforeAll static void start() { throw new IllegalStateException("no server"); }
+                @Test void never() {}
+                """);
+
+        assertEnd(
+                1,
+                checkout.run("$suite test --seed 7"),
+                "FAILED AbortTest halts: the test JVM was killed by SIGABRT\n",
+                "FAILED BadTest fails: first line\n",
+                "FAILED ExitTest exits: the test JVM exited with status 0\n",
+                "FAILED FullTest fills: the test JVM exited with status 3: Terminating due to java.lang.OutOfMemoryError",
+                "FAILED SetupTest (setup or teardown): java.lang.IllegalStateException: no server\n",
+                "To repeat it: scripts/test --seed 7 --only sample.AbortTest,sample.BadTest,",
+                "\n1 passed, 5 failed, 0 skipped\n");
+    }
+
+    @Test
+    void manyFailuresOfOneClassDoNotHideThoseOfAnother() throws IOException {
+        checkout.addClass("BadTest", "@Test void fails() { fail(\"once\"); }");
+        checkout.addClass("WorseTest", "@RepeatedTest(50) void fails() { fail(\"always\"); }");
+
+        assertEnd(1, checkout.run("$suite test"), "FAILED BadTest fails: once\n", "50 of 50: always\n");
+    }
+
+    @Test
+    void aFailedBuildShowsTheErrorsOfTheCompiler() throws IOException {
+        Files.writeString(home.resolve("build-error"), "[ERROR] A.java:[1,2] no symbol\n" + "[INFO] more\n".repeat(50));
+
+        assertEnd(1, checkout.run("$suite test"), "[ERROR] A.java:[1,2] no symbol\nFAILED: the build failed");
+    }
+
+    @Test
+    void anInterruptedRunContinuesInAnotherCloneAndKeepsItsFailures() throws IOException {
+        checkout.addClass("BadTest", "@Test void fails() { fail(\"wrong\"); }");
+        checkout.addClass("LateTest", """
+                @Test void waits() throws Exception {
+                  if (flag("block")) {
+                    while (!Files.readString(Path.of("../../output")).contains("GoodTest")) Thread.onSpinWait();
+                    Files.createFile(Path.of("../../blocked"));
+                    Thread.currentThread().join();
+                  }
+                }
+                """);
+        assertEnd(0, checkout.run(INTERRUPT.formatted("$suite test --all >../output")));
+        assertEnd(1, checkout.run("$suite test --status"), "1 passed, 1 failed, 0 skipped; 1 classes not run");
+
+        Output continued = checkout.run("cp -a . ../clone && cd ../clone && $suite test --all");
+
+        assertEnd(1, continued, "LateTest: 1 passed", "FAILED BadTest fails: wrong", "\n2 passed, 1 failed");
+        assertFalse(continued.text().contains("GoodTest"), continued::text);
+    }
+
+    @Test
+    void failuresAreRepeatedAloneAlsoAfterAChangeAndStayVisible() throws IOException {
+        checkout.addClass("FlakyTest", "@Test void varies() { assertTrue(flag(\"lucky\"), \"unlucky\"); }");
+        assertEnd(1, checkout.run("$suite test --all"), "To repeat it: scripts/test --failed\n");
+        checkout.write("notes", "another tree");
+        assertEnd(1, checkout.run("$suite test --status"), "scripts/test --all  not run\n");
+
+        assertEnd(1, checkout.run("$suite test --failed"), "\n0 passed, 1 failed, 0 skipped\n");
+        assertEnd(0, checkout.run("touch ../lucky; $suite test --failed"), "\n1 passed, 0 failed, 0 skipped\n");
+        assertEnd(0, checkout.run("$suite test --all"), "continuing", "\n2 passed, 0 failed, 0 skipped\n");
+
+        assertEnd(1, checkout.run("$suite test --status"), "FlakyTest passed, but has also failed on this tree");
+    }
+
+    @Test
+    void eachSystemHasItsOwnRunDirectoryMountTableAndPorts() throws IOException {
+        assumeTrue(User.isRoot(), "namespaces need root");
+        for (String name : List.of("FirstIT", "SecondIT")) {
+            checkout.addClass(name, """
+                    @Test void isAlone() throws Exception {
+                      Files.createFile(Path.of("/run/dbfs/taken"));
+                      String mount = "! grep dbfs-sample /proc/mounts && mount -t tmpfs dbfs-sample /mnt";
+                      assertEquals(0, new ProcessBuilder("sh", "-c", mount).start().waitFor());
+                      assertEquals(1, java.net.NetworkInterface.networkInterfaces().count());
+                      System.out.println(Files.readSymbolicLink(Path.of("/proc/self/ns/net")));
+                    }
+                    """);
+        }
+
+        assertEnd(0, checkout.run("$suite test --all"), "\n3 passed, 0 failed, 0 skipped\n");
+        assertEnd(0, checkout.run("! grep -F \"$(readlink /proc/self/ns/net)\" target/tests/logs/*"));
+    }
+
+    @Test
+    void verifyContinuesRepeatsFailuresAndIsPartOfTheStatus() throws IOException {
+        for (String name : ("s3 sdks programs nfs hosts upgrade packages-test machines systemd-test container-test")
+                .split(" ", -1)) {
+            checkout.addScript("scripts/system-tests/" + name, "echo " + name + " >>../ran");
+        }
+        checkout.addScript("scripts/test", "test ! -e ../block || { touch ../blocked; exec sleep 60; }");
+        checkout.addScript("scripts/system-tests/sdks", "test -e ../lucky || { echo 'dbfs: no wheel'; exit 1; }");
+        checkout.addScript("scripts/system-tests/kubernetes-test", "echo 'dbfs: no kubelet'; exit 77");
+        assertEnd(0, checkout.run(INTERRUPT.formatted("$suite verify")));
+        assertEnd(1, checkout.run("$suite test --status"), "passed: s3 programs\n", "FAILED: sdks\n", "run: browser");
+
+        assertEnd(
+                1,
+                checkout.run("$suite verify"),
+                "skipped (no kubelet)",
+                "FAILED sdks (scripts/system-tests/sdks): status 1: dbfs: no wheel\n");
+        assertEnd(0, checkout.run("touch ../lucky; $suite verify --failed"), "\n1 passed, 0 failed");
+        assertEquals("1\n", checkout.run("grep -c s3 ../ran").text());
+    }
+
+    @Test
+    void exploreStopsAPartThatOutlastsItsTime() throws IOException {
+        checkout.addScript("scripts/system-tests/fuzz", "exec sleep infinity");
+        checkout.addScript("scripts/system-tests/soak", "echo \"dbfs: differs with seed $2\"; exit 1");
+
+        assertEnd(
+                1, checkout.run("$suite explore --minutes 0.3 --seed 5 soak"), "status 1: dbfs: differs with seed 5\n");
+        assertEnd(0, checkout.run("$suite explore --minutes 0.01 fuzz"), "stopped at the end of its time");
+    }
+
+    @Test
+    void wrongUsageGetsOneLine() {
+        for (String command : List.of(
+                "test --only NoSuchTest",
+                "test --seed x",
+                "test GoodTest",
+                "test --failed --seed 1",
+                "test --status --all",
+                "verify nothing",
+                "explore",
+                "explore --minutes 0",
+                "explore --minutes 5 nothing")) {
+            Output output = checkout.run("$suite " + command);
+            assertEquals(2, output.status(), output::text);
+            assertEquals(1, output.text().lines().count(), output::text);
+        }
+    }
+
+    private static void assertEnd(int status, Output output, String... parts) {
+        assertEquals(status, output.status(), output::text);
+        for (String part : parts) {
+            assertTrue(output.end().contains(part), () -> "no \"" + part + "\" at the end of:\n" + output.text());
+        }
+    }
+}
