@@ -21,8 +21,6 @@ from .record import Result
 
 # The tests of modules spend about as much time waiting for elections and leases as computing.
 MODULE_JVMS = 2
-# Every user can reach this directory, and it is on a disk, which /tmp may not be.
-SCRATCH = "/var/tmp"
 
 
 @dataclass(frozen=True)
@@ -55,7 +53,7 @@ class Runner:
         # A run that is killed cannot remove its files, so the next one does.
         link = self.checkout.output / "scratch"
         remove_scratch(link)
-        link.symlink_to(tempfile.mkdtemp(prefix="dbfs-test-", dir=SCRATCH))
+        link.symlink_to(tempfile.mkdtemp(prefix="dbfs-test-"))
         link.chmod(0o755)
         try:
             self.run_lanes(plan)
@@ -142,4 +140,5 @@ def remove_scratch(link: Path) -> None:
 def remove_tree(directory: Path) -> None:
     """Without namespaces, a failed test can leave a mount behind, whose files must stay."""
     if subprocess.call(["rm", "-rf", "--one-file-system", str(directory)]) != 0:
-        print(f"files of a test remain in {shutil.move(directory, tempfile.mkdtemp(dir=SCRATCH))}")
+        elsewhere = tempfile.mkdtemp(prefix="dbfs-test-")
+        print(f"files of a test remain in {shutil.move(directory, elsewhere)}")

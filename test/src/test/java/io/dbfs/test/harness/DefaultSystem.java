@@ -18,12 +18,15 @@ import java.util.List;
  * it must not change the membership or assume that the filesystem is empty.
  */
 public final class DefaultSystem implements AutoCloseable {
+    /** Every user can reach this directory, and it is on a disk, which /tmp may not be. */
+    private static final Path SCRATCH = Path.of("/var/tmp");
+
     private final Path directory;
     private final Deployment deployment;
 
     private DefaultSystem() {
         try {
-            directory = Files.createTempDirectory("dbfs-default");
+            directory = Files.createTempDirectory(SCRATCH, "dbfs-default");
             Shell.run(directory, "chmod 0755 .");
             deployment = Deployment.startWithS3(directory);
             try (AdminClient admin = new AdminClient(
@@ -52,6 +55,6 @@ public final class DefaultSystem implements AutoCloseable {
     @Override
     public void close() {
         deployment.close();
-        Shell.run(directory.resolve(".."), "rm -rf --one-file-system '" + directory + "'");
+        Shell.run(SCRATCH, "rm -rf --one-file-system '" + directory + "'");
     }
 }

@@ -22,6 +22,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * first use and removed when the JVM exits.
  */
 public final class Mounted implements AutoCloseable {
+    /** Every user gets there, and it is on a disk, which /tmp is not everywhere. */
+    private static final Path SCRATCH = Path.of("/var/tmp");
+
     /** {@code -Ddbfs.leases=false} runs the same tests without directory leases. */
     private static final String LEASES = "leases=" + System.getProperty("dbfs.leases", "true");
 
@@ -29,7 +32,7 @@ public final class Mounted implements AutoCloseable {
 
     private Mounted() {
         try {
-            local = Files.createTempDirectory("dbfs-posix");
+            local = Files.createTempDirectory(SCRATCH, "dbfs-posix");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -102,6 +105,6 @@ public final class Mounted implements AutoCloseable {
 
     @Override
     public void close() {
-        Shell.run(local.resolve(".."), "rm -rf --one-file-system '" + local + "'");
+        Shell.run(SCRATCH, "rm -rf --one-file-system '" + local + "'");
     }
 }
