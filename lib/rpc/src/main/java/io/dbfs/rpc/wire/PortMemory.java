@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 /**
  * Limits the memory that the peers of a port use together: incomplete or unanswered frames, and unread replies. When it is
  * exhausted, the slowest peer is disconnected, so that a peer that announces much and sends little holds memory only while no one
- * else needs it. Thread-safe.
+ * else needs it. A peer that waits for memory is not slow, and is disconnected only if several such peers hold memory. Thread-safe.
  */
 public final class PortMemory {
     private static final Duration WAIT_MAX = Duration.ofSeconds(10);
@@ -22,6 +22,11 @@ public final class PortMemory {
     public interface Peer {
         /** {@link TransferRate#perNano} of the transfer that the server waits for. */
         double perNano(long nowNanos);
+
+        /** The age of its frame if that waits for memory and began a second ago or earlier; 0 otherwise. */
+        default long blockedFrameNanos(long nowNanos) {
+            return 0;
+        }
 
         /** The memory that it uses. */
         long bytes();
@@ -72,8 +77,31 @@ public final class PortMemory {
             if (nanoTime.getAsLong() - start > WAIT_MAX.toNanos()) {
                 throw new IOException("no memory for " + count + " bytes: this port has " + bytesMax);
             }
-            cutSlowest();
+            if (!cutSlowest()) {
+                cutOldestBlocked();
+            }
             awaitRoom(count);
+        }
+    }
+
+    /** Peers that hold memory while they wait for more can block each other. Disconnects the oldest, unless it is the only one. */
+    private void cutOldestBlocked() {
+        long now = nanoTime.getAsLong();
+        int blocked = 0;
+        long oldestNanos = 0;
+        Peer oldest = null;
+        for (Peer peer : peers) {
+            long nanos = peer.blockedFrameNanos(now);
+            if (nanos > 0 && peer.bytes() > 0) {
+                blocked++;
+                if (nanos > oldestNanos) {
+                    oldestNanos = nanos;
+                    oldest = peer;
+                }
+            }
+        }
+        if (oldest != null && blocked > 1) {
+            oldest.shed("the port is out of memory, and this peer's incomplete frame is the oldest");
         }
     }
 

@@ -238,6 +238,11 @@ final class ServedConnection implements PortMemory.Peer {
     }
 
     @Override
+    public long blockedFrameNanos(long nowNanos) {
+        return socket.blockedFrameNanos(nowNanos);
+    }
+
+    @Override
     public long bytes() {
         return socket.bytes();
     }

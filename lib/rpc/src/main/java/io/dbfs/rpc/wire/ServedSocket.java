@@ -117,8 +117,14 @@ final class ServedSocket implements WireSocket {
 
     @Override
     public void reserve(int bytes) throws IOException {
-        incoming.begin(WireWatch.CLOCK.getAsLong());
-        memory.take(bytes, channel::isOpen);
+        long now = WireWatch.CLOCK.getAsLong();
+        incoming.begin(now);
+        incoming.pause(now);
+        try {
+            memory.take(bytes, channel::isOpen);
+        } finally {
+            incoming.resume(WireWatch.CLOCK.getAsLong());
+        }
         reserved.addAndGet(bytes);
     }
 
@@ -229,6 +235,11 @@ final class ServedSocket implements WireSocket {
     /** See {@link PortMemory.Peer}. */
     double perNano(long nowNanos) {
         return channel.isOpen() ? Math.min(incoming.perNano(nowNanos), outgoing.perNano(nowNanos)) : TransferRate.IDLE;
+    }
+
+    /** See {@link PortMemory.Peer}. */
+    long blockedFrameNanos(long nowNanos) {
+        return incoming.pausedAgeNanos(nowNanos);
     }
 
     @Override

@@ -9,13 +9,35 @@ public final class TransferRate {
 
     private volatile long sinceNanos;
     private volatile long bytes;
+    private volatile long pausedAtNanos;
+    /** The total of the transfer's earlier pauses. */
+    private volatile long pausedNanos;
 
     /** The server starts to wait for the peer; the transfer lasts until {@link #end}. */
     public void begin(long nowNanos) {
         if (sinceNanos == 0) {
             bytes = 0;
+            pausedNanos = 0;
             sinceNanos = nowNanos | 1;
         }
+    }
+
+    /** The server stops reading until {@link #resume}. That time does not count against the peer. */
+    void pause(long nowNanos) {
+        pausedAtNanos = nowNanos | 1;
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes.
+    void resume(long nowNanos) {
+        pausedNanos += nowNanos - pausedAtNanos;
+        pausedAtNanos = 0;
+    }
+
+    /** The age of a paused transfer that began a second ago or earlier; 0 otherwise. */
+    long pausedAgeNanos(long nowNanos) {
+        long since = sinceNanos;
+        long nanos = nowNanos - since;
+        return since == 0 || pausedAtNanos == 0 || nanos < JUDGED_AFTER_NANOS ? 0 : nanos;
     }
 
     /** Counts transferred bytes. */
@@ -33,10 +55,13 @@ public final class TransferRate {
         }
     }
 
-    /** Bytes per nanosecond of a transfer that has taken a second or longer; {@link #IDLE} otherwise. */
+    /** Bytes per nanosecond of a transfer that has taken a second or longer and is not paused; {@link #IDLE} otherwise. */
     public double perNano(long nowNanos) {
+        if (pausedAtNanos != 0) {
+            return IDLE;
+        }
         long since = sinceNanos;
-        long nanos = nowNanos - since;
+        long nanos = nowNanos - since - pausedNanos;
         return since == 0 || nanos < JUDGED_AFTER_NANOS ? IDLE : (double) bytes / nanos;
     }
 }

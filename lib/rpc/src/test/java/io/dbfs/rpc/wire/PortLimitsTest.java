@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -147,6 +148,22 @@ class PortLimitsTest {
     }
 
     @Test
+    void aPeerThatWaitsForMemoryOutlastsTheStalledPeerThatHasIt() throws IOException {
+        start(new PortLimits(LONG, 1000, 1000, MEMORY));
+        int quarter = WireConnection.PAYLOAD_BYTES_MAX / 4;
+        SocketChannel waiting = unfinished(quarter / 2);
+        Await.until("the first frame has a quarter of its memory", () -> server.peerBytes() == quarter);
+        SocketChannel stalled = unfinished(2 * quarter);
+        Await.until("the second frame has all of its memory", () -> server.peerBytes() == 5L * quarter);
+        ByteBuffer rest = ByteBuffer.allocateDirect(WireConnection.PAYLOAD_BYTES_MAX - quarter / 2);
+        while (rest.hasRemaining()) {
+            waiting.write(rest);
+        }
+        assertTrue(waiting.read(ByteBuffer.allocate(1)) > 0, "the frame is answered");
+        assertEnds(stalled);
+    }
+
+    @Test
     void aPeerThatIsSilentWhereItMustNotBeIsCutOff() throws IOException {
         start(new PortLimits(SHORT, 1000, 1000, MEMORY));
         assertEnds(stranger());
@@ -175,7 +192,8 @@ class PortLimitsTest {
                 assertEquals(mebibytes << 20, client.receivePayload().length);
             }
         }
-        assertEquals(0, server.peerBytes());
+        // The server releases the memory after its last write, which the client may have received by then.
+        Await.until("the memory of the replies is released", () -> server.peerBytes() == 0);
     }
 
     @Test
