@@ -107,7 +107,12 @@ final class ServedSocket implements WireSocket {
         if (request != null) {
             request.awaitClient();
         }
-        if (!current.await(operation, silenceMax) && channel.isOpen()) {
+        long startNanos = WireWatch.CLOCK.getAsLong();
+        boolean ready = current.await(operation, silenceMax);
+        // A wake-up that was meant for a lingering thread can arrive late. The caller then tries again.
+        boolean woken = WireWatch.CLOCK.getAsLong() - startNanos < silenceMax.toNanos()
+                && !Thread.currentThread().isInterrupted();
+        if (!ready && !woken && channel.isOpen()) {
             throw new SocketTimeoutException("peer " + failure + " for " + silenceMax.toSeconds() + " s");
         }
         if (request != null) {
