@@ -15,6 +15,8 @@ import io.dbfs.common.NodeId;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.RpcServer;
 import io.dbfs.rpc.request.RequestsInFlight;
+import io.dbfs.rpc.wire.WireKind;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -53,7 +55,19 @@ class ChunkCopierTest {
                 new RequestsInFlight(System::nanoTime));
         RpcServer server = RpcServer.start("127.0.0.1:0", List.of(), List.of(service), Runnable::run);
         open.add(server);
-        return new Source(node, "127.0.0.1:" + server.port());
+        String address = "127.0.0.1:" + server.port();
+        Await.until("the source accepts a connection", () -> connects(address));
+        return new Source(node, address);
+    }
+
+    /** The first connection has a short deadline, which a new JVM on a busy host can miss. A copy makes only one attempt. */
+    private boolean connects(String address) {
+        try {
+            channels.wire().giveBack(channels.wire().lend(address, WireKind.CHUNKS));
+            return true;
+        } catch (IOException late) {
+            return false;
+        }
     }
 
     @AfterEach
