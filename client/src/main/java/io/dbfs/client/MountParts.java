@@ -162,7 +162,7 @@ final class MountParts {
         this.objects = new ObjectOperations(supernode, services.clusters(), names, files, stats);
         this.snapshots = snapshotServices(services, factory);
         this.owned = new OwnedNames(supernode, stats);
-        this.remoteInvalidations = new RemoteInvalidations(open, notices, nameNotices, eofPages, nameCaches);
+        this.remoteInvalidations = new RemoteInvalidations(open, notices, nameNotices, eofPages, nameCaches, tree);
     }
 
     private HomeClusters homeClusters(MountServices services) {

@@ -118,7 +118,7 @@ final class CoherenceTest {
         Fd fd = there.create("file");
         assertEquals(0644, here.stat("file").mode());
         there.change(fd, AttributeChange.NONE.withMode(0600));
-        Await.until("the mode is seen", () -> here.stat("file").mode() == 0600);
+        assertEquals(0600, here.stat("file").mode());
         assertEquals(0, here.stat("file").sizeBytes());
         there.truncate(fd, 4711);
         // The writer got its reply only after this mount had applied the invalidation.
@@ -238,10 +238,6 @@ final class CoherenceTest {
         there.truncate(fd, 3);
         // The writer waited until the lease of the unresponsive mount had expired.
         assertEquals(3, cut.stat("file").sizeBytes());
-        // The stream of the supernode has a lease of its own, and no change of attributes waits for it.
-        Await.until(
-                "the other lease has expired",
-                () -> !cut.fileSystem.parts().validity.names().isAlive());
         there.change(fd, AttributeChange.NONE.withMode(0600));
         assertEquals(0600, cut.stat("file").mode());
         there.close(fd);

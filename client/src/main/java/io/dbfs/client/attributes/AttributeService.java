@@ -118,8 +118,15 @@ public final class AttributeService {
 
     /** Whether the inode may have extended attributes. */
     public boolean hasXattrs(InodeId inode) {
+        Identity cached = cache.identityOrIndexed(inode);
+        if (cached != null) {
+            return cached.hasXattrs();
+        }
         OpenFile file = open.get(inode);
-        return (file == null || file.isIdentityOutdated() ? identity(inode) : file.identity()).hasXattrs();
+        // The open file is not marked if its identity was invalidated while it was being requested.
+        return (file == null || file.isIdentityOutdated() || cache.isInvalidated(inode))
+                ? identity(inode).hasXattrs()
+                : file.identity().hasXattrs();
     }
 
     /** Whether an open file has capabilities, which a write must clear. */
@@ -208,6 +215,11 @@ public final class AttributeService {
             file.update(newest);
         }
         return newest;
+    }
+
+    /** As {@link InodeCache#updateFromIndex}. */
+    public Identity updateFromIndex(Identity received, long stamp) {
+        return cache.updateFromIndex(received, stamp);
     }
 
     /** Version stamp: take it before a request to a cluster, and pass it with the reply. */

@@ -1,6 +1,7 @@
 package io.dbfs.client.attributes;
 
 import io.dbfs.client.coherence.CacheValidity;
+import io.dbfs.client.coherence.InvalidationTable;
 import io.dbfs.client.file.ContentsCache;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.Identity;
@@ -25,13 +26,15 @@ public final class InodeCache implements ContentsCache {
     private volatile long lossStamp;
     private final CacheCounts counts = new CacheCounts();
 
+    /** @param indexed see {@link #updateFromIndex} */
     private record CachedInode(
             Identity identity,
             long stamp,
             long fetchedNanos,
+            boolean indexed,
             @Nullable Contents contents) {
         CachedInode with(Contents received) {
-            return new CachedInode(identity, stamp, fetchedNanos, received);
+            return new CachedInode(identity, stamp, fetchedNanos, indexed, received);
         }
     }
 
@@ -65,6 +68,21 @@ public final class InodeCache implements ContentsCache {
     Identity identity(InodeId inode) {
         CachedInode cached = inodes.get(inode);
         return counts.found(cached != null && isIdentityValid(inode, cached) ? cached.identity() : null);
+    }
+
+    /** As {@link #identity}, and also an identity from the index, for the permission check that follows its request. */
+    @Nullable
+    Identity identityOrIndexed(InodeId inode) {
+        CachedInode cached = inodes.get(inode);
+        return cached != null && validity.isIdentityValid(inode, cached.stamp(), cached.fetchedNanos())
+                ? cached.identity()
+                : null;
+    }
+
+    /** Whether the identity was invalidated since it was requested. */
+    boolean isInvalidated(InodeId inode) {
+        CachedInode cached = inodes.get(inode);
+        return cached != null && !validity.names().isCurrent(cached.stamp(), InvalidationTable.inodeKey(inode));
     }
 
     /** The identity of any age; good for what never changes, such as type and home cluster. */
@@ -118,7 +136,7 @@ public final class InodeCache implements ContentsCache {
     }
 
     private boolean isIdentityValid(InodeId inode, CachedInode cached) {
-        return validity.isIdentityValid(inode, cached.stamp(), cached.fetchedNanos());
+        return !cached.indexed() && validity.isIdentityValid(inode, cached.stamp(), cached.fetchedNanos());
     }
 
     private boolean areContentsValid(InodeId inode, CachedInode cached, Contents contents) {
@@ -129,13 +147,30 @@ public final class InodeCache implements ContentsCache {
 
     /** Caches what the supernode returned to a request made at {@code stamp}. Returns the newest identity. */
     public Identity update(Identity received, long stamp) {
+        return update(received, stamp, false);
+    }
+
+    /**
+     * As {@link #update(Identity, long)}, for a reply of the index of names. Such a request neither recalls leases nor subscribes to
+     * changes, so {@link #identity} does not return its result.
+     */
+    Identity updateFromIndex(Identity received, long stamp) {
+        return update(received, stamp, true);
+    }
+
+    private Identity update(Identity received, long stamp, boolean indexed) {
         long now = validity.nowNanos();
         CachedInode cached = inodes.merge(
                 received.inode(),
-                new CachedInode(received, stamp, now, null),
-                (old, fresh) ->
-                        isOlder(received, stamp, old) ? old : new CachedInode(received, stamp, now, old.contents()));
+                new CachedInode(received, stamp, now, indexed, null),
+                (old, fresh) -> isOlder(received, stamp, old) || (indexed && isAsGood(old, received))
+                        ? old
+                        : new CachedInode(received, stamp, now, indexed, old.contents()));
         return cached.identity();
+    }
+
+    private boolean isAsGood(CachedInode old, Identity received) {
+        return isIdentityValid(received.inode(), old) && received.compareAge(old.identity()) == 0;
     }
 
     private boolean isOlder(Identity received, long stamp, CachedInode old) {

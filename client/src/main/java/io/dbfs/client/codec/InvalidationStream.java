@@ -13,6 +13,7 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** An invalidation stream from one process of a group. Requests must be sent by one thread at a time. */
@@ -60,6 +61,7 @@ public final class InvalidationStream {
                     .setSession(session)
                     .setPing(ping)
                     .setAcknowledged(acknowledged)
+                    .setReportsCachedInodes(true)
                     .addAllUnusedDirectories(unused.stream().map(InodeId::value).toList())
                     .build());
         }
@@ -109,6 +111,7 @@ public final class InvalidationStream {
                                 new InodeId(entry.getParent()),
                                 Name.of(entry.getName().toByteArray())))
                         .toList(),
-                reply.getDirectoriesList().stream().map(InodeId::new).toList());
+                reply.getDirectoriesList().stream().map(InodeId::new).toList(),
+                reply.getPermissionsList().stream().map(InodeId::new).collect(Collectors.toSet()));
     }
 }

@@ -108,9 +108,9 @@ public final class NameCalls {
         });
     }
 
-    /** Those of up to 1000 inodes that exist, in the same order. */
-    public static RemoteCall<List<Identity>> inodes(List<InodeId> inodes) {
-        GetInodesRequest.Builder request = GetInodesRequest.newBuilder();
+    /** Those of up to 1000 inodes that exist, in the same order; {@code cachedBy} as in {@link #lookup}. */
+    public static RemoteCall<List<Identity>> inodes(List<InodeId> inodes, long cachedBy) {
+        GetInodesRequest.Builder request = GetInodesRequest.newBuilder().setCachedBy(cachedBy);
         inodes.forEach(inode -> request.addIds(inode.value()));
         return RemoteCall.of(NamesGrpc.getGetInodesMethod(), request.build())
                 .map(reply -> identities(reply.getInodesList()));

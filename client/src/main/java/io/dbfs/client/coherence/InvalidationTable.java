@@ -139,8 +139,9 @@ public final class InvalidationTable {
 
     /** The stream is open under this session. Invalidates everything cached before. */
     void opened(long session) {
-        everythingChanged();
+        // In this order, so that a request with a current stamp names the session.
         watcher = session;
+        everythingChanged();
     }
 
     /** Extends the lease: the ping sent at {@code sentNanos} has its reply, and all invalidations before it are applied. */

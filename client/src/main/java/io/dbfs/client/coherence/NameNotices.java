@@ -93,6 +93,17 @@ public final class NameNotices {
         CompletableFuture<Void> unused = send(thread, cache -> cache.expireEntry(parent, name));
     }
 
+    /** As {@link #expire}. Completes when the kernel has done so, or has no names of the directory left from before. */
+    public CompletableFuture<Void> expired(InodeId parent, Name name) {
+        CompletableFuture<Void> expired = new CompletableFuture<>();
+        CompletableFuture<Void> unused =
+                send(thread, cache -> cache.expireEntry(parent, name)).thenRun(() -> expired.complete(null));
+        if (hasExpired(parent)) {
+            return DONE;
+        }
+        return expired.completeOnTimeout(null, kernelNames.leftNanos(parent), TimeUnit.NANOSECONDS);
+    }
+
     /** Invalidates a changed name. Completes when the kernel does not use it any more. */
     public CompletableFuture<Void> entry(InodeId parent, Name name) {
         if (kernelNames.changedElsewhere(parent)) {

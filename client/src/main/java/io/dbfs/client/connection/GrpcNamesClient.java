@@ -58,7 +58,7 @@ final class GrpcNamesClient implements NamesClient {
 
     @Override
     public List<Identity> getInodes(List<InodeId> inodes) {
-        return supernode.call(NameCalls.inodes(inodes));
+        return supernode.call(NameCalls.inodes(inodes, watcher.getAsLong()));
     }
 
     @Override

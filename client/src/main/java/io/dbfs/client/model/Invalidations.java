@@ -2,6 +2,7 @@ package io.dbfs.client.model;
 
 import io.dbfs.common.InodeId;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A message of a group's invalidation stream.
@@ -13,6 +14,8 @@ import java.util.List;
  *     contents or attributes changed
  * @param entries names that were created, removed, or now refer to another inode
  * @param directories of which no name that was read before is valid
+ * @param permissions inodes for which a change of permissions waits until the kernel has dropped them; part of {@code inodes} or
+ *     {@code everything}
  */
 public record Invalidations(
         long ping,
@@ -20,10 +23,12 @@ public record Invalidations(
         boolean everything,
         List<InodeId> inodes,
         List<EntryName> entries,
-        List<InodeId> directories) {
+        List<InodeId> directories,
+        Set<InodeId> permissions) {
     public Invalidations {
         inodes = List.copyOf(inodes);
         entries = List.copyOf(entries);
         directories = List.copyOf(directories);
+        permissions = Set.copyOf(permissions);
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Asks the supernode's index of names. What it returns fills the cache of attributes. Thread-safe; blocks. */
+/** Asks the supernode's index of names. Thread-safe; blocks. */
 public final class OwnedNames implements OwnerIndex {
     private final NamesClient names;
     private final AttributeService stats;
@@ -52,7 +52,8 @@ public final class OwnedNames implements OwnerIndex {
     }
 
     private List<Attributes> attributes(List<Identity> received, long stamp) {
-        return stats.of(
-                received.stream().map(identity -> stats.update(identity, stamp)).toList());
+        return stats.of(received.stream()
+                .map(identity -> stats.updateFromIndex(identity, stamp))
+                .toList());
     }
 }

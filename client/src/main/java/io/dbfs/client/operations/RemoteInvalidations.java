@@ -11,9 +11,10 @@ import io.dbfs.client.model.Invalidations;
 import io.dbfs.client.namespace.NameCaches;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.access.ExportedTree;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** Forwards invalidations of remote changes to open files and the kernel, which do not check cache validity themselves. */
 public final class RemoteInvalidations {
@@ -22,14 +23,21 @@ public final class RemoteInvalidations {
     private final NameNotices nameNotices;
     private final EofPageGuard eofPages;
     private final NameCaches names;
+    private final boolean squashes;
 
     public RemoteInvalidations(
-            OpenFiles open, KernelNotices kernel, NameNotices nameNotices, EofPageGuard eofPages, NameCaches names) {
+            OpenFiles open,
+            KernelNotices kernel,
+            NameNotices nameNotices,
+            EofPageGuard eofPages,
+            NameCaches names,
+            ExportedTree tree) {
         this.open = open;
         this.kernel = kernel;
         this.nameNotices = nameNotices;
         this.eofPages = eofPages;
         this.names = names;
+        this.squashes = tree.squash() != ExportedTree.Squash.NONE;
     }
 
     /** The listener for changes of names and identities. */
@@ -51,11 +59,14 @@ public final class RemoteInvalidations {
         if (invalidations.everything()) {
             allNames();
         }
-        invalidations.inodes().forEach(this::identityChanged);
-        return CompletableFuture.allOf(Stream.concat(
-                        invalidations.entries().stream().map(entry -> nameNotices.entry(entry.parent(), entry.name())),
-                        invalidations.directories().stream().map(nameNotices::directory))
-                .toArray(CompletableFuture[]::new));
+        invalidations.inodes().stream()
+                .filter(inode -> !invalidations.permissions().contains(inode))
+                .forEach(this::identityChanged);
+        List<CompletableFuture<Void>> notices = new ArrayList<>();
+        invalidations.permissions().forEach(inode -> notices.add(permissionsChanged(inode)));
+        invalidations.entries().forEach(entry -> notices.add(nameNotices.entry(entry.parent(), entry.name())));
+        invalidations.directories().forEach(directory -> notices.add(nameNotices.directory(directory)));
+        return CompletableFuture.allOf(notices.toArray(CompletableFuture[]::new));
     }
 
     /** Any name and identity may have changed. The kernel's names, and its attributes of closed files, expire within a second. */
@@ -79,12 +90,29 @@ public final class RemoteInvalidations {
     }
 
     private void identityChanged(InodeId inode) {
+        outdateOpenFile(inode);
+        kernel.identity(inode);
+        names.namesOf(inode).forEach(name -> nameNotices.expire(name.parent(), name.name()));
+    }
+
+    /** As {@link #identityChanged}. Completes when the kernel no longer uses the earlier permissions. */
+    private CompletableFuture<Void> permissionsChanged(InodeId inode) {
+        outdateOpenFile(inode);
+        List<CompletableFuture<Void>> notices = new ArrayList<>();
+        notices.add(kernel.identity(inode));
+        names.namesOf(inode).forEach(name -> notices.add(nameNotices.expired(name.parent(), name.name())));
+        if (squashes) {
+            // The anonymous user's permission to search a directory is checked only when a name is looked up.
+            notices.add(nameNotices.directory(inode));
+        }
+        return CompletableFuture.allOf(notices.toArray(CompletableFuture[]::new));
+    }
+
+    private void outdateOpenFile(InodeId inode) {
         OpenFile file = open.get(inode);
         if (file != null) {
             file.identityChangedElsewhere();
         }
-        kernel.identity(inode);
-        names.namesOf(inode).forEach(name -> nameNotices.expire(name.parent(), name.name()));
     }
 
     @CanIgnoreReturnValue

@@ -11,6 +11,7 @@ import io.dbfs.common.Name;
 import io.dbfs.rpc.invalidation.WatchTimes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -57,11 +58,11 @@ final class ChangeReaderTest {
     }
 
     private static Invalidations everything(long ping) {
-        return new Invalidations(ping, 1, true, List.of(), List.of(), List.of());
+        return new Invalidations(ping, 1, true, List.of(), List.of(), List.of(), Set.of());
     }
 
     private static Invalidations news(long number) {
-        return new Invalidations(0, number, false, List.of(), List.of(), List.of());
+        return new Invalidations(0, number, false, List.of(), List.of(), List.of(), Set.of());
     }
 
     @Test
@@ -105,7 +106,8 @@ final class ChangeReaderTest {
     void anAnswerReadBeforeAChangeIsVoidAlsoWhenItArrivesAfterTheNews() {
         apply(everything(reader.ping()));
         long asked = coverage.stamp();
-        apply(new Invalidations(0, 2, false, List.of(DIRECTORY), List.of(new EntryName(DIRECTORY, NAME)), List.of()));
+        apply(new Invalidations(
+                0, 2, false, List.of(DIRECTORY), List.of(new EntryName(DIRECTORY, NAME)), List.of(), Set.of()));
         assertFalse(coverage.isCurrent(asked, InvalidationTable.inodeKey(DIRECTORY)));
         assertFalse(coverage.isCurrent(asked, InvalidationTable.listingKey(DIRECTORY)));
         assertFalse(coverage.isCurrent(asked, InvalidationTable.entryKey(DIRECTORY, NAME)));
@@ -135,7 +137,7 @@ final class ChangeReaderTest {
     void allNamesOfADirectoryBecomeInvalidTogether() {
         apply(everything(reader.ping()));
         long asked = coverage.stamp();
-        apply(new Invalidations(0, 2, false, List.of(), List.of(), List.of(DIRECTORY)));
+        apply(new Invalidations(0, 2, false, List.of(), List.of(), List.of(DIRECTORY), Set.of()));
         assertFalse(coverage.isEntryCurrent(asked, DIRECTORY, NAME));
         assertFalse(coverage.isCurrent(asked, InvalidationTable.listingKey(DIRECTORY)));
         assertTrue(coverage.isEntryCurrent(asked, new InodeId(DIRECTORY.value() + 1), NAME));

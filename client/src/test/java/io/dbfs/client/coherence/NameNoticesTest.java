@@ -45,6 +45,16 @@ final class NameNoticesTest {
     }
 
     @Test
+    void anExpiryThatIsStuckIsAwaitedOnlyWhileTheKernelMayCacheTheName() throws Exception {
+        assertTrue(notices.expired(DIRECTORY, NAME).isDone());
+        assertEquals(VALID_NANOS / 2, notices.cacheableNanos(DIRECTORY, () -> VALID_NANOS));
+        notices.expired(DIRECTORY, NAME).get(1, TimeUnit.MINUTES);
+        assertEquals(List.of(), kernel.notices);
+        runWaiting();
+        assertTrue(kernel.notices.contains(DIRECTORY + "/" + NAME + "?"));
+    }
+
+    @Test
     void aNameInALockedDirectoryIsDroppedByAnotherThread() throws Exception {
         assertEquals(VALID_NANOS / 2, notices.cacheableNanos(DIRECTORY, () -> VALID_NANOS));
         notices.changing(DIRECTORY);

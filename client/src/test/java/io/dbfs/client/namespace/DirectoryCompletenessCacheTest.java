@@ -98,7 +98,8 @@ final class DirectoryCompletenessCacheTest {
 
     private void invalidate(boolean everything, InodeId... inodes) {
         stream.apply(
-                new Invalidations(stream.ping(), ++sent, everything, List.of(inodes), List.of(), List.of()), () -> {});
+                new Invalidations(stream.ping(), ++sent, everything, List.of(inodes), List.of(), List.of(), Set.of()),
+                () -> {});
     }
 
     private boolean lacks(String name) {

@@ -35,6 +35,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,7 +93,7 @@ final class NameCachesTest {
     @BeforeEach
     void watch() {
         ChangeReader stream = new ChangeReader(1, table, news -> CompletableFuture.completedFuture(null), () -> 0L);
-        stream.apply(new Invalidations(stream.ping(), 1, true, List.of(), List.of(), List.of()), () -> {});
+        stream.apply(new Invalidations(stream.ping(), 1, true, List.of(), List.of(), List.of(), Set.of()), () -> {});
     }
 
     private void apply(NameCommand command) {

@@ -130,12 +130,15 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
         serve(
                 request,
                 request.getEpoch(),
-                (scope, names, asked) -> asked.toBuilder()
-                        .clearIds()
-                        .addAllIds(asked.getIdsList().stream()
-                                .filter(id -> id != 0 && scope.contains(new InodeId(id)))
-                                .toList())
-                        .build(),
+                (scope, names, asked) -> {
+                    scope.requireSession(asked.getCachedBy());
+                    return asked.toBuilder()
+                            .clearIds()
+                            .addAllIds(asked.getIdsList().stream()
+                                    .filter(id -> id != 0 && scope.contains(new InodeId(id)))
+                                    .toList())
+                            .build();
+                },
                 service::getInodes,
                 client,
                 GetInodesReply.getDefaultInstance());

@@ -167,7 +167,9 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
         List<Long> inodes = names.getInodesList().stream()
                 .map(leased -> leased.getInode().getId())
                 .toList();
-        return subscribers.directoryLeased(lease, inodes, holder.getSession());
+        return CompletableFuture.allOf(
+                subscribers.sending(holder.getSession(), inodes),
+                subscribers.directoryLeased(lease, inodes, holder.getSession()));
     }
 
     @Override
@@ -212,8 +214,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
                 .filter(JournalEntry::hasReturned)
                 .map(JournalEntry::getReturned)
                 .toList();
-        // The mount has cached names of these directories that it never asked this process for.
-        subscribers.watchNames(
+        subscribers.leasesReturned(
                 batch.getSession(), returned.stream().filter(lease -> lease > 0).toList());
         return namespace.lease(LeaseCommand.newBuilder().setBatch(batch)).thenApply(reply -> {
             namespace.recalls().shipped(reply.getJournal(), returned);

@@ -6,6 +6,7 @@ import io.dbfs.proto.ChangedEntry;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
+import io.dbfs.proto.SetIdentityOperation;
 import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +18,17 @@ final class NameChanges {
 
     /**
      * Sends invalidations for an applied operation; there are none if it failed or changed nothing. Completes when no other mount
-     * still serves the old names from its cache.
+     * still serves the old names or permissions from its cache.
      */
     static CompletableFuture<Void> invalidate(
             InvalidationSubscribers subscribers, NameOperation operation, NameOutcome outcome) {
         if (Refusals.refused(outcome.getRefusal()) || (operation.hasCreate() && !outcome.getCreated())) {
             return CompletableFuture.completedFuture(null);
+        }
+        if (changesPermissions(operation)) {
+            Inode inode = outcome.getInode();
+            return subscribers.permissionsChanged(
+                    inode.getId(), inode.getParent(), operation.getOp().getClient());
         }
         List<Long> inodes = new ArrayList<>(1 + outcome.getAlsoChangedCount());
         // No mount knows a new one.
@@ -37,6 +43,27 @@ final class NameChanges {
                 makesName ? List.of(entries.get(entries.size() - 1).getParent()) : List.of();
         return subscribers.namesChanged(
                 inodes, entries, extended, operation.getOp().getClient());
+    }
+
+    /** All extended attributes count, because mounts cache that an inode has none, and so no ACL. */
+    private static boolean changesPermissions(NameOperation operation) {
+        SetIdentityOperation set = operation.getSetIdentity();
+        return set.hasMode()
+                || set.hasUid()
+                || set.hasGid()
+                || set.hasFlags()
+                || operation.hasSetXattr()
+                || operation.hasRemoveXattr();
+    }
+
+    /** The inodes that the client caches from an outcome. */
+    static List<Long> inodes(NameOutcome outcome) {
+        List<Long> inodes = new ArrayList<>(1 + outcome.getAlsoChangedCount());
+        if (outcome.hasInode()) {
+            inodes.add(outcome.getInode().getId());
+        }
+        outcome.getAlsoChangedList().forEach(inode -> inodes.add(inode.getId()));
+        return inodes;
     }
 
     /** The directories whose entries an operation changes. */

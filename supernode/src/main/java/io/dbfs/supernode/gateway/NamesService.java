@@ -9,6 +9,7 @@ import io.dbfs.names.NameReads;
 import io.dbfs.names.SortedReads;
 import io.dbfs.names.operation.HomeChoice;
 import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.FindNamesReply;
 import io.dbfs.proto.FindNamesRequest;
 import io.dbfs.proto.GetInodesReply;
@@ -17,6 +18,7 @@ import io.dbfs.proto.GetPlacesReply;
 import io.dbfs.proto.GetPlacesRequest;
 import io.dbfs.proto.GetXattrReply;
 import io.dbfs.proto.GetXattrRequest;
+import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeReply;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.ListOwnedReply;
@@ -48,6 +50,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** Serves operations on names over gRPC. No method blocks. */
 public final class NamesService extends NamesGrpc.NamesImplBase {
@@ -94,12 +97,22 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                     // Invalidate other mounts before the reply, so that they see the change when the client acts on it.
                     .thenCompose(done ->
                             NameChanges.invalidate(subscribers, request, done).thenApply(notified -> done));
+            outcome = cachedBy(request.getOp().getClient(), outcome, NameChanges::inodes);
         } catch (FsException | NotLeaderException refused) {
             outcome = CompletableFuture.failedFuture(refused);
         }
         namespace
                 .replies()
                 .send(() -> request.getOperationCase().name(), outcome, NameOutcome.getDefaultInstance(), client);
+    }
+
+    /** Subscribes a session to the permissions of the inodes in a reply, before the reply is sent. */
+    private <R> CompletableFuture<R> cachedBy(
+            long session, CompletableFuture<R> reply, Function<R, List<Long>> inodes) {
+        return session == 0
+                ? reply
+                : reply.thenCompose(
+                        read -> subscribers.sending(session, inodes.apply(read)).thenApply(ready -> read));
     }
 
     /**
@@ -177,17 +190,19 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     @Override
     public void lookup(LookupRequest request, StreamObserver<InodeReply> client) {
         subscribers.watchNames(request.getNamesCachedBy(), List.of(request.getParent()));
+        CompletableFuture<InodeReply> found = request.getWithLogPosition() && request.getEpoch() == 0
+                ? namespace.readWithPosition(
+                        request.getNamesCachedBy(), (names, at) -> NameReads.lookup(names, request, at))
+                : namespace.readAt(
+                        request.getEpoch(), request.getNamesCachedBy(), names -> NameReads.lookup(names, request));
         namespace
                 .replies()
                 .send(
                         () -> "lookup in " + request.getParent(),
-                        request.getWithLogPosition() && request.getEpoch() == 0
-                                ? namespace.readWithPosition(
-                                        request.getNamesCachedBy(), (names, at) -> NameReads.lookup(names, request, at))
-                                : namespace.readAt(
-                                        request.getEpoch(),
-                                        request.getNamesCachedBy(),
-                                        names -> NameReads.lookup(names, request)),
+                        cachedBy(
+                                request.getNamesCachedBy(),
+                                found,
+                                reply -> List.of(reply.getInode().getId())),
                         InodeReply.getDefaultInstance(),
                         client);
     }
@@ -198,7 +213,12 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                 .replies()
                 .send(
                         () -> "get " + request.getIdsCount() + " inodes",
-                        namespace.readAt(request.getEpoch(), 0, names -> NameReads.getInodes(names, request)),
+                        cachedBy(
+                                request.getCachedBy(),
+                                namespace.readAt(request.getEpoch(), 0, names -> NameReads.getInodes(names, request)),
+                                reply -> reply.getInodesList().stream()
+                                        .map(Inode::getId)
+                                        .toList()),
                         GetInodesReply.getDefaultInstance(),
                         client);
     }
@@ -218,14 +238,18 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     public void readDirectory(ReadDirectoryRequest request, StreamObserver<ReadDirectoryReply> client) {
         subscribers.watch(request.getWatchedBy(), List.of(request.getDirectory()));
         subscribers.watchNames(request.getNamesCachedBy(), List.of(request.getDirectory()));
+        CompletableFuture<ReadDirectoryReply> page = namespace.readAt(
+                request.getEpoch(), request.getNamesCachedBy(), names -> NameReads.readDirectory(names, request));
         namespace
                 .replies()
                 .send(
                         () -> "readdir " + request.getDirectory(),
-                        namespace.readAt(
-                                request.getEpoch(),
-                                request.getNamesCachedBy(),
-                                names -> NameReads.readDirectory(names, request)),
+                        cachedBy(
+                                request.getWithInodes() ? request.getNamesCachedBy() : 0,
+                                page,
+                                reply -> reply.getEntriesList().stream()
+                                        .map(DirectoryEntry::getInodeId)
+                                        .toList()),
                         ReadDirectoryReply.getDefaultInstance(),
                         client);
     }

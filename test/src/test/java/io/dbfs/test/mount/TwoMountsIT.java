@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What one mount changes, another shows; what nobody changes costs nothing. */
@@ -54,6 +55,32 @@ final class TwoMountsIT {
             rmdir $A/d; until_seen rmdir '[ ! -d $B/d ]'
             """;
 
+    /** Changes permissions in the working directory, and reads as another user through the mount in the argument. */
+    private static final String PERMISSION_ROUNDS = """
+            import os, struct, sys
+            there = os.open(sys.argv[1], os.O_PATH)
+            def expect(allowed, change):
+                os.seteuid(10002)
+                try:
+                    os.close(os.open('strict/file', os.O_RDONLY, dir_fd=there))
+                    assert allowed, 'read after ' + change
+                except PermissionError:
+                    assert not allowed, 'refused after ' + change
+                finally:
+                    os.seteuid(0)
+            def acl(bits):
+                entries = (1, 6, -1), (2, bits, 10002), (4, 4, -1), (16, 4, -1), (32, 4, -1)
+                return struct.pack('<I', 2) + b''.join(struct.pack('<HHi', *entry) for entry in entries)
+            for _ in range(50):
+                for path in '.', 'strict', 'strict/file':
+                    os.chmod(path, 0o700); expect(False, 'chmod of ' + path)
+                    os.chown(path, 10002, -1); expect(True, 'chown of ' + path)
+                    os.chown(path, 0, -1); expect(False, 'chown of ' + path)
+                    os.chmod(path, 0o755); expect(True, 'chmod of ' + path)
+                os.setxattr('strict/file', 'system.posix_acl_access', acl(0)); expect(False, 'a new ACL')
+                os.removexattr('strict/file', 'system.posix_acl_access'); expect(True, 'the removal of an ACL')
+            """;
+
     @TempDir
     static Path scratch;
 
@@ -83,6 +110,15 @@ final class TwoMountsIT {
         Shell.run(Path.of("/"), "for round in 1 2 3; do (" + script + "); (" + back + "); done");
         System.out.println("seen after microseconds:\n" + Shell.run(Path.of("/"), script));
         System.out.println("and the other way:\n" + Shell.run(Path.of("/"), back));
+    }
+
+    @Test
+    @EnabledIf(value = "io.dbfs.test.posix.libc.LibC#isRoot", disabledReason = "not root: cannot act as another user")
+    void theOtherKernelAppliesNewPermissionsAtOnce() {
+        Shell.run(
+                deployment.mount(),
+                "chmod 755 .; mkdir -m 755 strict; touch strict/file\n" + "python3 - '" + second.path() + "' <<'END'\n"
+                        + PERMISSION_ROUNDS + "END\n");
     }
 
     /** By rename(2) alone, without looking at the new name first, as mv would. */

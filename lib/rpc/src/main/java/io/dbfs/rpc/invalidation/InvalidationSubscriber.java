@@ -44,6 +44,9 @@ final class InvalidationSubscriber {
     @GuardedBy("this")
     private final NameSubscriptions names = new NameSubscriptions();
 
+    @GuardedBy("this")
+    private final InodeSubscriptions cached;
+
     /** Completes when the reply of this number is acknowledged, or when its lease has expired. */
     @GuardedBy("this")
     private final NavigableMap<Long, CompletableFuture<Void>> awaitedReplies = new TreeMap<>();
@@ -53,6 +56,10 @@ final class InvalidationSubscriber {
 
     @GuardedBy("this")
     private final Set<ChangedEntry> entries = new LinkedHashSet<>();
+
+    /** Inodes that a change of permissions waits for. Also sent with "everything", which does not reach the kernel's attributes. */
+    @GuardedBy("this")
+    private final Set<Long> permissions = new LinkedHashSet<>();
 
     /** Directories whose names the mount has to drop. */
     @GuardedBy("this")
@@ -106,11 +113,17 @@ final class InvalidationSubscriber {
         this.nanoTime = nanoTime;
         this.limited = limited;
         this.later = later;
+        this.cached = new InodeSubscriptions(nanoTime);
         this.answeredAtNanos = nanoTime.getAsLong() - WatchTimes.LEASE_AT_LEADER.toNanos();
     }
 
     long session() {
         return session;
+    }
+
+    /** From now on, a change of permissions waits for the mount only if the inode was {@link #sending sent} to it. */
+    synchronized void reportsCachedInodes() {
+        cached.declareComplete();
     }
 
     /** This process has confirmed its leadership after it received this ping. */
@@ -123,6 +136,7 @@ final class InvalidationSubscriber {
     /** The mount has processed all replies up to this number. */
     synchronized void acknowledged(long upTo) {
         names.acknowledged(upTo);
+        cached.acknowledged(upTo);
         Map<Long, CompletableFuture<Void>> replies = awaitedReplies.headMap(upTo, true);
         List<CompletableFuture<Void>> complete = List.copyOf(replies.values());
         replies.clear();
@@ -145,6 +159,7 @@ final class InvalidationSubscriber {
      */
     synchronized CompletableFuture<Void> changed(
             Collection<Long> changedInodes, Collection<ChangedEntry> changedEntries, Collection<Long> awaited) {
+        followMoves(changedInodes, changedEntries);
         if (ended) {
             boolean watched = cachesAny(changedEntries)
                     || !Collections.disjoint(awaited, subscriptions)
@@ -173,20 +188,73 @@ final class InvalidationSubscriber {
         return done;
     }
 
-    /** Any name of the directory and these inodes may change without notice. Completes when the mount has dropped the names. */
-    synchronized CompletableFuture<Void> directoryLeased(long directory, Collection<Long> covered) {
-        boolean caches = names.mayCacheOthers() || names.contains(directory);
-        if (ended) {
-            return caches ? leaseRunsOut() : DONE;
+    /** An inode that is subscribed only through its directory stays subscribed when it leaves that directory. */
+    @GuardedBy("this")
+    private void followMoves(Collection<Long> changedInodes, Collection<ChangedEntry> changedEntries) {
+        for (ChangedEntry entry : changedEntries) {
+            if (cached.containsEntriesOf(entry.getParent())) {
+                changedInodes.forEach(cached::add);
+                limit();
+            }
         }
-        note(covered, List.of());
-        if (caches && !everything) {
+    }
+
+    /** Any name of the directory and these inodes may change without notice. Completes when the mount has dropped them. */
+    synchronized CompletableFuture<Void> directoryLeased(long directory, Collection<Long> covered) {
+        boolean cachesNames = names.mayCacheOthers() || names.contains(directory);
+        if (cachesNames && !everything && !ended) {
             directories.add(directory);
+        }
+        return invalidatePermissions(covered, directory, cachesNames);
+    }
+
+    /** The permissions of an inode of this directory have changed. Completes when the mount no longer uses the earlier ones. */
+    synchronized CompletableFuture<Void> permissionsChanged(long inode, long directory) {
+        return invalidatePermissions(List.of(inode), directory, false);
+    }
+
+    @GuardedBy("this")
+    private CompletableFuture<Void> invalidatePermissions(Collection<Long> changed, long directory, boolean awaited) {
+        boolean hasLease = leaseNanosLeft() > 0;
+        boolean caches = awaited;
+        for (long inode : changed) {
+            if (cached.mayCache(inode, directory)) {
+                caches = true;
+                if (!ended) {
+                    permissions.add(inode);
+                }
+            } else if (hasLease) {
+                cached.changedWithoutWaiting(inode, number + 1);
+            }
+        }
+        if (!ended) {
+            note(changed, List.of());
         }
         CompletableFuture<Void> done = caches ? nextReplyIsTaken() : DONE;
         limit();
         flush();
         return done;
+    }
+
+    /**
+     * Subscribes to the permissions of inodes that were read for the mount. Completes when they may be sent. A change between the read
+     * and this call has not waited for the mount, so its invalidation has to arrive first.
+     */
+    synchronized CompletableFuture<Void> sending(Collection<Long> read) {
+        long awaited = 0;
+        for (long inode : read) {
+            cached.add(inode);
+            awaited = Math.max(awaited, cached.unawaitedReply(inode));
+        }
+        limit();
+        return awaited == 0 ? DONE : replyIsTaken(awaited);
+    }
+
+    /** The mount returns a lease. It caches names and inodes under it that it has never requested from this process. */
+    synchronized void leaseReturned(long lease) {
+        watchNames(lease);
+        cached.addWithEntries(lease);
+        limit();
     }
 
     @GuardedBy("this")
@@ -207,13 +275,18 @@ final class InvalidationSubscriber {
 
     @GuardedBy("this")
     private CompletableFuture<Void> nextReplyIsTaken() {
+        return replyIsTaken(number + 1);
+    }
+
+    @GuardedBy("this")
+    private CompletableFuture<Void> replyIsTaken(long reply) {
         CompletableFuture<Void> done = leaseRunsOut();
         if (done.isDone()) {
             return done;
         }
         // Replies whose lease has expired are no longer awaited.
         awaitedReplies.values().removeIf(CompletableFuture::isDone);
-        return awaitedReplies.computeIfAbsent(number + 1, ignored -> done);
+        return awaitedReplies.computeIfAbsent(reply, ignored -> done);
     }
 
     /**
@@ -268,6 +341,7 @@ final class InvalidationSubscriber {
     /** The stream has ended; the mount's cache stays valid for the rest of its lease. */
     synchronized void end() {
         ended = true;
+        permissions.clear();
         clearChanges();
     }
 
@@ -296,7 +370,8 @@ final class InvalidationSubscriber {
             ping = 0;
         }
         if (hasChanges) {
-            reply.setNumber(++number).setEverything(everything);
+            reply.setNumber(++number).setEverything(everything).addAllPermissions(permissions);
+            permissions.clear();
             if (!everything) {
                 reply.addAllInodes(inodes).addAllEntries(entries).addAllDirectories(directories);
             }
@@ -325,7 +400,13 @@ final class InvalidationSubscriber {
 
     @GuardedBy("this")
     private void limit() {
-        if (inodes.size() + entries.size() + directories.size() > CHANGES_MAX) {
+        if (permissions.size() > SUBSCRIPTIONS_MAX) {
+            permissions.clear();
+        }
+        if (cached.isFull()) {
+            cached.clear();
+            everythingChanged();
+        } else if (inodes.size() + entries.size() + directories.size() > CHANGES_MAX) {
             everythingChanged();
         }
     }

@@ -14,9 +14,9 @@ import java.util.function.LongSupplier;
 /**
  * The mounts that subscribe to a group's changes, at its leader. Thread-safe; never blocks.
  *
- * <p>Names are sent to the mounts that have read names of the directory, and the change waits for them. Changed attributes, such as
- * permissions, are sent to all mounts at once; times and links that a change of names has changed some milliseconds later and together.
- * Tracking which mount caches which inode would cost the supernode more.
+ * <p>Names are sent to the mounts that have read names of the directory, and the change waits for them. Changed attributes are sent to
+ * all mounts at once; times and links that a change of names has changed some milliseconds later and together. A change of permissions
+ * waits for the mounts that have received the inode.
  *
  * <p>Contents change far more often and are seldom shared: a cluster notifies each mount that has read the file since the last
  * change, once, and waits for it. This gives close-to-open consistency.
@@ -68,8 +68,44 @@ public final class InvalidationSubscribers {
     }
 
     /**
-     * A mount has got the lease of a directory, which covers these inodes. Completes when no other mount serves names of the directory from its
-     * cache.
+     * The mode, owner, flags or extended attributes of an inode changed. Completes when no mount except the originator uses the earlier
+     * ones, as in {@link #contentsChanged}.
+     *
+     * @param directory the inode's parent, or 0 if it has none
+     */
+    public CompletableFuture<Void> permissionsChanged(long inode, long directory, long originator) {
+        return notifyOthers(originator, true, watcher -> watcher.permissionsChanged(inode, directory));
+    }
+
+    /**
+     * These inodes were read for a session that caches them. Each later change of their permissions waits for it. To be called after
+     * reading; the reply must wait for the result, which is complete unless such a change has just happened.
+     */
+    public CompletableFuture<Void> sending(long session, Collection<Long> inodes) {
+        List<Acknowledgement> awaited = new ArrayList<>();
+        for (InvalidationSubscriber watcher : watchers) {
+            if (session != 0 && watcher.session() == session) {
+                CompletableFuture<Void> one = watcher.sending(inodes);
+                if (!one.isDone()) {
+                    awaited.add(new Acknowledgement(session, one));
+                }
+            }
+        }
+        return Acknowledgement.all(awaited);
+    }
+
+    /** The session is about to return these leases, and keeps what they covered in its cache. */
+    public void leasesReturned(long session, Collection<Long> leases) {
+        for (InvalidationSubscriber watcher : watchers) {
+            if (session != 0 && watcher.session() == session) {
+                leases.forEach(watcher::leaseReturned);
+            }
+        }
+    }
+
+    /**
+     * A mount has got the lease of a directory, which covers these inodes. Completes when no other mount serves them, or names of the
+     * directory, from its cache.
      */
     public CompletableFuture<Void> directoryLeased(long directory, Collection<Long> inodes, long holder) {
         return notifyOthers(holder, true, watcher -> watcher.directoryLeased(directory, inodes));

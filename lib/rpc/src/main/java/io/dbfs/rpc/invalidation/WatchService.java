@@ -105,6 +105,9 @@ public final class WatchService extends ChangesGrpc.ChangesImplBase implements A
                         nanoTime,
                         Callers.isLimited(),
                         WatchService.this::batch);
+                if (request.getReportsCachedInodes()) {
+                    current.reportsCachedInodes();
+                }
                 watcher = current;
             }
             // Also of later requests: the thread that ended the stream may not have seen the subscriber.

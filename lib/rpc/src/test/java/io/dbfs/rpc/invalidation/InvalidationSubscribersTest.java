@@ -366,6 +366,111 @@ final class InvalidationSubscribersTest {
         assertTrue(watchers.contentsChanged(List.of(FILE), THERE).isDone());
     }
 
+    private void beginReporting() {
+        watcher.reportsCachedInodes();
+        begin();
+    }
+
+    private boolean chmodWaits(long inode, long directory) {
+        return !watchers.permissionsChanged(inode, directory, THERE).isDone();
+    }
+
+    @Test
+    void permissionsWaitOnlyForMountsThatHaveReceivedTheInode() {
+        beginReporting();
+        watchers.watchNames(HERE, List.of(1L));
+        assertTrue(watchers.sending(HERE, List.of(FILE)).isDone());
+        assertFalse(chmodWaits(FILE + 1, 1));
+        assertEquals(List.of(), only().getPermissionsList());
+        assertTrue(watchers.permissionsChanged(FILE, 1, HERE).isDone());
+        change(List.of(FILE), List.of(), THERE);
+        told.clear();
+        CompletableFuture<Void> changed = watchers.permissionsChanged(FILE, 1, THERE);
+        assertFalse(changed.isDone());
+        assertEquals(List.of(FILE), only().getInodesList());
+        assertEquals(List.of(FILE), only().getPermissionsList());
+        watcher.acknowledged(only().getNumber());
+        assertTrue(changed.isDone());
+    }
+
+    @Test
+    void permissionsAlwaysWaitForAMountOfAnEarlierRelease() {
+        begin();
+        assertTrue(chmodWaits(FILE, 1));
+    }
+
+    @Test
+    void anInodeThatWasReadBeforeAChangeIsSentAfterItsInvalidation() {
+        beginReporting();
+        assertFalse(chmodWaits(FILE, 1));
+        assertTrue(watchers.sending(HERE, List.of(FILE + 1)).isDone());
+        CompletableFuture<Void> reply = watchers.sending(HERE, List.of(FILE));
+        assertFalse(reply.isDone());
+        watcher.acknowledged(only().getNumber());
+        assertTrue(reply.isDone());
+        assertTrue(watchers.sending(HERE, List.of(FILE)).isDone());
+    }
+
+    @Test
+    void aGrantWaitsForMountsThatHaveReceivedOneOfItsInodes() {
+        beginReporting();
+        assertTrue(watchers.sending(HERE, List.of(FILE)).isDone());
+        assertTrue(watchers.directoryLeased(5, List.of(5L, 6L), THERE).isDone());
+        told.clear();
+        assertFalse(watchers.directoryLeased(7, List.of(7L, FILE), THERE).isDone());
+        assertEquals(List.of(FILE), only().getPermissionsList());
+        assertEquals(List.of(), only().getDirectoriesList());
+    }
+
+    @Test
+    void aReturnedLeaseSubscribesToItsInodesWhereverTheyMove() {
+        beginReporting();
+        watchers.leasesReturned(HERE, List.of(1L));
+        assertTrue(chmodWaits(1, 0));
+        assertTrue(chmodWaits(FILE, 1));
+        assertFalse(chmodWaits(FILE, 2));
+        CompletableFuture<Void> unused = watchers.namesChanged(List.of(FILE), List.of(entry("a")), List.of(), THERE);
+        assertTrue(chmodWaits(FILE, 2));
+    }
+
+    @Test
+    void awaitedPermissionsAreNamedEvenWithEverything() {
+        beginReporting();
+        assertTrue(watchers.sending(HERE, List.of(FILE)).isDone());
+        ready = false;
+        assertTrue(chmodWaits(FILE, 1));
+        watcher.everythingChanged();
+        ready = true;
+        watcher.flush();
+        assertTrue(only().getEverything());
+        assertEquals(List.of(FILE), only().getPermissionsList());
+    }
+
+    @Test
+    void permissionsWaitForALostMountAndForThoseOfAnEarlierLeader() {
+        beginReporting();
+        watcher.end();
+        assertTrue(watchers.sending(HERE, List.of(FILE)).isDone());
+        assertTrue(chmodWaits(FILE, 1));
+        nowNanos += WatchTimes.LEASE_AT_LEADER.toNanos();
+        assertFalse(chmodWaits(FILE, 1));
+        watchers.succeed();
+        assertTrue(chmodWaits(FILE, 1));
+    }
+
+    @Test
+    void aMountThatHasReceivedTooManyInodesDropsThemAndIsWaitedForMeanwhile() {
+        beginReporting();
+        for (long word = 1; word <= InvalidationSubscriber.SUBSCRIPTIONS_MAX + 1L; word++) {
+            assertTrue(watchers.sending(HERE, List.of(word * Long.SIZE)).isDone());
+        }
+        assertTrue(only().getEverything());
+        assertTrue(chmodWaits(Long.SIZE, 1));
+        nowNanos += WatchTimes.LEASE_AT_LEADER.plus(WatchTimes.KERNEL_LEASE).toNanos();
+        watcher.answer(2);
+        assertFalse(chmodWaits(Long.SIZE, 1));
+    }
+
     @Test
     void theFileAskedForLongestAgoGivesWayAndIsToldAsChanged() {
         begin();
