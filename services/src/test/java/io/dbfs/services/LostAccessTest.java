@@ -13,6 +13,7 @@ import io.dbfs.files.UploadMessage;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,23 @@ final class LostAccessTest extends GatewaySystem {
             assertFails(Status.Code.PERMISSION_DENIED, "EACCES", () -> feed.until("never"));
             assertEquals(List.of(), feed.events);
         }
+    }
+
+    @Test
+    void accessByInodeEndsWhenAnotherGatewayClosesAnAncestor() throws IOException {
+        as(ALICE).makeDirectory(directory("/a"));
+        long parent = as(ALICE).makeDirectory(directory("/a/in")).getInode();
+        upload(as(ALICE), destination("/a/in/file"), random(1));
+        FilesGrpc.FilesBlockingStub bob = as(BOB);
+        Runnable stat =
+                () -> bob.stat(path("file").toBuilder().setParent(parent).build());
+        stat.run();
+
+        gateway = newGateway();
+        update(as(ALICE), "/a", change -> change.setMode(0700));
+        assertFails(Status.Code.PERMISSION_DENIED, "EACCES", stat::run);
+        update(as(ALICE), "/a", change -> change.setMode(0755));
+        stat.run();
     }
 
     @Test

@@ -193,15 +193,11 @@ public final class FileStore {
         permissions.requireLive(inode);
         InodeAccess before = permissions.of(inode);
         AccessRules.requireChange(user.fileUser(), before, change);
-        Attributes after = fileSystem.setAttributes(
+        return fileSystem.setAttributes(
                 user.caller(),
                 inode.inode(),
                 Optional.empty(),
                 SetIdRules.withEffects(user.fileUser(), before, change));
-        if (before.isDirectory() && AccessRules.mayRevokeSearch(before, permissions.of(after))) {
-            paths.forgetAncestors();
-        }
-        return after;
     }
 
     /** chmod(2). */

@@ -21,14 +21,15 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the inodes of paths, as the kernel does for a mount (path_resolution(7)). Thread-safe. */
 public final class PathWalker {
     /** As in Linux. */
     private static final int SYMLINKS_MAX = 40;
 
-    private static final Duration REACHED_VALID = Duration.ofSeconds(5);
-    private static final int REACHED_MAX = 10_000;
+    private static final Duration ANCESTRY_VALID = Duration.ofSeconds(5);
+    private static final int ANCESTRIES_MAX = 10_000;
 
     private static final byte SLASH = '/';
     private static final ByteString HERE = ByteString.copyFromUtf8(".");
@@ -37,12 +38,11 @@ public final class PathWalker {
     private final FileSystem fileSystem;
     private final Permissions permissions;
     private final Ticker ticker = Ticker.systemTicker();
-    /** When the ancestors of a directory were last found searchable for a user. */
-    private final Cache<Reached, Long> reached = Caffeine.newBuilder()
-            .maximumSize(REACHED_MAX)
-            .expireAfterWrite(REACHED_VALID)
+    private final Cache<InodeId, Ancestry> ancestries = Caffeine.newBuilder()
+            .maximumSize(ANCESTRIES_MAX)
+            .expireAfterWrite(ANCESTRY_VALID)
             .build();
-    /** Checks of ancestors that began before this time no longer count. */
+    /** Ancestors that were found before this time no longer count. */
     private final AtomicLong revokedNanos = new AtomicLong(ticker.read());
 
     public PathWalker(FileSystem fileSystem, Permissions permissions) {
@@ -154,26 +154,55 @@ public final class PathWalker {
         return directory;
     }
 
-    /** Each ancestor costs a request, so the check stops at one that passed it within the last seconds. */
+    /**
+     * Finding each ancestor costs a request, so those that were found within the last seconds are reused. Their permissions are checked
+     * every time, which the cache of attributes answers.
+     */
     private void requireAncestors(ServiceUser user, Attributes directory, FilePath path, References references) {
-        long checkedNanos = ticker.read();
-        List<Reached> checked = new ArrayList<>();
+        long startNanos = ticker.read();
+        Deque<InodeId> found = new ArrayDeque<>();
+        Ancestry known = new Ancestry(InodeId.ROOT, null, startNanos);
+        boolean reuses = true;
         for (InodeId inode = directory.inode(); !inode.equals(InodeId.ROOT); ) {
-            Reached key = new Reached(user, inode);
-            Long earlierNanos = reached.getIfPresent(key);
-            if (earlierNanos != null
-                    && checkedNanos - earlierNanos < REACHED_VALID.toNanos()
-                    && earlierNanos - revokedNanos.get() > 0) {
-                checkedNanos = earlierNanos;
-                break;
+            Ancestry earlier = reuses ? ancestries.getIfPresent(inode) : null;
+            if (earlier != null && isRecent(earlier, startNanos)) {
+                if (areSearchable(user, earlier.parent())) {
+                    known = earlier;
+                    break;
+                }
+                // The directory may have been moved to a place that the user can reach.
+                reuses = false;
             }
-            checked.add(key);
+            found.push(inode);
             Attributes parent = references.add(fileSystem.lookupParent(Caller.ROOT, inode));
             requireDirectory(user, parent, path);
             inode = parent.inode();
         }
-        for (Reached key : checked) {
-            reached.put(key, checkedNanos);
+        for (InodeId inode : found) {
+            known = new Ancestry(inode, known, known.foundNanos());
+            ancestries.put(inode, known);
+        }
+    }
+
+    private boolean isRecent(Ancestry ancestry, long nowNanos) {
+        return nowNanos - ancestry.foundNanos() < ANCESTRY_VALID.toNanos()
+                && ancestry.foundNanos() - revokedNanos.get() > 0;
+    }
+
+    private boolean areSearchable(ServiceUser user, @Nullable Ancestry first) {
+        try {
+            for (Ancestry next = first; next != null; next = next.parent()) {
+                Attributes directory = fileSystem.getAttributes(Caller.ROOT, next.directory(), Optional.empty());
+                if (!permissions.allows(user, directory, Permissions.EXECUTE)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (FsException e) {
+            if (e.errno() == Errno.ENOENT) {
+                return false;
+            }
+            throw e;
         }
     }
 
@@ -186,12 +215,18 @@ public final class PathWalker {
         return inode.equals(top.inode());
     }
 
-    /** Discards the cached checks of ancestors, after a directory was moved or may have become unsearchable. */
+    /** Discards the cached ancestors, after a directory was moved. */
     public void forgetAncestors() {
         revokedNanos.updateAndGet(earlier -> ticker.read());
     }
 
-    private record Reached(ServiceUser user, InodeId directory) {}
+    /**
+     * A directory and those above it.
+     *
+     * @param parent null for the root
+     * @param foundNanos when the oldest part was requested
+     */
+    private record Ancestry(InodeId directory, @Nullable Ancestry parent, long foundNanos) {}
 
     private void requireDirectory(ServiceUser user, Attributes inode, FilePath path) {
         if (inode.type() != InodeType.DIRECTORY) {

@@ -116,8 +116,7 @@ final class SamePermissionsTest {
     }
 
     @Test
-    @Tag("slow")
-    void repeatedAccessByInodeDoesNotProlongARightThatAMountHasRevoked() throws IOException {
+    void accessByInodeEndsWhenAMountClosesAnAncestor() throws IOException {
         Path directory = DefaultSystem.newDirectory();
         Shell.run(directory, "mkdir -p a/b/c; touch a/b/c/file");
         TreeAccess gateway = gateway(directory);
@@ -126,10 +125,35 @@ final class SamePermissionsTest {
 
         Shell.run(directory, "chmod 700 a");
 
+        assertEquals("EACCES", gateway.perform(read));
+    }
+
+    @Test
+    @Tag("slow")
+    void repeatedAccessByInodeDoesNotProlongARightAfterAMountHasMovedAnAncestor() throws IOException {
+        Path directory = DefaultSystem.newDirectory();
+        Shell.run(directory, "mkdir -p a/b/c; mkdir -m 700 closed; touch a/b/c/file");
+        TreeAccess gateway = gateway(directory);
+        assertEquals(TreeAccess.OK, gateway.perform(read(User.BOB, "a/b/c/file", true)));
+
+        Shell.run(directory, "mv a closed");
+
         Await.until(
                 "the read is refused",
                 Duration.ofMinutes(1),
-                () -> gateway.perform(read).equals("EACCES"));
+                () -> gateway.perform(read(User.BOB, "closed/a/b/c/file", true)).equals("EACCES"));
+    }
+
+    @Test
+    @Tag("slow")
+    void squashedRootCannotUseACachedNameAfterAnotherMountHasClosedItsDirectory() throws IOException {
+        try (ExportMount mount = ExportMount.start(scratch, "--root-squash")) {
+            Shell.run(mount.exported(), "mkdir -m 755 open; touch open/file");
+            Shell.run(
+                    mount.path(),
+                    "for round in 1 2 3; do chmod 755 '" + mount.exported() + "/open'; test -e open/file; chmod 700 '"
+                            + mount.exported() + "/open'; test ! -e open/file; done");
+        }
     }
 
     @Test

@@ -44,15 +44,6 @@ public final class AccessRules {
         return inode.has(user.groups().contains(inode.gid()) ? wanted << GROUP_SHIFT : wanted);
     }
 
-    /** Returns whether a change of a directory's mode or owner can take search permission away from any user. */
-    public static boolean mayRevokeSearch(InodeAccess before, InodeAccess after) {
-        boolean enablesAcl = (before.mode() & GROUP_BITS) == 0 && (after.mode() & GROUP_BITS) != 0;
-        return before.uid() != after.uid()
-                || before.gid() != after.gid()
-                || !after.has(before.mode() & ANY_EXECUTE)
-                || (enablesAcl && before.has(EXECUTE));
-    }
-
     /** Fails with EACCES unless {@link #allows}. */
     public static void require(FileUser user, InodeAccess inode, int wanted) {
         if (!allows(user, inode, wanted)) {
