@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.dbfs</groupId>
   <artifactId>dbfs</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>DBFS</name>
   <description>A distributed filesystem that mounts as an ordinary directory.</description>

@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.dbfs</groupId><artifactId>dbfs</artifactId><version>0.3.0</version></parent>
+  <parent><groupId>io.dbfs</groupId><artifactId>dbfs</artifactId><version>0.4.0</version></parent>
   <artifactId>dbfs-host</artifactId>
   <name>DBFS host</name>
   <description>Sets up, runs and checks the services of a host, and copies its files.</description>

@@ -12,7 +12,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
   <dependencies>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-sdk</artifactId><version>0.3.0</version></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-sdk</artifactId><version>0.4.0</version></dependency>
   </dependencies>
   <build>
     <plugins>
