@@ -26,9 +26,11 @@ import java.util.stream.Stream;
  * be interrupted at any point, and it needs little free space.
  */
 public final class Conversion {
-    /** Makes every release refuse the outer directory, which might otherwise pass for a new one. */
-    private static final String MARKER =
-            "format " + DataDirectory.FORMAT_VERSION + "\nrole encrypted storage\ngroup any\n";
+    /**
+     * Makes every release refuse the outer directory, which might otherwise pass for a new one. It must never change: a release that
+     * continues the conversion of another one would take an unknown marker for the identity of the server.
+     */
+    private static final String MARKER = "format 4\nrole encrypted storage\ngroup any\n";
 
     private static final Set<String> STAY_OUTSIDE =
             Set.of(DataDirectory.LOCK_FILE, Vault.CONTENTS, UnitUser.DISK_FOLDER, "log");
