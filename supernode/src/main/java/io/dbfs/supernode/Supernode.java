@@ -186,9 +186,13 @@ final class Supernode implements AutoCloseable {
         leaderContact.changed(!now.leaderRaftAddress().isEmpty());
     }
 
-    /** The first leader of a new namespace has no earlier release to wait for: the initial members are of one build. */
+    /**
+     * The first leader of a new namespace has no earlier release to wait for: the initial members are of one build. A namespace that
+     * already has a level is not new, even if it has no files, and waits for {@code dbfs upgrade finalize}.
+     */
     private void beginAtNewestLevel() {
-        if (namespace.readHere(NamesReader::namespace).getLastInode() == 0) {
+        if (namespace.featureLevel() == FeatureLevel.FIRST
+                && namespace.readHere(NamesReader::namespace).getLastInode() == 0) {
             CompletableFuture<Void> unused = namespace
                     .raiseFeatureLevel(FeatureLevel.NEWEST)
                     .handle((level, failure) -> {

@@ -34,10 +34,20 @@ public final class MemorySupernode {
     /** As {@link #start(String)}, with the security of {@link SupernodeServer#start(SupernodeConfig, TransportSecurity, Optional)}. */
     public static SupernodeServer start(String apiBind, TransportSecurity security, Optional<Path> authority)
             throws IOException {
+        return start(
+                new LocalGroup(new NamesMachine(), new MemoryKvStore(), InstantSource.system()),
+                apiBind,
+                security,
+                authority);
+    }
+
+    /** Takes ownership of the group. */
+    static SupernodeServer start(
+            ReplicatedGroup state, String apiBind, TransportSecurity security, Optional<Path> authority)
+            throws IOException {
         Resources resources = new Resources();
         try {
-            ReplicatedGroup group =
-                    resources.add(new LocalGroup(new NamesMachine(), new MemoryKvStore(), InstantSource.system()));
+            ReplicatedGroup group = resources.add(state);
             WireServer wire = resources.add(
                     WireServer.start(HostPort.parse(apiBind).withPort(0).resolve(), List.of(), security));
             AtomicReference<SupernodeMember> self = new AtomicReference<>();
