@@ -1,6 +1,6 @@
 # DBFS on Debian, from the package that scripts/packaging/package-deb makes:
 #
-#   docker build -t dbfs:0.3.0 -f deploy/container/Dockerfile --build-arg PACKAGE=dbfs_0.3.0_amd64.deb target
+#   docker build -t dbfs:0.4.0 -f deploy/container/Dockerfile --build-arg PACKAGE=dbfs_0.4.0_amd64.deb target
 #
 # The container is the command dbfs: give it what follows, such as: supernode -c /etc/dbfs/supernode.yaml
 ARG BASE=debian:12-slim

@@ -16,4 +16,4 @@ resources:
   - network.yaml
 images:
   - name: dbfs
-    newTag: 0.3.0
+    newTag: 0.4.0

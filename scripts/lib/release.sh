@@ -7,7 +7,8 @@ select_release() {
   case $1 in
     0.1.0) previous_commit=00ae963 ;;
     0.2.0) previous_commit=a7189485 ;;
-    *) die "release $1: unknown (expected: 0.1.0 or 0.2.0)" 2 ;;
+    0.3.0) previous_commit=2ac2143c ;;
+    *) die "release $1: unknown (expected: 0.1.0, 0.2.0 or 0.3.0)" 2 ;;
   esac
 }
 

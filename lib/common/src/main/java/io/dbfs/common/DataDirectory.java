@@ -18,8 +18,8 @@ import java.util.Set;
  * The lock is released when the process ends, however it ends.
  */
 public final class DataDirectory implements AutoCloseable {
-    /** The newest format version that can be read. 3 and 4: the group's feature level is 1 and 2. */
-    public static final int FORMAT_VERSION = 4;
+    /** The newest format version that can be read. 3, 4 and 5: the group's feature level is 1, 2 and 3. */
+    public static final int FORMAT_VERSION = 5;
 
     /**
      * The format version of new directories. 2: Raft logs are segments, inline bytes may be apart from extents. It stays until an

@@ -56,8 +56,8 @@ class DataDirectoryTest {
 
     @Test
     void refusesANewerFormat() throws IOException {
-        Files.writeString(folder.resolve("IDENTITY"), "format 5\nrole node\ngroup archive\n");
-        assertRefused("was written by a newer version: format 5 (expected: <= 4)", folder, "node", "archive");
+        Files.writeString(folder.resolve("IDENTITY"), "format 6\nrole node\ngroup archive\n");
+        assertRefused("was written by a newer version: format 6 (expected: <= 5)", folder, "node", "archive");
     }
 
     @Test

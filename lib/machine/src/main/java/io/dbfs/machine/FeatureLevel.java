@@ -17,8 +17,11 @@ public final class FeatureLevel {
     /** Release 0.3: queued locks are granted until none of them is grantable. */
     public static final int RELEASE_0_3 = 2;
 
-    /** The highest level that this build knows. */
-    public static final int NEWEST = RELEASE_0_3;
+    /** Release 0.4. */
+    public static final int RELEASE_0_4 = 3;
+
+    /** The highest level that this build knows. A feature must compare with the level that introduced it, never with this one. */
+    public static final int NEWEST = RELEASE_0_4;
 
     private FeatureLevel() {}
 }
