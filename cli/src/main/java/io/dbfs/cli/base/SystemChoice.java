@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Selects the system of a command, and connects to it. The client is closed when the command ends. */
 public abstract class SystemChoice implements AutoCloseable {
@@ -26,6 +28,9 @@ public abstract class SystemChoice implements AutoCloseable {
             defaultValue = "10s",
             description = "How long to wait for a server to respond (default: ${DEFAULT-VALUE}).")
     private String timeout;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
 
     private @Nullable AdminClient admin;
 
@@ -47,9 +52,18 @@ public abstract class SystemChoice implements AutoCloseable {
         return admin;
     }
 
-    /** Returns the addresses that were given, or else those that this host knows. */
+    /** Returns the addresses that were given, or else those of the mount that was named or contains a path, or else those of this host. */
     public final List<String> supernodes() {
-        return supernodes == null ? Running.supernodes(directory()) : Addresses.parse("--supernodes", supernodes);
+        if (supernodes != null) {
+            return Addresses.parse("--supernodes", supernodes);
+        }
+        Path directory = directory();
+        if (directory != null) {
+            return Running.supernodes(directory);
+        }
+        return PathOperands.supernodes(command)
+                .filter(mounted -> !Running.isJoined(mounted))
+                .orElseGet(() -> Running.supernodes(null));
     }
 
     /** Returns how long to wait for a leader's answer. */

@@ -1,5 +1,6 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.host.files.Outcomes;
 import io.dbfs.host.files.RemotePaths;
 import io.dbfs.host.files.StandardStreams;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Parameters;
         name = "cat",
         description = "Writes the contents of files to standard output.",
         footer = "dbfs cat /reports/today.csv")
-public final class CatCommand extends FilesCommand {
+public final class CatCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",
@@ -25,6 +26,11 @@ public final class CatCommand extends FilesCommand {
 
     @Mixin
     private GlobOption glob;
+
+    @Override
+    public List<String> pathOperands() {
+        return paths;
+    }
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) throws IOException {

@@ -2,6 +2,7 @@ package io.dbfs.cli.files;
 
 import io.dbfs.admin.connection.Addresses;
 import io.dbfs.cli.base.ArgumentChecks;
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Ports;
 import io.dbfs.host.access.CallerIds;
@@ -16,7 +17,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Selects the gateways for a command, and the form of its output. */
 final class FilesOptions {
@@ -54,13 +57,15 @@ final class FilesOptions {
     @Option(names = "--json", description = "Print one JSON object per line.")
     private boolean json;
 
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
     /** Addresses of gateways, in order of preference. */
     List<String> gateways() {
         if (gateways != null) {
             return Addresses.parse("--at", gateways, Ports.NODE);
         }
-        List<String> own = HostSettings.current().gateways();
-        return own.isEmpty() ? LocalGateways.find(timeout()) : own;
+        return LocalGateways.select(PathOperands.supernodes(command), timeout());
     }
 
     /** Who calls: the user of a token or, without one, this process's. */

@@ -1,11 +1,13 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.files.FileInfo;
 import io.dbfs.services.client.FilesClient;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Option;
             "dbfs find --name '*.csv' --newer 1d",
             "dbfs find --below /projects --larger 1GiB --sort size --reverse"
         })
-public final class FindCommand extends FilesCommand {
+public final class FindCommand extends FilesCommand implements PathOperands.Source {
     /** Of one request. */
     private static final int PAGE_MAX = 1000;
 
@@ -41,6 +43,11 @@ public final class FindCommand extends FilesCommand {
 
     private int shown;
     private boolean hasMore;
+
+    @Override
+    public List<String> pathOperands() {
+        return conditions.pathOperands();
+    }
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) throws IOException {

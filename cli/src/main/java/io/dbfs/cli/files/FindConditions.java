@@ -161,6 +161,11 @@ final class FindConditions {
         }
     }
 
+    /** Returns the operand if it is a path. */
+    List<String> pathOperands() {
+        return text != null && text.startsWith("/") ? List.of(text) : List.of();
+    }
+
     /** Returns advice if the operand is probably not meant as a part of a name. */
     Optional<String> advice() {
         if (".".equals(text)) {

@@ -1,5 +1,6 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.host.copy.DownloadOperands;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
                     + " be copied, the rest is copied and the exit status is 1."
         },
         footer = {"dbfs get '/reports/*.csv' .", "dbfs get -r /archive/photos photos"})
-public final class GetCommand extends FilesCommand {
+public final class GetCommand extends FilesCommand implements PathOperands.Source {
 
     @Parameters(
             paramLabel = "REMOTE... LOCAL",
@@ -38,6 +39,11 @@ public final class GetCommand extends FilesCommand {
 
     @Mixin
     private GlobOption glob;
+
+    @Override
+    public List<String> pathOperands() {
+        return paths.subList(0, paths.size() - 1);
+    }
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) throws IOException {

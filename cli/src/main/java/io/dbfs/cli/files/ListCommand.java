@@ -1,5 +1,6 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.files.FileInfo;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "Entries are shown with their full paths, unsorted and including hidden ones."
         },
         footer = "dbfs ls -l /reports")
-public final class ListCommand extends FilesCommand {
+public final class ListCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(paramLabel = "PATH", description = "Files or directories. Quote the wildcards `*`, `?` and `[...]`.")
     private List<String> paths = List.of();
 
@@ -54,6 +55,11 @@ public final class ListCommand extends FilesCommand {
 
     @Mixin
     private NameOutput names;
+
+    @Override
+    public List<String> pathOperands() {
+        return paths;
+    }
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) throws IOException {

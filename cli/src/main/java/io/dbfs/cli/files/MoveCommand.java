@@ -1,6 +1,7 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.admin.connection.GatewayFailures;
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.files.FileInfo;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "Each move is atomic and replaces an existing file."
         },
         footer = {"dbfs mv /reports/draft.csv /reports/final.csv", "dbfs mv '/reports/*.csv' /archive"})
-public final class MoveCommand extends FilesCommand {
+public final class MoveCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(
             paramLabel = "SOURCE... TARGET",
             arity = "2..*",
@@ -40,6 +41,11 @@ public final class MoveCommand extends FilesCommand {
 
     @Mixin
     private GlobOption glob;
+
+    @Override
+    public List<String> pathOperands() {
+        return paths;
+    }
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) {

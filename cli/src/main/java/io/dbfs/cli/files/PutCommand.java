@@ -1,5 +1,6 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Name;
 import io.dbfs.common.text.ByteText;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "Modes and owners follow `cp`. If an entry cannot be copied, the rest is copied and the exit status is 1."
         },
         footer = {"dbfs put today.csv /reports/", "dbfs put -r photos /archive/ --at host1:7500"})
-public final class PutCommand extends FilesCommand {
+public final class PutCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(
             paramLabel = "LOCAL... REMOTE",
             arity = "2..*",
@@ -52,6 +53,11 @@ public final class PutCommand extends FilesCommand {
             names = {"-L", "--dereference"},
             description = "Follow symbolic links inside directories instead of copying them as links.")
     private boolean followsLinks;
+
+    @Override
+    public List<String> pathOperands() {
+        return paths.subList(paths.size() - 1, paths.size());
+    }
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) throws IOException {

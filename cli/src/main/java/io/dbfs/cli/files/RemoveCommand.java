@@ -1,6 +1,7 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.admin.json.JsonText;
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
                     + " the root are refused. If something cannot be deleted, the rest is deleted and the exit status is 1."
         },
         footer = "dbfs rm -r /archive/photos")
-public final class RemoveCommand extends FilesCommand {
+public final class RemoveCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",
@@ -42,6 +43,11 @@ public final class RemoveCommand extends FilesCommand {
 
     @Mixin
     private GlobOption glob;
+
+    @Override
+    public List<String> pathOperands() {
+        return paths;
+    }
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) {

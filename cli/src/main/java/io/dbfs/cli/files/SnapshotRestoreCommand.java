@@ -1,7 +1,9 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.files.ExistingTarget;
 import io.dbfs.services.client.FilesClient;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "dbfs snapshot restore before-upgrade /projects/app --overwrite",
             "dbfs snapshot restore @14:02 /reports/q4.csv --to /reports/q4-old.csv"
         })
-public final class SnapshotRestoreCommand extends FilesCommand {
+public final class SnapshotRestoreCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(index = "0", paramLabel = "NAME", description = "The snapshot, or a time such as @14:02.")
     private String snapshot;
 
@@ -38,6 +40,11 @@ public final class SnapshotRestoreCommand extends FilesCommand {
 
     @Option(names = "--overwrite", description = "Replace an existing file or tree atomically, and delete it.")
     private boolean overwrite;
+
+    @Override
+    public List<String> pathOperands() {
+        return target == null ? List.of(path) : List.of(path, target);
+    }
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) {

@@ -1,6 +1,7 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.admin.json.JsonText;
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.cli.output.NameOutput;
 import io.dbfs.files.FileInfo;
 import io.dbfs.host.files.Outcomes;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "stat",
         description = {"Shows all attributes of files.", "Symbolic links are not followed."},
         footer = "dbfs stat /reports/today.csv")
-public final class StatCommand extends FilesCommand {
+public final class StatCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",
@@ -28,6 +29,11 @@ public final class StatCommand extends FilesCommand {
 
     @Mixin
     private GlobOption glob;
+
+    @Override
+    public List<String> pathOperands() {
+        return paths;
+    }
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) {

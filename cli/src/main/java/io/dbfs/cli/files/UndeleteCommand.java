@@ -1,7 +1,9 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.files.ExistingTarget;
 import io.dbfs.services.client.FilesClient;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -16,7 +18,7 @@ import picocli.CommandLine.Parameters;
                     + " are added, from the newest snapshot that has any. Nothing is overwritten."
         },
         footer = {"dbfs undelete /reports/q4.csv", "dbfs undelete /projects/app --from @14:02"})
-public final class UndeleteCommand extends FilesCommand {
+public final class UndeleteCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(paramLabel = "PATH", description = "The path that the file or directory had.")
     private String path;
 
@@ -31,6 +33,11 @@ public final class UndeleteCommand extends FilesCommand {
             paramLabel = "NAME",
             description = "Use only this snapshot, or the last one up to a time such as @14:02.")
     private @Nullable String snapshot;
+
+    @Override
+    public List<String> pathOperands() {
+        return target == null ? List.of(path) : List.of(path, target);
+    }
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) {

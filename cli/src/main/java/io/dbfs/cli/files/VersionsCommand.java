@@ -2,6 +2,7 @@ package io.dbfs.cli.files;
 
 import io.dbfs.admin.json.JsonText;
 import io.dbfs.cli.base.PathArgument;
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.cli.output.NameOutput;
 import io.dbfs.cli.output.SnapshotTime;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "Each version appears with the first snapshot that has it, and with a path at which it can be read. The file may have been deleted."
         },
         footer = "dbfs versions /reports/q4.csv")
-public final class VersionsCommand extends FilesCommand {
+public final class VersionsCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(paramLabel = "FILE", description = PathArgument.DESCRIPTION)
     private String path;
 
@@ -38,6 +39,11 @@ public final class VersionsCommand extends FilesCommand {
             long size,
             String mtime,
             String path) {}
+
+    @Override
+    public List<String> pathOperands() {
+        return List.of(path);
+    }
 
     @Override
     protected void run(FilesClient client, FilePrinter printer) {

@@ -6,6 +6,7 @@ import io.dbfs.admin.json.JsonText;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.PathArgument;
+import io.dbfs.cli.base.PathOperands;
 import io.dbfs.cli.base.SystemFlags;
 import io.dbfs.cli.output.NameOutput;
 import io.dbfs.host.path.SystemPath;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "Each line begins with + (created), - (deleted), R (renamed), M (contents modified) or A (mode, owner, flags or extended attributes changed). The time depends on the number of changes, not on the number of files."
         },
         footer = {"dbfs snapshot diff monday tuesday", "dbfs snapshot diff @14:02 /projects"})
-public final class SnapshotDiffCommand extends BaseCommand {
+public final class SnapshotDiffCommand extends BaseCommand implements PathOperands.Source {
     /** Longer results are printed in sorted batches, so that memory stays bounded. */
     private static final int SORTED_MAX = 100_000;
 
@@ -60,13 +61,21 @@ public final class SnapshotDiffCommand extends BaseCommand {
 
     private final List<SnapshotDifference> batch = new ArrayList<>();
 
+    private boolean omitsLater() {
+        return path == null && to != null && (to.contains("/") || to.startsWith("."));
+    }
+
+    @Override
+    public List<String> pathOperands() {
+        return List.of(Objects.requireNonNullElse(omitsLater() ? to : path, "/"));
+    }
+
     @Override
     protected void run() {
-        boolean omitsLater = path == null && to != null && (to.contains("/") || to.startsWith("."));
-        String wanted = SystemPath.fromRoot(Objects.requireNonNullElse(omitsLater ? to : path, "/"));
+        String wanted = SystemPath.fromRoot(pathOperands().get(0));
         system.admin()
                 .snapshots()
-                .compare(from, Optional.ofNullable(omitsLater ? null : to), wanted, progress(), difference -> {
+                .compare(from, Optional.ofNullable(omitsLater() ? null : to), wanted, progress(), difference -> {
                     batch.add(difference);
                     if (batch.size() == SORTED_MAX) {
                         flush();

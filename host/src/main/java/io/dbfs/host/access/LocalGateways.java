@@ -15,6 +15,7 @@ import io.dbfs.rpc.leader.SystemGroups;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the gateways of the system that this host has mounted or joined. */
 public final class LocalGateways {
@@ -23,11 +24,22 @@ public final class LocalGateways {
     private LocalGateways() {}
 
     /**
-     * Returns the addresses, the least busy gateway first.
+     * Returns the configured gateways, or else those that the supernode names, the least busy one first.
      *
+     * @param mounted the supernodes of the mount that contains the paths of a command. The configured gateways are not used if they are
+     *     known to belong to another system.
      * @throws CommandFailure if this host selects no single system, or its supernode does not respond or knows no gateway
      */
-    public static List<String> find(Duration timeout) {
+    public static List<String> select(Optional<List<String>> mounted, Duration timeout) {
+        HostSettings host = HostSettings.current();
+        boolean isElsewhere = mounted.isPresent() && !host.supernodes().isEmpty() && !Running.isJoined(mounted.get());
+        if (!host.gateways().isEmpty() && !isElsewhere) {
+            return host.gateways();
+        }
+        return mounted.isPresent() ? ask(mounted.get(), timeout) : find(timeout);
+    }
+
+    private static List<String> find(Duration timeout) {
         List<List<String>> systems;
         try {
             systems = RunDirectory.ofThisUser().all().stream()

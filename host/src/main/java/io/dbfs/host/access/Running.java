@@ -3,10 +3,14 @@ package io.dbfs.host.access;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
+import io.dbfs.fuse.MountTable;
 import io.dbfs.fuse.mount.MountPoints;
+import io.dbfs.host.path.LocalPaths;
 import io.dbfs.host.service.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -31,6 +35,50 @@ public final class Running {
         } catch (IOException e) {
             throw CommandFailure.failed("cannot list the running mounts: " + e.getMessage());
         }
+    }
+
+    /**
+     * Returns the supernodes of the system whose mounts contain these paths. Empty if none of the paths is inside a mount of this user.
+     *
+     * @param paths as on a command line: absolute, or relative to the working directory
+     * @throws CommandFailure if the paths are in different systems
+     */
+    public static Optional<List<String>> supernodesOfPaths(List<String> paths) {
+        List<Run> mounts = new ArrayList<>();
+        try {
+            for (Path mountPoint : mountPointsOf(paths)) {
+                RunDirectory.ofThisUser().find(mountPoint).ifPresent(mounts::add);
+            }
+        } catch (IOException e) {
+            throw CommandFailure.failed("cannot list the running mounts: " + e.getMessage());
+        }
+        for (Run other : mounts) {
+            if (Collections.disjoint(mounts.get(0).supernodes(), other.supernodes())) {
+                throw CommandFailure.usage("the paths are in different systems, which are mounted at "
+                        + mounts.get(0).mountPoint() + " and " + other.mountPoint() + " (expected: one system)");
+            }
+        }
+        return mounts.stream().findFirst().map(Run::supernodes);
+    }
+
+    /** A bind mount is replaced by its original, which the daemon has recorded. */
+    private static List<Path> mountPointsOf(List<String> paths) {
+        if (paths.isEmpty()) {
+            return List.of();
+        }
+        MountTable table = MountTable.read();
+        return paths.stream()
+                .filter(path -> !path.isEmpty())
+                .flatMap(path -> table.mountPointOf(LocalPaths.of(path).normalize()).stream())
+                .distinct()
+                .filter(mountPoint -> table.typeAt(mountPoint).equals(Optional.of(MountPoints.DBFS)))
+                .flatMap(mountPoint -> table.rootMountOf(mountPoint).stream())
+                .toList();
+    }
+
+    /** Returns whether these supernodes belong to the system that this host has joined. */
+    public static boolean isJoined(List<String> supernodes) {
+        return !Collections.disjoint(HostSettings.current().supernodes(), supernodes);
     }
 
     /** Returns whether a path is at or below a mount of this user. */
