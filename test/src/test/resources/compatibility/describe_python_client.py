@@ -1,5 +1,6 @@
-"""Prints the public API of the Python client as "SUBJECT: FACT" lines."""
+"""Prints the public API of the Python clients as "SUBJECT: FACT" lines."""
 
+import dataclasses
 import dis
 import importlib
 import inspect
@@ -33,8 +34,17 @@ def describe_class(name: str, cls: Any) -> None:
             print(f"{name}: subclass of {base.__name__}")
     for position, field in enumerate(getattr(cls, "_fields", ()), start=1):
         print(f"{name}.{field}: tuple field {position}")
+    if dataclasses.is_dataclass(cls):
+        for attribute in dataclasses.fields(cls):
+            print(f"{name}.{attribute.name}: attribute")
+    for member, value in inspect.getmembers(cls):
+        if isinstance(value, property) and not member.startswith("_"):
+            print(f"{name}.{member}: attribute")
     for member, value in inspect.getmembers(cls, inspect.isroutine):
         private = member.startswith("_") and not member.endswith("__")
+        # The other methods that a data class gets depend on the version of Python.
+        if dataclasses.is_dataclass(cls) and member != "__init__":
+            private = member.startswith("_")
         if not private and getattr(value, "__module__", "") == cls.__module__:
             describe_function(f"{name}.{member}", value)
     if inspect.isfunction(cls.__init__):
@@ -53,6 +63,9 @@ def main() -> None:
             describe_class(name, value)
         elif inspect.isfunction(value):
             describe_function(name, value)
+    package = importlib.import_module("dbfs")
+    for name in package.__all__:
+        describe_class(f"dbfs.{name}", getattr(package, name))
 
 
 if __name__ == "__main__":

@@ -130,6 +130,7 @@ final class JsonFacts {
         add("scrub status", "", "admin.replica.ScrubReport");
         add("fsck", "", "admin.check.CheckResult");
         add("gc", "--dry-run", "admin.check.GarbageReport");
+        system.output("policy set /docs --replicas 1");
         add("policy show", "/docs", null);
         Path backup = system.directory().resolve("backup");
         system.output("backup create " + backup);

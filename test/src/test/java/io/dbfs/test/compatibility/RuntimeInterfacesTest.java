@@ -8,6 +8,9 @@ import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Shell;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,16 +57,32 @@ final class RuntimeInterfacesTest {
     }
 
     @Test
-    void metricsAreCompatible() {
+    void metricsAreCompatible() throws IOException {
         Shell.run(system.mountPoint(), "cat docs/file > /dev/null && ! rmdir docs 2> /dev/null");
         system.output("scrub start");
         assertEquals(1, system.run("stat /missing").status());
+        system.output("quota set --user 4242 --bytes 1G --inodes 1000");
+        assertEquals(HttpURLConnection.HTTP_FORBIDDEN, statusOfAnonymousS3Request());
+        Await.until(
+                "the quota has metrics",
+                SampleSystem.TIMEOUT,
+                () -> MetricFacts.collect(system).about("dbfs_quota_used_bytes").contains("label quota"));
         GoldenFile golden = GoldenFile.named("metrics");
         // Some metrics have no samples until a node has sent a report or finished a task.
         Await.until("the metrics are compatible", SampleSystem.TIMEOUT, () -> {
             golden.check(MetricFacts.collect(system));
             return true;
         });
+    }
+
+    private int statusOfAnonymousS3Request() throws IOException {
+        HttpURLConnection request = (HttpURLConnection)
+                URI.create("http://" + system.s3() + "/").toURL().openConnection(Proxy.NO_PROXY);
+        try {
+            return request.getResponseCode();
+        } finally {
+            request.disconnect();
+        }
     }
 
     /** Runs last, because it stops the system. */

@@ -14,6 +14,7 @@ import io.dbfs.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ final class SampleSystem implements AutoCloseable {
     private final List<String> metrics = new ArrayList<>();
     private final String supernode = TestPorts.nextLoopback();
     private final String gateway = TestPorts.nextLoopback();
+    private final String s3 = TestPorts.nextLoopback();
     private @Nullable MountProcess mount;
 
     SampleSystem(Path directory) throws IOException {
@@ -65,7 +67,8 @@ final class SampleSystem implements AutoCloseable {
         Await.until(
                 "there is a warning", TIMEOUT, () -> run("health --json").out().contains("AUDIT_LOG_INCOMPLETE"));
         Files.delete(unwritableLog);
-        servers.start(configureNode("copy", "b", TestPorts.nextLoopback()));
+        Path mirror = configureNode("copy", "b", TestPorts.nextLoopback());
+        servers.start(Files.writeString(mirror, "s3: " + s3 + "\ns3_tls: false\n", StandardOpenOption.APPEND));
         mount = MountProcess.start(
                 DbfsCommand.DAEMONS,
                 List.of(supernode),
@@ -136,6 +139,11 @@ final class SampleSystem implements AutoCloseable {
 
     String gateway() {
         return gateway;
+    }
+
+    /** Returns the address of the S3 endpoint, which serves plain HTTP. */
+    String s3() {
+        return s3;
     }
 
     List<String> metricsAddresses() {
