@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens the data directories and backups of every supported release, which scripts/packaging/release-data wrote and stopped with SIGKILL. */
 @Timeout(240)
@@ -50,7 +51,7 @@ final class ReleaseDataTest {
     // Addresses identify Raft members, so the servers must use those in the fixtures.
     private static final String UP_SUPERNODE = "127.0.0.1:19901";
     private static final String UP_GATEWAY = "127.0.0.1:19903";
-    private static final String SECURED_SUPERNODE = "127.0.0.1:19700";
+    private static final String SECURED_SUPERNODE = StoredSystem.SUPERNODE;
     private static final String SECURED_GATEWAY = "127.0.0.1:19800";
 
     private static final String MODIFY = """
@@ -98,18 +99,20 @@ final class ReleaseDataTest {
 
     @ParameterizedTest
     @MethodSource("releasesWithTls")
-    void aKilledSystemWithTlsIsRecovered(String release) throws IOException {
+    void aKilledSystemWithTlsIsRecovered(String release) throws Exception {
         ReleaseFixture fixture = unpackAsRoot(release);
-        try (InProcessServers servers = new InProcessServers()) {
-            servers.start(configurationFiles(fixture));
-            TransportSecurity security = new SecurityDirectory(fixture.resolve("config/security")).open(Role.MOUNT);
-            try (Mounted mount = fixture.mount(SECURED_SUPERNODE, security)) {
+        Path identity = fixture.resolve("data/supernode/IDENTITY");
+        String stored = Files.readString(identity);
+        try (StoredSystem system = new StoredSystem(fixture)) {
+            system.start();
+            try (Mounted mount = system.mount()) {
                 mount.assertMatches("files");
+                if (ReleaseFixture.namesWith(StoredFeatures.MARKER).contains(release)) {
+                    new StoredFeatures(fixture, system).assertPresent(mount);
+                }
             }
-            Await.until(
-                    "the upgrade is finalized",
-                    TIMEOUT,
-                    () -> succeeds("upgrade", "finalize", "--supernodes", SECURED_SUPERNODE));
+            assertEquals(stored, Files.readString(identity), "the old release can still open the data");
+            system.finalizeUpgrade();
             assertSecuredSystemMatches(fixture, "files");
             Await.until(
                     "the stored search index has the latest names",
@@ -139,9 +142,10 @@ final class ReleaseDataTest {
         }
     }
 
+    /** Later releases store a system ID from the start. */
     @Tag("slow")
     @ParameterizedTest
-    @MethodSource("releasesWithTls")
+    @ValueSource(strings = "0.2.0")
     void dataWithoutASystemIdIsKeptFromAnEmptySupernodeAndGetsAnIdWhenFinalized(String release) throws IOException {
         ReleaseFixture fixture = unpackAsRoot(release);
         Path supernode = fixture.resolve("data/supernode");
@@ -264,7 +268,7 @@ final class ReleaseDataTest {
         dbfs("fsck", "--supernodes", supernode);
     }
 
-    private static void assertJsonIncludes(String expected, String actual) {
+    static void assertJsonIncludes(String expected, String actual) {
         JsonElement old = JsonParser.parseString(expected);
         assertEquals(old, withoutNewFields(JsonParser.parseString(actual), old));
     }

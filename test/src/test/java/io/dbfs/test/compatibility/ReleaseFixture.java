@@ -3,6 +3,8 @@ package io.dbfs.test.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.client.DbfsFileSystem;
+import io.dbfs.common.Name;
+import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.fuse.Mount;
@@ -41,9 +43,21 @@ final class ReleaseFixture {
         }
     }
 
+    /** Returns the names of the releases that have stored a file. */
+    static List<String> namesWith(String file) throws IOException {
+        return names(true).stream()
+                .filter(name -> Files.exists(RELEASES.resolve(name).resolve(file)))
+                .toList();
+    }
+
     static ReleaseFixture unpack(String name, Path directory) throws IOException {
+        return unpack(name, "data", directory);
+    }
+
+    /** @param system the name of one of the release's archives, without the extension */
+    static ReleaseFixture unpack(String name, String system, Path directory) throws IOException {
         Path source = RELEASES.resolve(name);
-        Shell.run(directory, "tar xzf '" + source.resolve("data.tar.gz") + "' && mkdir mount");
+        Shell.run(directory, "tar xzf '" + source.resolve(system + ".tar.gz") + "' && mkdir mount");
         if (Files.isDirectory(directory.resolve("config"))) {
             try (Stream<Path> files = Files.list(directory.resolve("config"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -64,13 +78,18 @@ final class ReleaseFixture {
         return Files.readString(source.resolve(file));
     }
 
+    MountPlan plan(String supernode) {
+        return MountPlan.of(
+                Optional.empty(), Optional.of(List.of(supernode)), Optional.of(resolve("mount")), List.of("noatime"));
+    }
+
     /** Mounts the system in this process with empty caches. Reading does not change access times. */
     Mounted mount(String supernode, TransportSecurity security) {
-        MountPlan plan = MountPlan.of(
-                Optional.empty(), Optional.of(List.of(supernode)), Optional.of(resolve("mount")), List.of("noatime"));
+        MountPlan plan = plan(supernode);
         DbfsFileSystem fileSystem = DbfsFileSystem.connect(plan.config(), new Channels(security));
         try {
-            return new Mounted(fileSystem, Mounts.mount(fileSystem, plan.mountPoint(), plan.options()));
+            FileSystem withSnapshots = fileSystem.forKernel(Optional.of(Name.of(".snapshots")));
+            return new Mounted(fileSystem, Mounts.mount(withSnapshots, plan.mountPoint(), plan.options()));
         } catch (RuntimeException e) {
             fileSystem.close();
             throw e;
@@ -94,7 +113,11 @@ final class ReleaseFixture {
 
         /** Describes all files with the script that the release used. */
         String describe() {
-            return run("bash '" + source.resolve("describe") + "' .");
+            return describe(".");
+        }
+
+        String describe(String directory) {
+            return run("bash '" + source.resolve("describe") + "' " + directory);
         }
 
         void assertMatches(String description) throws IOException {
