@@ -3,6 +3,7 @@ package io.dbfs.rpc.invalidation;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.proto.ChangedEntry;
 import io.dbfs.proto.WatchReply;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -134,20 +135,25 @@ final class InvalidationSubscriber {
     }
 
     /** The mount has processed all replies up to this number. */
-    synchronized void acknowledged(long upTo) {
+    void acknowledged(long upTo) {
+        // The changes that have waited continue in this thread, and take the locks of other subscribers.
+        takeAcknowledged(upTo).forEach(change -> change.complete(null));
+    }
+
+    private synchronized List<CompletableFuture<Void>> takeAcknowledged(long upTo) {
         names.acknowledged(upTo);
         cached.acknowledged(upTo);
         Map<Long, CompletableFuture<Void>> replies = awaitedReplies.headMap(upTo, true);
-        List<CompletableFuture<Void>> complete = List.copyOf(replies.values());
+        List<CompletableFuture<Void>> complete = new ArrayList<>(replies.values());
         replies.clear();
-        complete.forEach(reply -> reply.complete(null));
         unacknowledged.values().removeIf(change -> {
             boolean taken = change.number() <= upTo;
             if (taken) {
-                change.done().complete(null);
+                complete.add(change.done());
             }
             return taken;
         });
+        return complete;
     }
 
     /**

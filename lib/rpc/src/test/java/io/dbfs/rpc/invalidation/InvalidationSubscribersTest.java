@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class InvalidationSubscribersTest {
@@ -61,6 +62,23 @@ final class InvalidationSubscribersTest {
         assertTrue(only().getEverything());
         assertEquals(7, only().getPing());
         assertEquals(1, only().getNumber());
+    }
+
+    /** Otherwise, two mounts that each acknowledge a change of the other one would deadlock the leader. */
+    @Test
+    void aChangeContinuesWithoutTheLockOfTheMountThatItWaitedFor() {
+        begin();
+        watchers.watch(HERE, List.of(FILE));
+        List<CompletableFuture<Boolean>> locked = Stream.of(
+                        watchers.contentsChanged(List.of(FILE), THERE), watchers.permissionsChanged(FILE, 1, THERE))
+                .map(change -> change.thenApply(done -> Thread.holdsLock(watcher)))
+                .toList();
+
+        watcher.acknowledged(told.get(told.size() - 1).getNumber());
+
+        assertEquals(
+                List.of(false, false),
+                locked.stream().map(CompletableFuture::join).toList());
     }
 
     @Test
