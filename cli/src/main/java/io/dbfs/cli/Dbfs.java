@@ -57,12 +57,17 @@ public final class Dbfs extends BaseCommand implements CommandFactory, CommandGr
 
     /** Runs the command and exits with its status. */
     public static void main(String[] arguments) throws IOException {
+        System.exit(commandLineFor(arguments).execute(ByteArguments.restore(arguments)));
+    }
+
+    /** Returns a parser for these arguments. It has only the commands that they need, which saves most of its start. */
+    public static CommandLine commandLineFor(String... arguments) {
         String first = arguments.length == 0 ? "" : arguments[0];
         CommandLine line = commandLine(Commands.neededFor(first));
         CommandLine command = line.getSubcommands().get(first);
         // For these commands, @NAME is a file name and not a file of arguments.
         line.setExpandAtFiles(command == null || !FilesCommand.class.isInstance(command.getCommand()));
-        System.exit(line.execute(ByteArguments.restore(arguments)));
+        return line;
     }
 
     /** Returns the parser of all commands, with our error handling. */

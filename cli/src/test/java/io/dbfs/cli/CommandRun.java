@@ -15,7 +15,7 @@ public record CommandRun(int status, String out, List<String> err) {
     public static CommandRun of(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        CommandLine command = Dbfs.commandLine();
+        CommandLine command = Dbfs.commandLineFor(arguments);
         command.setOut(new PrintWriter(out, true));
         command.setErr(new PrintWriter(err, true));
         int status = command.execute(arguments);

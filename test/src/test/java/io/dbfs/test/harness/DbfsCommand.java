@@ -61,8 +61,9 @@ public final class DbfsCommand {
     public static synchronized Result runInProcess(Path security, String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        CommandLine command =
-                Dbfs.commandLine().setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
+        CommandLine command = Dbfs.commandLineFor(arguments)
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true));
         System.setProperty("dbfs.security", security.toString());
         try {
             return new Result(command.execute(arguments), out.toString(), err.toString());

@@ -124,7 +124,7 @@ public final class Deployment implements AutoCloseable {
      * arguments name no server, the addresses of this system are added.
      */
     public DbfsCommand.Result dbfs(String... arguments) {
-        CommandLine command = Dbfs.commandLine();
+        CommandLine command = Dbfs.commandLineFor(arguments);
         for (int i = 0; i < arguments.length && command.getSubcommands().containsKey(arguments[i]); i++) {
             command = Objects.requireNonNull(command.getSubcommands().get(arguments[i]));
         }
