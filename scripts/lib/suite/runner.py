@@ -19,8 +19,6 @@ from .plan import Job, Plan
 from .processes import isolation
 from .record import Result
 
-# The tests of modules spend about as much time waiting for elections and leases as computing.
-MODULE_JVMS = 2
 
 
 @dataclass(frozen=True)
@@ -29,6 +27,8 @@ class Settings:
     tags: str
     # The system properties of each JVM.
     properties: dict[str, str]
+    # How many JVMs run the tests of modules beside the one that runs a system.
+    module_jvms: int
     hang_seconds: float
     # The value of time.monotonic() at which the run stops.
     deadline: float
@@ -62,13 +62,13 @@ class Runner:
 
     def run_lanes(self, plan: Plan) -> None:
         systems, modules = as_queue(plan.systems), as_queue(plan.architecture + plan.modules)
-        # Output on the terminal is only readable if one JVM runs at a time.
-        with ThreadPoolExecutor(1 if self.settings.echo else 1 + MODULE_JVMS) as threads:
+        module_lanes = range(1, 1 + self.settings.module_jvms)
+        with ThreadPoolExecutor(1 + len(module_lanes)) as threads:
             try:
                 lanes = [threads.submit(self.run_lane, 0, [systems, modules])]
-                lanes += [threads.submit(self.run_lane, 1 + number, [modules]) for number in range(MODULE_JVMS)]
-                for lane in lanes:
-                    lane.result()
+                lanes += [threads.submit(self.run_lane, lane, [modules]) for lane in module_lanes]
+                for running in lanes:
+                    running.result()
             finally:
                 self.stopped.set()
 

@@ -17,6 +17,9 @@ from .runner import Runner, Settings
 GATE, ALL = "gate", "all"
 # Longer than any single wait of a test, so that the test can report what it was waiting for.
 HANG_SECONDS = 15 * 60
+# Tests spend about as much time waiting for elections and leases as computing. In the complete suite, the systems take
+# longest, so the other tests only use the CPU time that these leave.
+MODULE_JVMS = {GATE: 3, ALL: 1}
 
 
 def main(checkout: Checkout, arguments: list[str]) -> int:
@@ -98,6 +101,8 @@ class Run:
         return Settings(
             tags=options.tag_expression(),
             properties=options.system_properties(),
+            # Output on the terminal is only readable if one JVM runs at a time.
+            module_jvms=0 if options.only else MODULE_JVMS[self.suite],
             # A system property can make a single test run for hours.
             hang_seconds=math.inf if options.properties else HANG_SECONDS,
             deadline=self.start + options.minutes * 60 if options.minutes else math.inf,

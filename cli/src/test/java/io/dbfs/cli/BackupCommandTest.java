@@ -197,6 +197,7 @@ final class BackupCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void replacedMetadataIsNamedAndCanBeDeleted() throws Exception {
         Path backup = backUpAndGoOn();
         String out = run(
@@ -220,6 +221,7 @@ final class BackupCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void aClusterAloneIsRestoredAndFilesHaveWhatWasInTheBackup() throws Exception {
         Path backup = backUpAndGoOn();
         loseAllButChunks();

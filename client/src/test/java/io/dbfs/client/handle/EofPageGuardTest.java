@@ -182,26 +182,35 @@ final class EofPageGuardTest {
         there.put("log", version(0));
         Fd reader = here.open("log", 0);
         Fd writer = there.open("log", TestMount.READ_WRITE);
-        CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> {
-            for (int version = 1; version < VERSIONS; version++) {
-                there.write(writer, 0, version(version));
+        for (int version = 1; version < VERSIONS; version++) {
+            byte[] contents = version(version);
+            CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> {
+                there.write(writer, 0, contents);
                 there.fsync(writer);
+            });
+            // Reads delay the notice that the writer waits for, so they pause once they have seen the change.
+            boolean seen = false;
+            while (!seen && !writing.isDone()) {
+                seen = readsVersion(reader, version);
             }
-        });
-        while (!writing.isDone()) {
-            byte[] read;
-            try {
-                read = here.read(reader, 0, 2 * version(VERSIONS).length);
-            } catch (FsException e) {
-                // The kernel repeats the read.
-                assertEquals(Errno.EAGAIN, e.errno());
-                continue;
-            }
-            assertArrayEquals(version(read[0]), read, "the version of its first byte");
+            writing.get();
         }
-        writing.get();
         there.close(writer);
         here.close(reader);
+    }
+
+    /** Requires that a read returns one whole version, and returns whether it is this one. */
+    private boolean readsVersion(Fd reader, int version) {
+        byte[] read;
+        try {
+            read = here.read(reader, 0, 2 * version(VERSIONS).length);
+        } catch (FsException e) {
+            // The kernel repeats the read.
+            assertEquals(Errno.EAGAIN, e.errno());
+            return false;
+        }
+        assertArrayEquals(version(read[0]), read, "the version of its first byte");
+        return read[0] == version;
     }
 
     /** Bytes that have the version's number, and more of them than the version before. */

@@ -7,6 +7,7 @@ import io.dbfs.test.posix.FileSystemUnderTest;
 import io.dbfs.test.posix.Mounted;
 import io.dbfs.test.posix.libc.LibC;
 import io.dbfs.testing.Seeds;
+import io.dbfs.testing.Suites;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class DifferentialTest {
     private static final int TESTS = 2;
 
     private static final int STEPS = 1_000;
-    private static final int SEQUENCES = 10;
+    private static final int SEQUENCES = Suites.rounds(3, 10);
     /** Each turn from one mount to the other waits for both. */
     private static final int SEQUENCES_OF_TWO_MOUNTS = 2;
 

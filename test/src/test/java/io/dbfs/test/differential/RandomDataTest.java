@@ -3,6 +3,7 @@ package io.dbfs.test.differential;
 import io.dbfs.test.posix.FileSystemUnderTest;
 import io.dbfs.test.posix.Mounted;
 import io.dbfs.testing.Seeds;
+import io.dbfs.testing.Suites;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -23,13 +24,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(Mounted.Resolver.class)
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 final class RandomDataTest {
-    private static final int OPERATIONS = Integer.getInteger("dbfs.soak.operations", 6_000);
+    private static final int OPERATIONS = Integer.getInteger("dbfs.soak.operations", Suites.rounds(2_000, 6_000));
     private static final int FILE_BYTES_MAX = 1_500_000;
     private static final int PART_BYTES_MAX = 70_000;
     private static final int BLOCK_BYTES = 4096;
     private static final int HISTORY = 40;
 
-    /** Another one in each run; scripts/system-tests/soak plays many. */
+    /** Returns the seed of the run; scripts/system-tests/soak uses a fresh one. */
     static Stream<Arguments> seeds() {
         return Stream.of(Arguments.of(Seeds.ofRun()));
     }

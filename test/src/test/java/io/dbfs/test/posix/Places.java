@@ -1,6 +1,7 @@
 package io.dbfs.test.posix;
 
 import io.dbfs.test.posix.libc.LibC;
+import io.dbfs.testing.Suites;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -12,17 +13,15 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /** Gives each test an empty directory on every filesystem. What is mounted stays so until the last test has run. */
 public final class Places implements ArgumentsProvider {
-    /** Only {@code scripts/test --all} runs the tests through the jnr-fuse adapter, which is not the default. */
-    private static final boolean ALL_TESTS = Boolean.getBoolean("dbfs.test.all");
-
     private static final AtomicInteger COUNT = new AtomicInteger();
 
     @Override
     public Stream<? extends Arguments> provideArguments(ParameterDeclarations parameters, ExtensionContext context) {
         // Modes are what the tests ask for; those of umask(2) set one of their own.
         LibC.umask(0);
+        // The jnr-fuse adapter is not the default, so the gate omits it.
         return Arrays.stream(FileSystemUnderTest.values())
-                .filter(fileSystem -> fileSystem != FileSystemUnderTest.JNR || ALL_TESTS)
+                .filter(fileSystem -> fileSystem != FileSystemUnderTest.JNR || Suites.isComplete())
                 .map(fileSystem -> Arguments.of(place(fileSystem, Mounted.of(fileSystem))));
     }
 

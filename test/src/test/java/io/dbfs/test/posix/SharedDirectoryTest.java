@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -101,6 +102,7 @@ final class SharedDirectoryTest {
     }
 
     @Test
+    @Tag("slow")
     void aLargeDirectoryIsListedWholeAndEmptiedFromBothMounts(Pair pair) throws Exception {
         long start = System.nanoTime();
         together(pair, (place, i) -> ok(ROOT.symlink("x", place.at("entry" + i))));

@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.dbfs.test.posix.libc.DirectoryStream;
 import io.dbfs.test.posix.libc.Outcome;
 import io.dbfs.test.posix.libc.Stat;
+import io.dbfs.testing.Suites;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Pair.Resolver.class)
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 final class SharedNamesTest {
-    private static final int ROUNDS_OF_RENAMES = 60;
+    private static final int ROUNDS_OF_RENAMES = Suites.rounds(6, 60);
     private static final List<String> NAMES = List.of("x", "of-here", "of-there", "away-here", "away-there");
 
     /** What the name leads to before. */
@@ -105,6 +107,7 @@ final class SharedNamesTest {
     }
 
     @Test
+    @Tag("slow")
     void everyPairOfCallsIsSeenAlikeOnceBothHaveReturned(Pair pair, Path third) throws Exception {
         try (Rounds rounds = new Rounds(pair, third)) {
             for (Call here : Call.values()) {

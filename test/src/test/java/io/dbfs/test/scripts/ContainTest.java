@@ -70,11 +70,8 @@ final class ContainTest {
     }
 
     @Test
-    void anIsolatedJvmHasOnlyALoopbackInterface() throws IOException {
-        Path java = Files.createDirectory(scratch.resolve("bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\nip -brief link show up | cut -d ' ' -f 1\n");
-        assertEquals(
-                "lo\n", Shell.run(scratch, "chmod +x bin/java; DBFS_JAVA_HOME=$PWD '" + LIB + "/isolated/bin/java'"));
+    void anIsolatedCommandHasOnlyALoopbackInterface() {
+        assertEquals("lo\n", Shell.run(scratch, "'" + LIB + "/isolate' ip -brief link show up | cut -d ' ' -f 1"));
     }
 
     private void endsEverything(String signal) throws Exception {
