@@ -27,7 +27,9 @@ class Part:
 
 
 def tests(selection: str) -> Callable[[int, float], list[str]]:
-    return lambda seed, minutes: [f"scripts/test --all --shuffle --seed {seed} {selection} --minutes {minutes:.2f}"]
+    """The tests stop a little early, so that they can print their summary."""
+    return lambda seed, minutes: [
+        f"scripts/test --all --shuffle --seed {seed} {selection} --minutes {minutes * 0.95:.2f}"]
 
 
 def scaled(minutes: float, per_minute: float) -> int:

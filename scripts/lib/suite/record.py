@@ -3,6 +3,7 @@
 import json
 import os
 import shutil
+from contextlib import suppress
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
@@ -41,8 +42,8 @@ class Record:
         self.results: dict[str, Result] = {}
         self.ever_failed: set[str] = set()
         for line in self.path.read_text(encoding="utf-8").splitlines() if self.path.exists() else []:
-            # A power loss or a full disk can leave an incomplete line.
-            if line.endswith("}"):
+            # A power loss or a full disk can leave an incomplete line. What it describes then counts as not run.
+            with suppress(json.JSONDecodeError):
                 self._apply(line)
 
     def begin(self, plan: list[str]) -> None:

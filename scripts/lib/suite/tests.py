@@ -103,8 +103,8 @@ class Run:
             properties=options.system_properties(),
             # Output on the terminal is only readable if one JVM runs at a time.
             module_jvms=0 if options.only else MODULE_JVMS[self.suite],
-            # A system property can make a single test run for hours.
-            hang_seconds=math.inf if options.properties else HANG_SECONDS,
+            # Single tests outside the two suites can run for hours.
+            hang_seconds=math.inf if options.only or options.tag or options.properties else HANG_SECONDS,
             deadline=self.start + options.minutes * 60 if options.minutes else math.inf,
             echo=bool(options.only),
             methods=self.methods,

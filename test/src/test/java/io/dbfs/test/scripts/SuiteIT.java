@@ -143,8 +143,8 @@ final class SuiteIT {
 
     @Test
     void verifyContinuesRepeatsFailuresAndIsPartOfTheStatus() throws IOException {
-        for (String name : ("s3 sdks programs nfs hosts upgrade packages-test machines systemd-test container-test")
-                .split(" ", -1)) {
+        String scripts = "s3 programs nfs hosts upgrade packages-test machines systemd-test container-test";
+        for (String name : scripts.split(" ", -1)) {
             checkout.addScript("scripts/system-tests/" + name, "echo " + name + " >>../ran");
         }
         checkout.addScript("scripts/test", "test ! -e ../block || { touch ../blocked; exec sleep 60; }");
