@@ -116,7 +116,7 @@ public interface ReplicatedGroup extends AutoCloseable {
     /** Transfers leadership to another replica if this one is the leader. */
     void stepDown();
 
-    /** Takes a snapshot and truncates the log; completes when done. */
+    /** Takes a snapshot and truncates the log. Completes when a snapshot contains all that could be read before the call. */
     CompletableFuture<Void> snapshot();
 
     @Override

@@ -38,8 +38,8 @@ public final class ProvisionalCertificate {
     private final InstantSource clock;
     private String lastProblem = "";
 
-    /** Whether this replica started without the CA, and has not been asked to store it since. */
-    private boolean awaitsAuthority;
+    /** Whether this replica started without the CA, and has not stored it since. */
+    private volatile boolean awaitsAuthority;
 
     /** @param directory contains the credentials that {@code security} uses */
     public ProvisionalCertificate(
@@ -90,7 +90,8 @@ public final class ProvisionalCertificate {
     private void storeAuthority() {
         CompletableFuture<Void> unused = namespace.snapshot().whenComplete((done, failure) -> {
             if (failure != null) {
-                LOG.info("the CA will be stored with the next regular Raft snapshot: {}", failure.toString());
+                LOG.debug("the Raft snapshot with the CA will be retried: {}", failure.toString());
+                awaitsAuthority = true;
             }
         });
     }

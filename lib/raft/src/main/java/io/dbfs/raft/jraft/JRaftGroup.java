@@ -64,6 +64,9 @@ final class JRaftGroup implements ReplicatedGroup {
 
     private static final Executor RESET_PAUSE = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
+    private static final int SNAPSHOT_ATTEMPTS_MAX = 200;
+    private static final long SNAPSHOT_RETRY_MILLIS = 50;
+
     private final NodeImpl node;
     private final Replica replica;
     private final ReplicaSnapshots snapshots;
@@ -292,9 +295,27 @@ final class JRaftGroup implements ReplicatedGroup {
 
     @Override
     public CompletableFuture<Void> snapshot() {
+        return snapshotUpTo(store.appliedIndex(), SNAPSHOT_ATTEMPTS_MAX);
+    }
+
+    /**
+     * JRaft counts entries as applied only at the end of their batch. During the first batch after a snapshot, it
+     * therefore reports success without taking another one.
+     */
+    private CompletableFuture<Void> snapshotUpTo(long index, int attempts) {
         CompletableFuture<Void> taken = new CompletableFuture<>();
         node.snapshot(completing(taken, leadership));
-        return taken;
+        return taken.thenCompose(done -> {
+            if (snapshots.newestIndex() >= index) {
+                return CompletableFuture.completedFuture(null);
+            }
+            if (attempts == 1 || closed.get()) {
+                throw new FsException(Errno.EBUSY, "the log has not been applied up to index " + index);
+            }
+            return new CompletableFuture<Void>()
+                    .completeOnTimeout(null, SNAPSHOT_RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                    .thenCompose(waited -> snapshotUpTo(index, attempts - 1));
+        });
     }
 
     @Override

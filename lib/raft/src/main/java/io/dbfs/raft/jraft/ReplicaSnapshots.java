@@ -69,6 +69,11 @@ final class ReplicaSnapshots {
         store.addCheckpoint(writer);
     }
 
+    /** Returns the last index that the newest snapshot contains, or 0 if there is none. */
+    long newestIndex() {
+        return store.getLastSnapshotIndex();
+    }
+
     /** The progress of the transfer that this replica is receiving, if any. */
     Optional<String> transfer() {
         return progress.describe();

@@ -9,10 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.BytesValue;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.Proposal;
+import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.memory.BytesMachine;
+import io.dbfs.raft.jraft.storage.ReplicaFiles;
 import io.dbfs.testing.Seeds;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +41,24 @@ final class JRaftRecoveryTest {
     @AfterEach
     void stopReplicas() {
         replicas.close();
+    }
+
+    @Test
+    void aSnapshotThatIsRequestedWhileACommandIsAppliedContainsIt() throws Exception {
+        String leader = replicas.awaitLeader();
+        ReplicatedGroup group = replicas.group(leader);
+        for (int round = 0; round < 10; round++) {
+            snapshot(leader);
+            sequence++;
+
+            // The continuation runs in the thread that applies the log, unless that has already finished.
+            group.propose(new Proposal<>(CLIENT, sequence, sequence, BytesMachine.command("count c")))
+                    .thenCompose(outcome -> group.snapshot())
+                    .get(60, TimeUnit.SECONDS);
+
+            Path snapshots = ReplicaFiles.snapshot(replicas.directory(leader));
+            assertTrue(Files.exists(snapshots.resolve("snapshot_" + replicas.appliedIndex(leader))), "round " + round);
+        }
     }
 
     @Test
