@@ -48,9 +48,10 @@ final class ProcessRules {
                     Quantities.describeTime(Duration.ofSeconds(ahead.abs().toSeconds()))
                             + (ahead.isNegative() ? " behind" : " ahead")));
         }
-        Instant end = Instant.ofEpochSecond(process.getCertificateEndSeconds());
-        if (process.getCertificateEndSeconds() != 0 && end.isBefore(now.plus(CERTIFICATE_MIN))) {
-            found.accept(new Finding(HealthCode.CERTIFICATE_ENDS_SOON, subject, "on " + end));
+        // The process reports this number, so it can be outside the range of an Instant.
+        long end = process.getCertificateEndSeconds();
+        if (end > 0 && end < now.plus(CERTIFICATE_MIN).getEpochSecond()) {
+            found.accept(new Finding(HealthCode.CERTIFICATE_ENDS_SOON, subject, "on " + Instant.ofEpochSecond(end)));
         }
         if (process.getOpenFiles() > process.getOpenFilesMax() * DESCRIPTORS_MAX) {
             found.accept(new Finding(

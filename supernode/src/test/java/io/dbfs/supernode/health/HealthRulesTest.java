@@ -1,9 +1,11 @@
 package io.dbfs.supernode.health;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.dbfs.common.health.HealthCode;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.CertificateRecord;
@@ -19,6 +21,7 @@ import io.dbfs.proto.MirrorLag;
 import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.PairStatus;
+import io.dbfs.proto.ProcessFigures;
 import io.dbfs.proto.Protection;
 import io.dbfs.proto.RecoveryDirectory;
 import io.dbfs.proto.ReplicaState;
@@ -345,6 +348,21 @@ class HealthRulesTest {
     void aNodeInMaintenanceMayBeSilent() {
         addNode().setHealth(Health.DEAD).setMaintenanceUntilMillis(NOW.toEpochMilli() + HOUR);
         assertEquals(Set.of(), find());
+    }
+
+    @Test
+    void noNumberThatAMountReportsStopsTheChecks() {
+        MountStatus healthy = status.getMounts(0);
+        for (FieldDescriptor field : ProcessFigures.getDescriptor().getFields()) {
+            if (field.getJavaType() == FieldDescriptor.JavaType.LONG && !field.isRepeated()) {
+                for (long value : List.of(Long.MIN_VALUE, -1L, Long.MAX_VALUE)) {
+                    ProcessFigures.Builder process =
+                            healthy.getProcess().toBuilder().setField(field, value);
+                    status.setMounts(0, healthy.toBuilder().setProcess(process));
+                    assertDoesNotThrow(this::find, field.getName() + " = " + value);
+                }
+            }
+        }
     }
 
     @Test
