@@ -56,6 +56,9 @@ public final class IndexFeed implements AutoCloseable {
     private long checkedAt;
     private boolean isCommitted = true;
 
+    /** A build is attempted several times a second while the group has no leader, but is logged once. */
+    private boolean hasBegunBuilding;
+
     @GuardedBy("this")
     private Optional<Positions> reached;
 
@@ -195,7 +198,10 @@ public final class IndexFeed implements AutoCloseable {
         if (begin.isEmpty()) {
             return;
         }
-        LOG.info("building the {}", name);
+        if (!hasBegunBuilding) {
+            hasBegunBuilding = true;
+            LOG.info("building the {}", name);
+        }
         long since = time.epochNanos() - CLOCK_DIFFERENCE_NANOS;
         groups.groups();
         store.clear();
