@@ -7,6 +7,10 @@
   <artifactId>dbfs-client</artifactId>
   <name>DBFS client</name>
   <description>DBFS as a library, without a kernel: caches, write-back, read-ahead, locks, routing.</description>
+  <properties>
+    <!-- With less, LargeDirectoryIT has full garbage collections, during which its mounts lose their leases and caches. -->
+    <surefire.heap>1g</surefire.heap>
+  </properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId></dependency>

@@ -197,10 +197,7 @@ final class ReleaseKeeperTest {
     }
 
     private Process startKeeper(Path mountPoint) throws IOException {
-        List<String> java = DbfsCommand.DAEMONS.command(List.of("mount")).command();
-        String jvm = java.subList(0, java.size() - 2).stream()
-                .map(word -> "'" + word + "'")
-                .collect(Collectors.joining(" "));
+        String jvm = DbfsCommand.jvm().stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
         Path launcher =
                 Files.writeString(scratch.resolve("dbfs"), "#!/bin/sh\nexec " + jvm + " io.dbfs.cli.Dbfs \"$@\"\n");
         String script =

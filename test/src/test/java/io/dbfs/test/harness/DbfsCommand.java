@@ -35,6 +35,12 @@ public final class DbfsCommand {
 
     private DbfsCommand() {}
 
+    /** Returns the start of a command line for the classes under test, which a main class has to follow. */
+    public static List<String> jvm() {
+        List<String> command = builder(MOUNT_HEAP_MEGABYTES, List.of()).command();
+        return command.subList(0, command.size() - 1);
+    }
+
     private static ProcessBuilder withKeeper(List<String> daemon) {
         List<String> arguments = new ArrayList<>(daemon);
         // The keeper expects the directory of a build after the program. Only the launcher script needs one.
