@@ -1,4 +1,7 @@
-"""usage: python3 -m suite test|verify|explore [ARGUMENT...], in the root directory of a checkout."""
+"""usage: python3 -m suite [--check] test|verify|explore [ARGUMENT...], in the root directory of a checkout.
+
+With --check, it only validates the arguments.
+"""
 
 import signal
 import sys
@@ -8,20 +11,23 @@ from . import explore, options, tests, verify
 from .checkout import Checkout
 
 COMMANDS = {
-    "test": (tests.main, options.HELP),
-    "verify": (verify.main, verify.HELP),
-    "explore": (explore.main, explore.HELP),
+    "test": (options.parse, tests.main, options.HELP),
+    "verify": (verify.parse, verify.main, verify.HELP),
+    "explore": (explore.parse, explore.main, explore.HELP),
 }
 
 
-def main(name: str, arguments: list[str]) -> int:
-    command, help_text = COMMANDS[name]
+def main(words: list[str]) -> int:
+    only_checks = words[0] == "--check"
+    name, *arguments = words[1:] if only_checks else words
+    parse, command, help_text = COMMANDS[name]
     if "--help" in arguments or "-h" in arguments:
         print(help_text, end="")
         return 0
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
-        return command(Checkout(Path.cwd()), arguments)
+        parse(arguments)
+        return 0 if only_checks else command(Checkout(Path.cwd()), arguments)
     except options.UsageError as error:
         print(f"dbfs: {name}: {error} (see: scripts/{name} --help)", file=sys.stderr)
         return 2
@@ -31,4 +37,4 @@ def main(name: str, arguments: list[str]) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1], sys.argv[2:]))
+    sys.exit(main(sys.argv[1:]))

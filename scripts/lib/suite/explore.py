@@ -1,5 +1,6 @@
 """The command scripts/explore."""
 
+import argparse
 import random
 import time
 from collections.abc import Callable
@@ -107,7 +108,7 @@ def choose(minutes: float, seed: int) -> list[str]:
     return chosen or [min(PARTS, key=lambda name: PARTS[name].minutes)]
 
 
-def main(_checkout: Checkout, arguments: list[str]) -> int:
+def parse(arguments: list[str]) -> argparse.Namespace:
     parser = Parser(add_help=False, allow_abbrev=False)
     parser.add_argument("--minutes", type=minutes_number, required=True)
     parser.add_argument("--seed", type=seed_number, default=fresh_seed())
@@ -118,6 +119,11 @@ def main(_checkout: Checkout, arguments: list[str]) -> int:
             raise UsageError(f"{name}: no such part (expected: {' '.join(PARTS)})")
     if options.seed < 0:
         raise UsageError(f"seed: {options.seed} (expected: a number that is not negative)")
+    return options
+
+
+def main(_checkout: Checkout, arguments: list[str]) -> int:
+    options = parse(arguments)
     names = options.parts or choose(options.minutes, options.seed)
     print(f"exploring for {options.minutes:g} minutes with seed {options.seed}: {' '.join(names)}", flush=True)
     end = time.monotonic() + options.minutes * 60

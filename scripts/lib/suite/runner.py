@@ -20,7 +20,6 @@ from .processes import isolation
 from .record import Result
 
 
-
 @dataclass(frozen=True)
 class Settings:
     # A JUnit tag expression.

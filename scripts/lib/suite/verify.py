@@ -1,5 +1,6 @@
 """The command scripts/verify."""
 
+import argparse
 import os
 from dataclasses import dataclass
 from pathlib import Path
@@ -75,7 +76,7 @@ def run(name: str) -> Result:
     return run_step(name, commands, log, busy_loops=part.busy_loops)
 
 
-def main(checkout: Checkout, arguments: list[str]) -> int:
+def parse(arguments: list[str]) -> argparse.Namespace:
     parser = Parser(add_help=False, allow_abbrev=False)
     choice = parser.add_mutually_exclusive_group()
     choice.add_argument("--restart", action="store_true")
@@ -85,6 +86,11 @@ def main(checkout: Checkout, arguments: list[str]) -> int:
     for name in options.steps:
         if name not in STEPS and name not in explore.PARTS:
             raise UsageError(f"{name}: no such step (expected: {' '.join([*STEPS, *explore.PARTS])})")
+    return options
+
+
+def main(checkout: Checkout, arguments: list[str]) -> int:
+    options = parse(arguments)
     record = Record(checkout.tree(), SUITE)
     names = record.failed() if options.failed else options.steps
     if options.failed and not names:
