@@ -8,7 +8,7 @@
   <name>DBFS client</name>
   <description>DBFS as a library, without a kernel: caches, write-back, read-ahead, locks, routing.</description>
   <properties>
-    <!-- With less, LargeDirectoryIT has full garbage collections, during which its mounts lose their leases and caches. -->
+    <!-- With less, LargeDirectoryIT has full garbage collections that last almost as long as the leases of its mounts. -->
     <surefire.heap>1g</surefire.heap>
   </properties>
   <dependencies>

@@ -30,6 +30,9 @@ final class InvalidationSubscriber {
     /** Subscribed files and directories, as many as a mount caches; of each kind. */
     static final int SUBSCRIPTIONS_MAX = 65_536;
 
+    /** Subscriptions are evicted in batches, because the mount has to acknowledge each message. */
+    static final int EVICTION_BATCH = 1_024;
+
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
     private final long session;
@@ -334,10 +337,10 @@ final class InvalidationSubscriber {
      */
     synchronized void watch(long inode) {
         if (!subscriptions.remove(inode) && subscriptions.size() >= SUBSCRIPTIONS_MAX && !ended) {
-            // Evicted as if it had changed: the mount reads it again if needed.
-            long oldest = subscriptions.iterator().next();
-            subscriptions.remove(oldest);
-            note(List.of(oldest), List.of());
+            // They are evicted as if they had changed: the mount reads them again if needed.
+            List<Long> oldest = subscriptions.stream().limit(EVICTION_BATCH).toList();
+            oldest.forEach(subscriptions::remove);
+            note(oldest, List.of());
             limit();
             flush();
         }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +80,22 @@ final class InvalidationSubscribersTest {
         assertEquals(
                 List.of(false, false),
                 locked.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** A message for each would delay the pings of the mount's other streams, which then invalidate everything. */
+    @Test
+    void subscriptionsBeyondTheLimitAreEvictedInFewMessages() {
+        begin();
+        int excess = 30_000;
+
+        for (long inode = 1; inode <= InvalidationSubscriber.SUBSCRIPTIONS_MAX + excess; inode++) {
+            watcher.watch(inode);
+        }
+
+        assertTrue(told.size() <= 30, told.size() + " messages");
+        List<Long> evicted =
+                told.stream().flatMap(reply -> reply.getInodesList().stream()).toList();
+        assertEquals(LongStream.rangeClosed(1, excess).boxed().toList(), evicted.subList(0, excess));
     }
 
     @Test
@@ -490,7 +507,7 @@ final class InvalidationSubscribersTest {
     }
 
     @Test
-    void theFileAskedForLongestAgoGivesWayAndIsToldAsChanged() {
+    void theFilesAskedForLongestAgoGiveWayAndAreToldAsChanged() {
         begin();
         for (long inode = 1; inode <= InvalidationSubscriber.SUBSCRIPTIONS_MAX; inode++) {
             watchers.watch(HERE, List.of(inode));
@@ -498,6 +515,10 @@ final class InvalidationSubscribersTest {
         watchers.watch(HERE, List.of(1L));
         assertTrue(told.isEmpty());
         watchers.watch(HERE, List.of(InvalidationSubscriber.SUBSCRIPTIONS_MAX + 1L));
-        assertEquals(List.of(2L), only().getInodesList());
+        assertEquals(
+                LongStream.range(2, 2 + InvalidationSubscriber.EVICTION_BATCH)
+                        .boxed()
+                        .toList(),
+                only().getInodesList());
     }
 }
