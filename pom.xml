@@ -63,7 +63,7 @@
     <output>target</output>
     <!-- Direct memory: a test has the buffers of several hosts, and those of the test before until they are collected. -->
     <surefire.heap>512m</surefire.heap>
-    <surefire.argLine>-Xms${surefire.heap} -Xmx${surefire.heap} -XX:MetaspaceSize=128m -XX:MaxDirectMemorySize=1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:+UseTransparentHugePages -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false -Dfile.encoding=UTF-8 -Dcom.google.protobuf.use_unsafe_pre22_gencode=true</surefire.argLine>
+    <surefire.argLine>-Xms${surefire.heap} -Xmx${surefire.heap} -XX:MetaspaceSize=128m -XX:MaxDirectMemorySize=1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false -Dfile.encoding=UTF-8 -Dcom.google.protobuf.use_unsafe_pre22_gencode=true</surefire.argLine>
   </properties>
 
   <dependencyManagement>

@@ -166,7 +166,6 @@ public final class DbfsCommand {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
-                "-XX:+UseTransparentHugePages",
                 "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false",
                 "-Xmx" + heapMegabytes + "m",
                 "-XX:MaxDirectMemorySize=256m",
