@@ -34,8 +34,8 @@ build_dbfs_image() {
   contents=$({ echo "$build" && cat "$file" "$root"/scripts/{dbfs,{,u}mount.dbfs,lib/{packages,jvm,keeper}.sh}; } | sha256sum | cut -c 1-32)
   [[ $(podman image inspect --format '{{index .Labels "contents"}}' "$1" 2>/dev/null) != "$contents" ]] || return 0
   if ! podman image exists "$base"; then
-    fetch_debian bookworm "$place/base"
-    tar -c -C "$place/base" . | podman import - "$base" >/dev/null
+    require_debian bookworm
+    tar -c -C "$cached" . | podman import - "$base" >/dev/null
   fi
   mkdir "$place/package"
   make_deb "$version" "$place/package/dbfs.deb"

@@ -1,13 +1,17 @@
 # Debian systems in directories, to install DBFS on. Sourced, not run; needs packages.sh.
 # shellcheck shell=bash
 
-# fetch_debian SUITE TREE [PACKAGE,...]: makes a minimal system of a release in a new directory, from the mirror that apt uses here.
+. "$(dirname "${BASH_SOURCE[0]}")/cache.sh"
+
+# require_debian SUITE [PACKAGE,...]: sets $cached to a minimal system of a release with these packages, which must stay as it is.
+require_debian() { cached "debian/$1.$(cksum <<<"${2:-}" | cut -d ' ' -f 1)" fetch_debian "$1" "${2:-}"; }
+
+# fetch_debian SUITE PACKAGE,... TREE: makes a minimal system of a release in a new directory, from the mirror that apt uses here.
 fetch_debian() {
   local mirror
   say "fetching Debian $1"
   # shellcheck disable=SC2016 # apt's own placeholder
   mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' 'Label: Debian' | sed -n '1s|/$||p')
-  rm -rf "$2"
-  debootstrap --variant=minbase ${3:+--include="$3"} "$1" "$2" ${mirror:+"$mirror"} >"$2.log" 2>&1 ||
-    die "debootstrap could not fetch Debian $1 (whole output: $2.log)"
+  debootstrap --variant=minbase ${2:+--include="$2"} "$1" "$3" ${mirror:+"$mirror"} >"$3.log" 2>&1 ||
+    die "debootstrap could not fetch Debian $1 (whole output: $3.log)"
 }

@@ -48,6 +48,8 @@ power_on() {
   local disk=$place/$1 host
   mkdir -p "$disk"/{written,work,root}
   mount -t overlay overlay -o "lowerdir=$tree,upperdir=$disk/written,workdir=$disk/work" "$disk/root"
+  # Journals outlive a reboot.
+  mkdir -p "$disk/root/var/log/journal"
   echo "$1" >"$disk/root/etc/hostname"
   printf '127.0.0.1 localhost\n' >"$disk/root/etc/hosts"
   for host in "${!address[@]}"; do printf '%s %s\n' "${address[$host]}" "$host" >>"$disk/root/etc/hosts"; done

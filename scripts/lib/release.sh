@@ -1,6 +1,8 @@
 # The previous release, for tests of upgrades. Sourced, not run; needs $root and packages.sh, for packages deb.sh.
 # shellcheck shell=bash
 
+. "$(dirname "${BASH_SOURCE[0]}")/cache.sh"
+
 # select_release VERSION: sets $previous_release and its commit, because a clone may lack tags.
 select_release() {
   previous_release=$1
@@ -17,20 +19,21 @@ select_release 0.1.0
 
 # require_previous_release: builds the previous release, and sets $OLD_DBFS to its command.
 require_previous_release() {
-  local home=$root/target/releases/$previous_release
-  if [[ ! -f $home/pom.xml ]]; then
-    rm -rf "$home.new" && mkdir -p "$home.new"
-    git -C "$root" archive "$previous_commit" | tar x -C "$home.new" ||
-      die "the sources of release $previous_release are not in this clone (it needs the history: git fetch --unshallow)"
-    mv -T "$home.new" "$home"
-  fi
-  OLD_DBFS=$home/scripts/dbfs
+  cached "releases/$previous_commit" extract_previous_release
+  OLD_DBFS=$cached/scripts/dbfs
   "$OLD_DBFS" version >&2
+}
+
+# extract_previous_release DIR
+extract_previous_release() {
+  mkdir "$1"
+  git -C "$root" archive "$previous_commit" | tar x -C "$1" ||
+    die "the sources of release $previous_release are not in this clone (it needs the history: git fetch --unshallow)"
 }
 
 # make_previous_deb FILE: its package.
 make_previous_deb() (
-  home=$root/target/releases/$previous_release
+  home=${OLD_DBFS%/scripts/dbfs}
   build=$(readlink -f "$home/target/dbfs/current")
   architecture=all
   units=$home/systemd
