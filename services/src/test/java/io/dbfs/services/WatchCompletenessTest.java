@@ -8,6 +8,8 @@ import io.dbfs.client.MountConfig;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
+import io.dbfs.common.fs.FileSystem.RenameMode;
+import io.dbfs.services.file.StagingDirectory;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,6 +97,33 @@ final class WatchCompletenessTest extends GatewaySystem {
         as(ALICE).makeDirectory(directory("/a/in/second"));
 
         assertEquals(List.of("CREATED /a/in/first", "CREATED /a/in/second"), replay(ALICE, "/a/in", cursor));
+    }
+
+    /** Restores and multipart uploads work in such directories. */
+    @Test
+    void changesInAStagingDirectoryAreOmittedUntilItsTreeIsPublished() {
+        DbfsFileSystem mount = mount();
+        InodeId other = mkdir(mount, InodeId.ROOT, "other");
+        InodeId published = mkdir(mount, InodeId.ROOT, "published");
+        mount.sync(Caller.ROOT);
+        String cursor = WatchFeed.now(as(ROOT));
+
+        try (StagingDirectory staging = new StagingDirectory(mount, other)) {
+            InodeId unused = mkdir(mount, mkdir(mount, staging.inode(), "tree"), "sub");
+            unused = mkdir(mount, mkdir(mount, staging.inode(), "discarded"), "sub");
+            mount.rename(
+                    Caller.ROOT, staging.inode(), Name.of("tree"), published, Name.of("tree"), RenameMode.NO_REPLACE);
+        }
+        as(ROOT).makeDirectory(directory("/published/tree/sub/later"));
+        mount.sync(Caller.ROOT);
+
+        List<String> expected = List.of("CREATED /published/tree", "CREATED /published/tree/sub/later");
+        assertEquals(expected, replay(ROOT, "/published", cursor));
+        assertEquals(
+                expected,
+                replay(ROOT, "/", cursor).stream()
+                        .filter(event -> !event.contains(" /other/.dbfs-restore-"))
+                        .toList());
     }
 
     @Test

@@ -103,7 +103,9 @@ final class WatchedTree implements AutoCloseable {
         }
         load(Set.of(top));
         if (topNames.isEmpty()) {
-            topNames = ancestry(top, this::latestName).orElse(List.of());
+            topNames = ancestry(top, this::latestName)
+                    .filter(names -> !isStaged(names))
+                    .orElse(List.of());
         }
         if (affectsTop) {
             boolean unused = isInPlace();
@@ -213,12 +215,12 @@ final class WatchedTree implements AutoCloseable {
         return path(entry, this::latestName).or(() -> path(entry, this::nameAtPosition));
     }
 
-    /** Returns the names from a directory up to the root; empty if one is not known. */
+    /** Returns the names from a directory up to the root or the directory of transfers; empty if one is not known. */
     private static Optional<List<NameInDirectory>> ancestry(
             InodeId directory, Function<InodeId, Optional<NameInDirectory>> names) {
         List<NameInDirectory> ancestry = new ArrayList<>();
         Set<InodeId> seen = new HashSet<>();
-        for (InodeId current = directory; !current.equals(InodeId.ROOT); ) {
+        for (InodeId current = directory; !current.equals(InodeId.ROOT) && !current.equals(InodeId.TRANSFERS); ) {
             Optional<NameInDirectory> name = names.apply(current);
             if (name.isEmpty() || !seen.add(current)) {
                 return Optional.empty();
@@ -229,12 +231,17 @@ final class WatchedTree implements AutoCloseable {
         return Optional.of(ancestry);
     }
 
+    /** Whether the names lead to the directory of transfers, where uploads and restores work outside of every tree. */
+    private static boolean isStaged(List<NameInDirectory> ancestry) {
+        return !ancestry.isEmpty() && Iterables.getLast(ancestry).directory().equals(InodeId.TRANSFERS);
+    }
+
     private Optional<FilePath> path(NameInDirectory entry, Function<InodeId, Optional<NameInDirectory>> names) {
         return ancestry(entry.directory(), names).flatMap(above -> {
             List<NameInDirectory> all = new ArrayList<>(List.of(entry));
             all.addAll(above);
             int depth = depthBelowTop(all);
-            if (depth == 0 || !isVisible(all)) {
+            if (depth == 0 || isStaged(all) || !isVisible(all)) {
                 return Optional.empty();
             }
             List<Name> path = new ArrayList<>(target.path().names());
