@@ -7,6 +7,8 @@ declare -A own_daemons=()
 # freeze_build DIR: copies the build, so that sources may change while scenarios start processes. Sets $DBFS to its command.
 freeze_build() {
   lay_out "$1" -l
+  # The build's class archives are valid for a hard link to its jar. On another filesystem, the copy makes its own.
+  if ln -f "$build/dbfs.jar" "$1/" 2>/dev/null; then find "$build" -maxdepth 1 -name '*.jsa' -exec ln -t "$1" {} +; fi
   export DBFS=$1/scripts/dbfs
 }
 

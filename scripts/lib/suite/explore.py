@@ -10,7 +10,7 @@ from pathlib import Path
 from . import summary
 from .checkout import Checkout
 from .options import Parser, UsageError, minutes_number, seed_number
-from .steps import run_step
+from .steps import print_outcome, run_step
 
 SYSTEM_TESTS = "scripts/system-tests"
 # A part plans to use this share of its time. The rest is for its start and its final checks.
@@ -108,6 +108,10 @@ def choose(minutes: float, seed: int) -> list[str]:
     return chosen or [min(PARTS, key=lambda name: PARTS[name].minutes)]
 
 
+def has_passed(deadline: float) -> Callable[[], bool]:
+    return lambda: time.monotonic() > deadline
+
+
 def parse(arguments: list[str]) -> argparse.Namespace:
     parser = Parser(add_help=False, allow_abbrev=False)
     parser.add_argument("--minutes", type=minutes_number, required=True)
@@ -126,12 +130,15 @@ def main(_checkout: Checkout, arguments: list[str]) -> int:
     options = parse(arguments)
     names = options.parts or choose(options.minutes, options.seed)
     print(f"exploring for {options.minutes:g} minutes with seed {options.seed}: {' '.join(names)}", flush=True)
-    end = time.monotonic() + options.minutes * 60
+    start = time.monotonic()
+    end = start + options.minutes * 60
     results = []
     for number, name in enumerate(names):
         part, now = PARTS[name], time.monotonic()
         # The time that a part leaves unused goes to those after it.
         seconds = max(1, (end - now) * part.minutes / sum(PARTS[later].minutes for later in names[number:]))
         commands = part.commands(options.seed, seconds / 60)
-        results.append(run_step(name, commands, Path(f"target/explore/{name}.log"), now + seconds, part.busy_loops))
-    return summary.conclude_steps(results)
+        log = Path(f"target/explore/{name}.log")
+        results.append(run_step(name, commands, log, has_passed(now + seconds), part.busy_loops))
+        print_outcome(results[-1], log)
+    return summary.conclude_steps(results, time.monotonic() - start)

@@ -1,22 +1,23 @@
 """Runs a step of scripts/verify or a part of scripts/explore."""
 
-import math
 import re
 import shlex
 import subprocess
 import time
-from contextlib import ExitStack
+from collections.abc import Callable
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from .processes import isolation, kill_group
 from .record import Result
 
+POLL_SECONDS = 0.5
 SKIPPED_STATUS = 77
 OUT_OF_TIME = "stopped at the end of its time"
 
 
-def run_step(name: str, commands: list[str], log: Path, deadline: float = math.inf, busy_loops: int = 0) -> Result:
-    """Runs the commands until one fails, and prints the outcome. The deadline is a value of time.monotonic()."""
+def run_step(name: str, commands: list[str], log: Path, is_over: Callable[[], bool], busy_loops: int = 0) -> Result:
+    """Runs the commands until one fails or the time is over."""
     start = time.monotonic()
     log.parent.mkdir(parents=True, exist_ok=True)
     status: int | None = 0
@@ -31,20 +32,22 @@ def run_step(name: str, commands: list[str], log: Path, deadline: float = math.i
             launch(["setpriv", "--pdeathsig", "KILL", "sh", "-c", "while :; do :; done"])
         for command in commands:
             output.write(f"$ {command}\n".encode())
-            status = wait(launch([*isolation("--keep-network"), *shlex.split(command)]), deadline)
+            status = wait(launch([*isolation("--keep-network"), *shlex.split(command)]), is_over)
             if status != 0:
                 break
-    result = judge(Result(name, round(time.monotonic() - start, 1)), status, command, log.read_text(errors="replace"))
+    return judge(Result(name, round(time.monotonic() - start, 1)), status, command, log.read_text(errors="replace"))
+
+
+def print_outcome(result: Result, log: Path) -> None:
     outcome = "FAILED" if result.failures else "passed" if result.passed else result.skipped[0]
-    print(f"{name:<10} {result.seconds:5.0f} s  {outcome}" + ("" if result.passed else f"; see {log}"), flush=True)
-    return result
+    print(f"{result.name:<10} {result.seconds:5.0f} s  {outcome}{'' if result.passed else f'; see {log}'}", flush=True)
 
 
-def wait(process: "subprocess.Popen[bytes]", deadline: float) -> int | None:
-    try:
-        return process.wait(None if deadline == math.inf else max(0, deadline - time.monotonic()))
-    except subprocess.TimeoutExpired:
-        return None
+def wait(process: "subprocess.Popen[bytes]", is_over: Callable[[], bool]) -> int | None:
+    while not is_over():
+        with suppress(subprocess.TimeoutExpired):
+            return process.wait(POLL_SECONDS)
+    return None
 
 
 def judge(result: Result, status: int | None, command: str, log: str) -> Result:

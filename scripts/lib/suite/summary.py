@@ -95,14 +95,13 @@ def print_steps_status(steps: list[str], record: Record) -> bool:
     return not (groups["FAILED"] or groups["not run"] or record.unstable())
 
 
-def conclude_steps(results: list[Result]) -> int:
+def conclude_steps(results: list[Result], seconds: float) -> int:
     """Prints the end of scripts/verify or scripts/explore, and returns the exit status."""
     print()
     for line in failure_lines(results):
         print(line)
     failed = sum(bool(result.failures) for result in results)
     passed = sum(result.passed for result in results)
-    minutes = sum(result.seconds for result in results) / 60
     print(f"{passed} passed, {failed} failed, {len(results) - passed - failed} unfinished or skipped"
-          f" in {minutes:.0f} minutes")
+          f" in {seconds / 60:.0f} minutes")
     return 1 if failed else 0

@@ -2,6 +2,10 @@
 
 import argparse
 import os
+import threading
+import time
+from collections.abc import Callable
+from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -9,8 +13,9 @@ from . import explore, summary
 from .checkout import Checkout
 from .explore import SYSTEM_TESTS
 from .options import Parser, UsageError
+from .processes import isolation
 from .record import Record, Result
-from .steps import run_step
+from .steps import print_outcome, run_step
 
 SUITE = "verify"
 
@@ -19,27 +24,42 @@ SUITE = "verify"
 class Step:
     description: str
     commands: list[str]
+    # Whether its servers listen on this host's loopback interface, because it needs the network for downloads.
+    uses_host_ports: bool = False
 
 
-def script(description: str, *commands: str) -> Step:
-    return Step(description, [f"{SYSTEM_TESTS}/{command}" for command in commands])
+def scripts(*commands: str) -> list[str]:
+    return [f"{SYSTEM_TESTS}/{command}" for command in commands]
 
 
+# The longest steps come first, so that no CPU is left idle at the end.
 STEPS = {
-    "s3": script("the AWS CLI, boto3, rclone, restic and s3cmd, with a killed gateway; needs micromamba", "s3"),
-    "sdks": script("the Java example project, and the Python wheel with fsspec and pandas; needs micromamba", "sdks"),
-    "programs": script("git, SQLite, PostgreSQL, rsync, Maven and others, on DBFS and on the local disk", "programs"),
+    "systemd": Step("the commands of the README and the manual, on Debian machines with systemd",
+                    scripts("systemd-test")),
+    "programs": Step("git, SQLite, PostgreSQL, rsync, Maven and others, on DBFS and on the local disk",
+                     scripts("programs"), uses_host_ports=True),
+    "upgrade": Step("a rolling upgrade from each earlier release, a rollback, a second upgrade, and finalization",
+                    scripts("upgrade 0.1.0", "upgrade 0.2.0", "upgrade 0.3.0")),
+    "s3": Step("the AWS CLI, boto3, rclone, restic and s3cmd, with a killed gateway; needs micromamba",
+               scripts("s3"), uses_host_ports=True),
+    "packages": Step("installation, upgrade, removal and purge on fresh Debian 12 and 13 systems",
+                     scripts("packages-test"), uses_host_ports=True),
+    "sdks": Step("the Java example project, and the Python wheel with fsspec and pandas; needs micromamba",
+                 scripts("sdks"), uses_host_ports=True),
+    "machines": Step("an installation on three Debian machines, one of which is lost and replaced",
+                     scripts("machines")),
     "browser": Step("the web console in Chromium, with screenshots in test/target", ["scripts/test --tag browser"]),
-    "nfs": script("a mount exported over NFS, with the NFS server killed during a copy", "nfs"),
-    "hosts": script("four hosts in network namespaces, with each server host partitioned in turn", "hosts"),
-    "upgrade": script("a rolling upgrade from each earlier release, a rollback, a second upgrade, and finalization",
-                      "upgrade 0.1.0", "upgrade 0.2.0", "upgrade 0.3.0"),
-    "packages": script("installation, upgrade, removal and purge on fresh Debian 12 and 13 systems", "packages-test"),
-    "machines": script("an installation on three Debian machines, one of which is lost and replaced", "machines"),
-    "systemd": script("the commands of the README and the manual, on Debian machines with systemd", "systemd-test"),
-    "container": script("three hosts in containers with memory limits and read-only filesystems", "container-test"),
-    "kubernetes": script("a three-host Kubernetes cluster; skipped if Kubernetes is not installed", "kubernetes-test"),
+    "container": Step("three hosts in containers with memory limits and read-only filesystems",
+                      scripts("container-test")),
+    "hosts": Step("four hosts in network namespaces, with each server host partitioned in turn", scripts("hosts")),
+    "nfs": Step("a mount exported over NFS, with the NFS server killed during a copy", scripts("nfs")),
+    "kubernetes": Step("a three-host Kubernetes cluster; skipped if Kubernetes is not installed",
+                       scripts("kubernetes-test")),
 }
+# The steps spend much of their time waiting for timeouts, downloads and single threads.
+STEPS_AT_ONCE = 2
+# This builds DBFS and its class archives for all steps.
+BUILD = "scripts/lib/archive-classes"
 
 # The parts of scripts/explore can also be named here. They then run to completion, in a size for this many minutes.
 FULL_MINUTES = {"histories": 240, "takeover": 34, "catchup": 54}
@@ -49,8 +69,8 @@ HELP = """\
 usage: scripts/verify [--restart | --failed | STEP...]
 
 Tests the installation of DBFS and its use by outside programs. Without an argument, it runs all of the following steps,
-and continues an interrupted run on the same tree. The output of each step goes to target/verify/STEP.log, and
-scripts/test --status shows the results.
+two at a time, and continues an interrupted run on the same tree. The output of each step goes to
+target/verify/STEP.log, and scripts/test --status shows the results.
 
 """ + "".join(f"  {name:<11}{step.description}\n" for name, step in STEPS.items()) + f"""
   --restart  do not continue an interrupted run
@@ -64,16 +84,46 @@ Exit status: 0 all passed or were skipped, 1 a step failed, 2 wrong usage.
 """
 
 
-def run(name: str) -> Result:
-    log = Path(f"target/verify/{name}.log")
+def log_of(name: str) -> Path:
+    return Path(f"target/verify/{name}.log")
+
+
+def run(name: str, is_over: Callable[[], bool]) -> Result:
     if name in STEPS:
-        return run_step(name, STEPS[name].commands, log)
+        return run_step(name, STEPS[name].commands, log_of(name), is_over)
     part, seed = explore.PARTS[name], explore.fresh_seed()
     commands = {
         "fuzz": [f"{SYSTEM_TESTS}/fuzz"],
         "soak": [f"{SYSTEM_TESTS}/soak {os.environ.get('DBFS_SOAK_MINUTES', '30')} {seed}"],
     }.get(name) or part.commands(seed, FULL_MINUTES.get(name, UNLIMITED_MINUTES))
-    return run_step(name, commands, log, busy_loops=part.busy_loops)
+    return run_step(name, commands, log_of(name), is_over, part.busy_loops)
+
+
+def may_overlap(first: str, second: str) -> bool:
+    """Kubernetes and the parts of scripts/explore need the whole host."""
+    if not {first, second} <= STEPS.keys() - {"kubernetes"}:
+        return False
+    return not (STEPS[first].uses_host_ports and STEPS[second].uses_host_ports)
+
+
+def run_all(names: list[str], record: Record) -> None:
+    waiting = list(dict.fromkeys(names))
+    running: dict[Future[Result], str] = {}
+    stopped = threading.Event()
+    # Without namespaces, the steps would see each other's systems.
+    limit = STEPS_AT_ONCE if isolation() else 1
+    with ThreadPoolExecutor(limit) as threads:
+        try:
+            while waiting or running:
+                for name in list(waiting):
+                    if len(running) < limit and all(may_overlap(name, other) for other in running.values()):
+                        waiting.remove(name)
+                        running[threads.submit(run, name, stopped.is_set)] = name
+                for finished in wait(running, return_when=FIRST_COMPLETED).done:
+                    record.add(finished.result())
+                    print_outcome(finished.result(), log_of(running.pop(finished)))
+        finally:
+            stopped.set()
 
 
 def parse(arguments: list[str]) -> argparse.Namespace:
@@ -100,6 +150,10 @@ def main(checkout: Checkout, arguments: list[str]) -> int:
         record.begin(list(STEPS))
     if not names and record.results:
         print(f"continuing; these steps have finished on this tree: {' '.join(record.results)}", flush=True)
-    for name in names or record.not_run():
-        record.add(run(name))
-    return summary.conclude_steps([record.results[name] for name in names or record.plan])
+    start = time.monotonic()
+    build = run_step("build", [BUILD], log_of("build"), lambda: False)
+    print_outcome(build, log_of("build"))
+    if build.failures:
+        return summary.conclude_steps([build], build.seconds)
+    run_all(names or record.not_run(), record)
+    return summary.conclude_steps([record.results[name] for name in names or record.plan], time.monotonic() - start)

@@ -82,9 +82,7 @@ has_exited() { ! on a test -e "/proc/$1/fd/0"; }
 
 restarts() {
   local way keeper
-  power_on a
-  put_package "$place/new.deb" a
-  follow install a
+  power_on_installed a
   run_on a 'dbfs init --address a --replicas 1'
   mount_in_all_ways
   for way in "${ways[@]}"; do start_writer "$way"; done

@@ -3,16 +3,22 @@
 # heavy: yes
 mkdir tree
 cp -r "$ROOT/pom.xml" "$ROOT/.mvn" tree/
-for module in proto testing lib/common; do
+for module in proto testing lib/native; do
   mkdir -p tree/$module
   cp -r "$ROOT/$module/pom.xml" "$ROOT/$module/src" tree/$module/
 done
 cd tree
+# The code of the other protocols would keep javac busy for minutes.
+rm -r proto/src/main/proto/dbfs
 build() { mvn -o -q -B -f build.xml -Dmaven.test.skip=true -Djacoco.skip=true -Dspotless.check.skip=true "$@"; }
-sed '/<module>/ { /proto\|testing\|common/! d }' pom.xml >build.xml
+check_jars() {
+  local module
+  for module in proto lib/native; do unzip -tq "$module"/target/dbfs-*[0-9].jar; done
+}
+sed '/<module>/ { /proto\|testing\|native/! d }' pom.xml >build.xml
 build package
-unzip -tq lib/common/target/dbfs-common-*[0-9].jar
+check_jars
 build clean
-[[ ! -e lib/common/target && ! -e proto/target ]]
+[[ ! -e lib/native/target && ! -e proto/target ]]
 build package
-unzip -tq lib/common/target/dbfs-common-*[0-9].jar
+check_jars

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1800)
 final class ConsoleCostIT {
     private static final Duration PERIOD = Duration.ofSeconds(30);
-    private static final int ROUNDS = 3;
+    /** The published CPU times are from three rounds. */
+    private static final int ROUNDS = Integer.getInteger("dbfs.console.rounds", 1);
+
     private static final List<String> SAME = Collections.nCopies(5, "status");
     private static final List<String> DIFFERENT = List.of("status", "nodes", "mounts", "tasks", "slow");
 

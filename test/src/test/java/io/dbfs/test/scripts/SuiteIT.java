@@ -143,15 +143,13 @@ final class SuiteIT {
 
     @Test
     void verifyContinuesRepeatsFailuresAndIsPartOfTheStatus() throws IOException {
-        String scripts = "s3 programs nfs hosts upgrade packages-test machines systemd-test container-test";
-        for (String name : scripts.split(" ", -1)) {
-            checkout.addScript("scripts/system-tests/" + name, "echo " + name + " >>../ran");
-        }
-        checkout.addScript("scripts/test", "test ! -e ../block || { touch ../blocked; exec sleep 60; }");
+        addSteps();
+        checkout.addScript(
+                "scripts/system-tests/kubernetes-test",
+                "test ! -e ../block || { touch ../blocked; exec sleep 60; }; echo 'dbfs: no kubelet'; exit 77");
         checkout.addScript("scripts/system-tests/sdks", "test -e ../lucky || { echo 'dbfs: no wheel'; exit 1; }");
-        checkout.addScript("scripts/system-tests/kubernetes-test", "echo 'dbfs: no kubelet'; exit 77");
         assertEnd(0, checkout.run(INTERRUPT.formatted("$suite verify")));
-        assertEnd(1, checkout.run("$suite test --status"), "passed: s3 programs\n", "FAILED: sdks\n", "run: browser");
+        assertEnd(1, checkout.run("$suite test --status"), "passed: ", "FAILED: sdks\n", "run: kubernetes\n");
 
         assertEnd(
                 1,
@@ -160,6 +158,35 @@ final class SuiteIT {
                 "FAILED sdks (scripts/system-tests/sdks): status 1: dbfs: no wheel\n");
         assertEnd(0, checkout.run("touch ../lucky; $suite verify --failed"), "\n1 passed, 0 failed");
         assertEquals("1\n", checkout.run("grep -c s3 ../ran").text());
+    }
+
+    @Test
+    void verifyRunsNoStepIfTheBuildFails() throws IOException {
+        addSteps();
+        checkout.addScript("scripts/lib/archive-classes", "echo 'dbfs: the build failed'; exit 1");
+
+        assertEnd(1, checkout.run("$suite verify"), "FAILED build ", "dbfs: the build failed\n");
+        assertEnd(0, checkout.run("test ! -e ../ran"));
+    }
+
+    @Test
+    void verifyOverlapsStepsUnlessBothUseThePortsOfTheHost() throws IOException {
+        assumeTrue(checkout.run("unshare --net --pid --fork true").status() == 0, "not root: cannot create namespaces");
+        addSteps();
+        checkout.addScript("scripts/system-tests/s3", "until [ -e ../ran ]; do sleep 0.05; done; echo s3 >>../ran");
+
+        assertEnd(0, checkout.run("$suite verify s3 sdks nfs"), "\n3 passed, 0 failed");
+        assertEquals("nfs\ns3\nsdks\n", checkout.run("cat ../ran").text());
+    }
+
+    /** Each step only notes that it has run. */
+    private void addSteps() throws IOException {
+        String scripts = "s3 sdks programs nfs hosts upgrade packages-test machines systemd-test container-test";
+        for (String name : scripts.split(" ", -1)) {
+            checkout.addScript("scripts/system-tests/" + name, "echo " + name + " >>../ran");
+        }
+        checkout.addScript("scripts/test", "true");
+        checkout.addScript("scripts/lib/archive-classes", "true");
     }
 
     @Test
