@@ -11,7 +11,8 @@ from xml.etree import ElementTree
 
 POM_NAMESPACE = {"": "http://maven.apache.org/POM/4.0.0"}
 GENERATED_DIRECTORIES = ("target", "__pycache__")
-SHARED_SYSTEM_USE = re.compile(r"\b(DefaultSystem\.|Mounted\.|Pair\.Resolver\b)|@PosixTest\b")
+TEST_SOURCES = "src/test/java"
+COMMENT = re.compile(r"^\s*(/\*|\*|//).*", re.MULTILINE)
 
 
 @dataclass(frozen=True)
@@ -23,9 +24,6 @@ class TestClass:
     @property
     def simple_name(self) -> str:
         return self.name.rpartition(".")[2]
-
-    def uses_shared_system(self) -> bool:
-        return SHARED_SYSTEM_USE.search(self.source.read_text(encoding="utf-8")) is not None
 
 
 class Checkout:
@@ -71,10 +69,31 @@ class Checkout:
                 return re.sub(r"\$\{(.+?)}", lambda reference: self.maven_property(module, reference[1]), value)
         raise KeyError(name)
 
+    def users_of(self, module: str, *names: str) -> set[str]:
+        """Returns the classes among a module's test sources that refer to these classes, also through other ones."""
+        sources = self.root / module / TEST_SOURCES
+        references = {class_name(sources, source): referenced_classes(source) for source in sources.rglob("*.java")}
+        users = set(names)
+        while more := {name for name in references.keys() - users if references[name] & users}:
+            users |= more
+        return users
+
     def test_classes(self) -> list[TestClass]:
         classes = []
         for module in self.modules():
-            sources = self.root / module / "src/test/java"
+            sources = self.root / module / TEST_SOURCES
             for source in sorted([*sources.rglob("*Test.java"), *sources.rglob("*IT.java")]):
-                classes.append(TestClass(module, ".".join(source.relative_to(sources).with_suffix("").parts), source))
+                classes.append(TestClass(module, class_name(sources, source), source))
         return classes
+
+
+def class_name(sources: Path, source: Path) -> str:
+    return ".".join(source.relative_to(sources).with_suffix("").parts)
+
+
+def referenced_classes(source: Path) -> set[str]:
+    """Returns the qualified names in a Java source, and its capitalized words as classes of its own package."""
+    code = COMMENT.sub("", source.read_text(encoding="utf-8"))
+    package = "".join(re.findall(r"^package (.+);", code, re.MULTILINE))
+    qualified = re.findall(r"\b(?:[a-z]\w*\.)+[A-Z]\w*", code)
+    return {*qualified, *(f"{package}.{word}" for word in re.findall(r"\b[A-Z]\w*", code))}

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import NoReturn
 
 from .checkout import TestClass
-from .plan import starts_systems
+from .plan import is_end_to_end
 
 HELP = """\
 usage: scripts/test [--all] [OPTION...]
@@ -24,7 +24,7 @@ Without --all, it runs the gate, which every change must pass. docs/testing.md d
   --status      print what has passed, failed and not run on this tree, including scripts/verify
   --only CLASS  run only these classes, of any suite, and show their output; * matches any characters
   --tag TAG     run only the tests with this tag, such as long or browser
-  --no-systems  omit the tests that start a system of several processes
+  --no-systems  omit the end-to-end tests, which include all that start a system of several processes
   --seed N      the seed of all random tests (default: $DBFS_TEST_SEED, or 0)
   --shuffle     run the classes and methods in a random order, which the seed determines
   --minutes N   stop after this time; classes that have not finished by then do not count as failed
@@ -92,7 +92,7 @@ class Options:
         """Returns the classes to run, and a regular expression for each of which only some methods run."""
         if not self.only:
             chosen = [test for test in classes if self.all or self.tag or not test.name.endswith("IT")]
-            chosen = [test for test in chosen if not (self.no_systems and starts_systems(test))]
+            chosen = [test for test in chosen if not (self.no_systems and is_end_to_end(test))]
             marks = [f'@Tag("{tag}")' for tag in self.tag.split(",")]
             return [test for test in chosen if not self.tag or has_any(test, marks)], {}
         names: set[str] = set()

@@ -3,9 +3,12 @@
 import random
 from dataclasses import dataclass, replace
 
-from .checkout import TestClass
+from .checkout import Checkout, TestClass
 
 SYSTEM_MODULE = "test"
+# Every system of several processes is started through one of these classes.
+SYSTEM_CLASSES = ("io.dbfs.test.harness.Deployment", "io.dbfs.test.harness.NetworkHost")
+SHARED_SYSTEM_CLASS = "io.dbfs.test.harness.DefaultSystem"
 ARCHITECTURE_PACKAGE = "io.dbfs.test.architecture."
 # A JVM needs seconds to load and compile the libraries. Still, a large module must not outlast all others.
 CLASSES_PER_JVM = 40
@@ -31,24 +34,27 @@ class Plan:
     architecture: list[Job]
     # These start systems of several processes, and run one at a time.
     systems: list[Job]
-    # These run in a single process, beside the systems.
+    # These run their servers in a single process, beside the systems.
     modules: list[Job]
 
 
-def starts_systems(test: TestClass) -> bool:
+def is_end_to_end(test: TestClass) -> bool:
     return test.module == SYSTEM_MODULE and not test.name.startswith(ARCHITECTURE_PACKAGE)
 
 
-def make_plan(classes: list[TestClass], shuffler: random.Random | None) -> Plan:
+def make_plan(checkout: Checkout, classes: list[TestClass], shuffler: random.Random | None) -> Plan:
     if shuffler:
         classes = shuffler.sample(classes, len(classes))
     architecture = [test for test in classes if test.name.startswith(ARCHITECTURE_PACKAGE)]
-    of_systems = [test for test in classes if starts_systems(test)]
-    shared = [test for test in of_systems if test.uses_shared_system()]
+    classes = [test for test in classes if test not in architecture]
+    starters = checkout.users_of(SYSTEM_MODULE, *SYSTEM_CLASSES)
+    sharers = checkout.users_of(SYSTEM_MODULE, SHARED_SYSTEM_CLASS)
+    of_systems = [test for test in classes if test.name in starters]
+    shared = [test for test in of_systems if test.name in sharers]
     systems = together(shared) + divide([test for test in of_systems if test not in shared])
     modules = []
-    for module in dict.fromkeys(test.module for test in classes if test.module != SYSTEM_MODULE):
-        modules += divide([test for test in classes if test.module == module])
+    for module in dict.fromkeys(test.module for test in classes):
+        modules += divide([test for test in classes if test.module == module and test not in of_systems])
     if shuffler:
         shuffler.shuffle(systems)
     else:

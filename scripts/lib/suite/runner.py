@@ -16,7 +16,7 @@ from . import build
 from .checkout import Checkout
 from .jvm import Limits, Transcript, run_jvm
 from .plan import Job, Plan
-from .processes import isolation
+from .processes import has_scratch_disks, isolation, scratch_disk
 from .record import Result
 
 
@@ -44,10 +44,13 @@ class Runner:
         self.lock = threading.Lock()
         self.stopped = threading.Event()
         self.isolation = isolation()
+        self.has_disks = has_scratch_disks()
 
     def run(self, plan: Plan) -> None:
         if not self.isolation:
             print("the tests share the network and the mount table of this host: namespaces need root")
+        elif not self.has_disks:
+            print("the tests wait for the disk of this host, because no loop device can be mounted")
         self.logs.mkdir(exist_ok=True)
         # A run that is killed cannot remove its files, so the next one does.
         link = self.checkout.output / "scratch"
@@ -97,10 +100,11 @@ class Runner:
             "java.io.tmpdir": str(scratch),
             "dbfs.test.fork": str(lane),
             "dbfs.test.archive": str(build.class_archive(self.checkout)),
-        } | self.settings.properties
+        } | ({"dbfs.test.disk": str(scratch)} if self.has_disks else {}) | self.settings.properties
         methods = self.settings.methods
         return [
             *self.isolation,
+            *(scratch_disk(scratch) if self.has_disks else []),
             str(Path(os.environ["JAVA_HOME"], "bin/java")),
             "-ea",
             "-XX:+ExitOnOutOfMemoryError",

@@ -19,7 +19,7 @@ GATE, ALL = "gate", "all"
 HANG_SECONDS = 15 * 60
 # Tests spend about as much time waiting for elections and leases as computing. In the complete suite, the systems take
 # longest, so the other tests only use the CPU time that these leave.
-MODULE_JVMS = {GATE: 3, ALL: 1}
+MODULE_JVMS = {GATE: 3, ALL: 2}
 
 
 def main(checkout: Checkout, arguments: list[str]) -> int:
@@ -85,7 +85,7 @@ class Run:
             self.classes = [test for test in self.classes if test.name in repeated]
         remaining = [test for test in self.classes if test.name not in self.results]
         shuffler = random.Random(self.options.seed) if self.options.shuffle else None
-        Runner(self.checkout, self.settings(), self.report).run(make_plan(remaining, shuffler))
+        Runner(self.checkout, self.settings(), self.report).run(make_plan(self.checkout, remaining, shuffler))
         return self.conclude()
 
     def begin(self, record: Record, repeated: set[str]) -> None:

@@ -18,16 +18,12 @@ import java.util.List;
  * it must not change the membership or assume that the filesystem is empty.
  */
 public final class DefaultSystem implements AutoCloseable {
-    /** Every user can reach this directory, and it is on a disk, which /tmp may not be. */
-    private static final Path SCRATCH = Path.of("/var/tmp");
-
     private final Path directory;
     private final Deployment deployment;
 
     private DefaultSystem() {
         try {
-            directory = Files.createTempDirectory(SCRATCH, "dbfs-default");
-            Shell.run(directory, "chmod 0755 .");
+            directory = Scratch.create("dbfs-default");
             deployment = Deployment.startWithS3(directory);
             try (AdminClient admin = new AdminClient(
                     deployment.supernodeAddresses(),
@@ -55,6 +51,6 @@ public final class DefaultSystem implements AutoCloseable {
     @Override
     public void close() {
         deployment.close();
-        Shell.run(SCRATCH, "rm -rf --one-file-system '" + directory + "'");
+        Scratch.remove(directory);
     }
 }

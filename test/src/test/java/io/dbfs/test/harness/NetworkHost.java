@@ -126,6 +126,11 @@ public final class NetworkHost implements AutoCloseable {
         clock.environment().forEach((name, value) -> environment.add(name + "=" + value));
     }
 
+    /** Gives the processes that are started from now on this system property. The JVM reports it on standard error. */
+    public void useProperty(String name, String value) {
+        environment.add("JDK_JAVA_OPTIONS=-D" + name + "=" + value);
+    }
+
     /** Kills every process and removes the mount, as a power cut does. The host's files stay. */
     public void powerOff() {
         run("kill -KILL -1 2>/dev/null || true; umount -l " + mount() + " 2>/dev/null || true; rm -rf /run/dbfs");

@@ -3,9 +3,12 @@ package io.dbfs.test.harness;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,24 +56,35 @@ final class SharedClasses {
     private static Path archive(String jars) {
         try {
             String kept = System.getProperty("dbfs.test.archive");
-            if (kept != null && Files.exists(Path.of(kept))) {
-                return Path.of(kept);
+            if (kept == null) {
+                Path archive = Files.createTempFile("dbfs-classes", ".jsa");
+                archive.toFile().deleteOnExit();
+                create(archive, jars);
+                return archive;
             }
-            Path directory = Files.createTempDirectory("dbfs-classes");
-            try {
-                Path archive = kept == null ? Files.createTempFile("dbfs-classes", ".jsa") : Path.of(kept);
-                if (kept == null) {
-                    archive.toFile().deleteOnExit();
+            // If several test JVMs start at once, one creates the archive and the others wait for it.
+            try (FileChannel lock =
+                    FileChannel.open(Path.of(kept + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                FileLock unused = lock.lock();
+                if (!Files.exists(Path.of(kept))) {
+                    create(Path.of(kept), jars);
                 }
-                // The second move is atomic, so that a killed run leaves no incomplete archive.
-                Path complete = archive.resolveSibling(archive.getFileName() + ".new");
-                Files.move(record(directory, jars), complete, StandardCopyOption.REPLACE_EXISTING);
-                return Files.move(complete, archive, StandardCopyOption.ATOMIC_MOVE);
-            } finally {
-                Shell.run(Path.of("/"), "rm -rf '" + directory + "'");
             }
+            return Path.of(kept);
         } catch (IOException e) {
             throw new AssertionError("no archive of classes", e);
+        }
+    }
+
+    private static void create(Path archive, String jars) throws IOException {
+        Path directory = Files.createTempDirectory("dbfs-classes");
+        try {
+            // The second move is atomic, so that a killed run leaves no incomplete archive.
+            Path complete = archive.resolveSibling(archive.getFileName() + ".new");
+            Files.move(record(directory, jars), complete, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(complete, archive, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Shell.run(Path.of("/"), "rm -rf '" + directory + "'");
         }
     }
 

@@ -6,6 +6,7 @@ import io.dbfs.testing.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,18 +26,28 @@ final class FaultsHistoryIT {
     Path scratch;
 
     @Test
-    void historiesUnderFaultsAreRight() throws Exception {
+    void theHistoryOfAFixedSeedIsRight() throws Exception {
+        check(FIXED_SEED);
+    }
+
+    /** {@code scripts/explore} supplies fresh seeds. */
+    @Test
+    @Tag("long")
+    void theHistoryOfTheSeedOfTheRunIsRight() throws Exception {
+        check(Seeds.ofRun());
+    }
+
+    private void check(long seed) throws Exception {
         try (Deployment deployment = Deployment.start(scratch, SERVERS_OF_A_KIND, SERVERS_OF_A_KIND)) {
-            record(deployment, "fixed", FIXED_SEED);
-            record(deployment, "fresh", Seeds.ofRun());
+            record(deployment, seed);
             deployment.restart();
         }
     }
 
-    private static void record(Deployment deployment, String directory, long seed) throws Exception {
+    private static void record(Deployment deployment, long seed) throws Exception {
         RecordedSystem system = new RecordedSystem(
                 deployment.supernodeAddresses(),
-                directory,
+                "history",
                 false,
                 deployment.security().open(Role.MOUNT));
         HistoryRecorder recorder =

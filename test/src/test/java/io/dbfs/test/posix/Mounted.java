@@ -3,15 +3,14 @@ package io.dbfs.test.posix;
 import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.MountProcess;
+import io.dbfs.test.harness.Scratch;
 import io.dbfs.test.harness.SharedResources;
-import io.dbfs.test.harness.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -22,8 +21,6 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * first use and removed when the JVM exits.
  */
 public final class Mounted implements AutoCloseable {
-    /** Every user gets there, and it is on a disk, which /tmp is not everywhere. */
-    private static final Path SCRATCH = Path.of("/var/tmp");
 
     /** {@code -Ddbfs.leases=false} runs the same tests without directory leases. */
     private static final String LEASES = "leases=" + System.getProperty("dbfs.leases", "true");
@@ -32,11 +29,10 @@ public final class Mounted implements AutoCloseable {
 
     private Mounted() {
         try {
-            local = Files.createTempDirectory(SCRATCH, "dbfs-posix");
+            local = Scratch.create("dbfs-posix");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Shell.run(local, "chmod 0755 .");
     }
 
     /** The directory under which a filesystem's tests run. */
@@ -105,6 +101,6 @@ public final class Mounted implements AutoCloseable {
 
     @Override
     public void close() {
-        Shell.run(SCRATCH, "rm -rf --one-file-system '" + local + "'");
+        Scratch.remove(local);
     }
 }

@@ -29,6 +29,7 @@ final class Ipv6HostsIT {
     void hostsJoinInstallRaftSnapshotsAndShareFiles(@TempDir Path directory) throws IOException {
         try (HostNetwork network = HostNetwork.ipv6()) {
             List<NetworkHost> hosts = network.start(directory, "first", "second", "third");
+            hosts.forEach(host -> host.useProperty("dbfs.raft_snapshot_seconds", "5"));
             NetworkHost first = hosts.get(0);
             NetworkHost third = hosts.get(2);
             // The address is detected on the first host, and given in both notations on the others.
@@ -82,7 +83,7 @@ final class Ipv6HostsIT {
                 .count();
     }
 
-    /** A Raft log is truncated at its second Raft snapshot, and a replica takes one each minute if its state has changed. */
+    /** A Raft log is truncated at its second Raft snapshot, and a replica only takes one if its state has changed. */
     private static void awaitTruncatedLogs(NetworkHost host, Path data) throws IOException {
         for (int round = 0; round < 2; round++) {
             Set<Path> earlier = snapshots(data);

@@ -11,7 +11,9 @@ import java.time.Duration;
  * @param retainedBytes how large the log may become for a member, or twice the size of the snapshot if that is more
  */
 public record SnapshotPolicy(Duration interval, long logBytes, long retainedBytes) {
-    static final SnapshotPolicy DEFAULT = new SnapshotPolicy(Duration.ofMinutes(1), 256L << 20, 1L << 30);
+    /** Tests of whole systems shorten the interval with the system property. */
+    static final SnapshotPolicy DEFAULT = new SnapshotPolicy(
+            Duration.ofSeconds(Long.getLong("dbfs.raft_snapshot_seconds", 60)), 256L << 20, 1L << 30);
 
     /** The log's index takes up to 8 bytes of heap for each entry. */
     static final long RETAINED_ENTRIES_MAX = 4_000_000;
