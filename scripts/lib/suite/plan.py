@@ -51,7 +51,8 @@ def make_plan(checkout: Checkout, classes: list[TestClass], shuffler: random.Ran
     sharers = checkout.users_of(SYSTEM_MODULE, SHARED_SYSTEM_CLASS)
     of_systems = [test for test in classes if test.name in starters]
     shared = [test for test in of_systems if test.name in sharers]
-    systems = together(shared) + divide([test for test in of_systems if test not in shared])
+    # The other systems mostly wait, and leave CPU time to the modules. The shared one is busy, so it comes last.
+    systems = divide([test for test in of_systems if test not in shared]) + together(shared)
     modules = []
     for module in dict.fromkeys(test.module for test in classes):
         modules += divide([test for test in classes if test.module == module and test not in of_systems])

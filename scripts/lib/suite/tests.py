@@ -18,7 +18,7 @@ GATE, ALL = "gate", "all"
 # Longer than any single wait of a test, so that the test can report what it was waiting for.
 HANG_SECONDS = 15 * 60
 # Tests spend about as much time waiting for elections and leases as computing. In the complete suite, the systems take
-# longest, so the other tests only use the CPU time that these leave.
+# longest, so fewer other tests compete with them.
 MODULE_JVMS = {GATE: 3, ALL: 2}
 
 
