@@ -24,6 +24,9 @@ public interface DurableKvStore extends KvStore {
      */
     default void compact(long expectedBytes) {}
 
+    /** Deletes files that the store has replaced in the background. Call it periodically. Does nothing if the store is closed. */
+    default void releaseFiles() {}
+
     /** Writes a durable copy of the state into a directory that must not exist. */
     void checkpoint(Path directory) throws IOException;
 

@@ -46,6 +46,11 @@ public abstract class ForwardingKvStore implements DurableKvStore {
     }
 
     @Override
+    public void releaseFiles() {
+        store.releaseFiles();
+    }
+
+    @Override
     public void checkpoint(Path directory) throws IOException {
         store.checkpoint(directory);
     }

@@ -197,7 +197,7 @@ final class JRaftGroup implements ReplicatedGroup {
     /** Writes pending commits, takes a snapshot if one is due, and cleans up after transfers. Called about once a second. */
     void checkStorage() {
         if (!closed.get()) {
-            replica.writePending();
+            replica.maintainStore();
         }
         try {
             snapshots.check(node);

@@ -78,10 +78,14 @@ final class Replica extends StateMachineAdapter {
         return applier.featureLevel();
     }
 
-    /** Writes the commits that no later commit has followed, so that a failed disk is noticed on an idle replica too. Thread-safe. */
-    void writePending() {
+    /**
+     * Does what an idle replica would otherwise postpone indefinitely: writes the last commits, which also detects a failed disk, and
+     * frees the space of replaced files. Thread-safe.
+     */
+    void maintainStore() {
         try {
             store.writeIfDue();
+            store.releaseFiles();
         } catch (IllegalStateException e) {
             LOG.error("write the state of {}: halted", name, e);
             leadership.fail("writing the state failed", e);

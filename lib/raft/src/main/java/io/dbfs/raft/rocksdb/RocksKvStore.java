@@ -126,7 +126,6 @@ public final class RocksKvStore implements DurableKvStore {
                     + used.rocks().getLongProperty("rocksdb.cur-size-all-mem-tables");
             if (bytes > expectedBytes && setCompaction(options)) {
                 used.rocks().compactRange(used.rocks().getDefaultColumnFamily(), null, null, options);
-                used.scanner().releaseFiles();
             }
         } catch (RocksDBException e) {
             if (!closed) {
@@ -135,6 +134,21 @@ public final class RocksKvStore implements DurableKvStore {
         } finally {
             boolean unused = setCompaction(null);
             options.close();
+            used.release();
+        }
+    }
+
+    @Override
+    public void releaseFiles() {
+        Database used = database;
+        if (!used.tryAcquire()) {
+            return;
+        }
+        try {
+            used.scanner().releaseFiles();
+        } catch (RocksDBException e) {
+            throw used.failure("release the replaced files of", e);
+        } finally {
             used.release();
         }
     }

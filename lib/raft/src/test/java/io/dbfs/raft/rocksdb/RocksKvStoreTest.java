@@ -11,11 +11,14 @@ import io.dbfs.machine.StateView;
 import io.dbfs.raft.DamagedStorageException;
 import io.dbfs.raft.DurableKvStore;
 import io.dbfs.raft.KvStoreContract;
+import io.dbfs.testing.Await;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -117,6 +120,40 @@ final class RocksKvStoreTest extends KvStoreContract {
         String said =
                 assertThrows(DamagedStorageException.class, () -> open(folder)).getMessage();
         assertTrue(said.startsWith(folder.resolve("state-1") + " is damaged: "), said);
+    }
+
+    @Test
+    void filesThatTheDatabaseHasCompactedByItselfAreDeletedWithoutAnotherScan() throws IOException {
+        List<Mutation> puts = new ArrayList<>();
+        List<Mutation> deletions = new ArrayList<>();
+        Random random = new Random(1);
+        for (int i = 0; i < 2000; i++) {
+            byte[] value = new byte[1000];
+            random.nextBytes(value);
+            puts.add(new Mutation.Put(("key" + i).getBytes(UTF_8), value));
+            deletions.add(delete("key" + i));
+        }
+        Path place = folder.resolve("store");
+        try (DurableKvStore store = open(place)) {
+            store.commit(1, puts);
+            store.checkpoint(folder.resolve("full"));
+            store.live().scan("key".getBytes(UTF_8), new byte[0], (key, value) -> false);
+            store.commit(2, deletions);
+            // This writes a file with so many deletions that the database compacts it.
+            store.checkpoint(folder.resolve("empty"));
+
+            Await.until("the replaced files are deleted", () -> {
+                store.releaseFiles();
+                return tableBytes(place.resolve("state-1")) < 100_000;
+            });
+        }
+    }
+
+    /** A file that is deleted meanwhile has the length 0. */
+    private static long tableBytes(Path directory) {
+        return Stream.of(Objects.requireNonNull(directory.toFile().listFiles((parent, name) -> name.endsWith(".sst"))))
+                .mapToLong(File::length)
+                .sum();
     }
 
     @Test
