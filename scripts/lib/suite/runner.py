@@ -28,6 +28,8 @@ class Settings:
     properties: dict[str, str]
     # How many JVMs run the tests of modules beside the one that runs a system.
     module_jvms: int
+    # Their nice value.
+    module_nice: int
     hang_seconds: float
     # The value of time.monotonic() at which the run stops.
     deadline: float
@@ -103,6 +105,7 @@ class Runner:
         } | ({"dbfs.test.disk": str(scratch)} if self.has_disks else {}) | self.settings.properties
         methods = self.settings.methods
         return [
+            *(["nice", f"--adjustment={self.settings.module_nice}"] if lane else []),
             *self.isolation,
             *(scratch_disk(scratch) if self.has_disks else []),
             str(Path(os.environ["JAVA_HOME"], "bin/java")),

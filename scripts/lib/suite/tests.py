@@ -18,8 +18,9 @@ GATE, ALL = "gate", "all"
 # Longer than any single wait of a test, so that the test can report what it was waiting for.
 HANG_SECONDS = 15 * 60
 # Tests spend about as much time waiting for elections and leases as computing. In the complete suite, the systems take
-# longest, so fewer other tests compete with them.
+# longest, so fewer other tests compete with them, and at a lower priority.
 MODULE_JVMS = {GATE: 3, ALL: 2}
+MODULE_NICE = {GATE: 0, ALL: 5}
 
 
 def main(checkout: Checkout, arguments: list[str]) -> int:
@@ -103,6 +104,7 @@ class Run:
             properties=options.system_properties(),
             # Output on the terminal is only readable if one JVM runs at a time.
             module_jvms=0 if options.only else MODULE_JVMS[self.suite],
+            module_nice=MODULE_NICE[self.suite],
             # Single tests outside the two suites can run for hours.
             hang_seconds=math.inf if options.only or options.tag or options.properties else HANG_SECONDS,
             deadline=self.start + options.minutes * 60 if options.minutes else math.inf,

@@ -166,6 +166,9 @@ public final class DbfsCommand {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
+                // Mapping the class archive at a random address would copy all of it at each start.
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:ArchiveRelocationMode=0",
                 "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false",
                 "-Xmx" + heapMegabytes + "m",
                 "-XX:MaxDirectMemorySize=256m",

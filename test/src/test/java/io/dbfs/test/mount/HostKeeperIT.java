@@ -1,6 +1,7 @@
 package io.dbfs.test.mount;
 
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.KeptMount;
 import io.dbfs.test.harness.Shell;
@@ -36,12 +37,9 @@ final class HostKeeperIT {
     @Test
     void programsContinueWhileContainersComeAndGo(@TempDir Path scratch) throws IOException {
         Path home = Files.createDirectory(scratch.resolve("kept"));
-        try (Deployment deployment = Deployment.start(scratch.resolve("system"), 1, 2);
-                KeptMount mount = new KeptMount(
-                        home,
-                        deployment,
-                        "--host-keeper",
-                        home.resolve("socket").toString())) {
+        Deployment deployment = DefaultSystem.get();
+        try (KeptMount mount = new KeptMount(
+                home, deployment, "--host-keeper", home.resolve("socket").toString())) {
             mount.runWhileBusy(deployment.mount(), FUNCTIONS + """
                     start_host
                     first=$(parent)

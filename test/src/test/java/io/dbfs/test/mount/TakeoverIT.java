@@ -5,15 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.KeptMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,23 +24,11 @@ final class TakeoverIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @TempDir
-    static Path scratch;
+    Path scratch;
 
-    private static Deployment deployment;
+    private final Deployment deployment = DefaultSystem.get();
 
     private KeptMount mount;
-
-    @BeforeAll
-    static void start() throws IOException {
-        deployment = Deployment.start(scratch.resolve("system"), 1, 2);
-    }
-
-    @AfterAll
-    static void stop() {
-        if (deployment != null) {
-            deployment.close();
-        }
-    }
 
     @BeforeEach
     void mount() throws IOException {
@@ -66,7 +53,11 @@ final class TakeoverIT {
         Await.until(
                 "the crash is a finding",
                 TIMEOUT,
-                () -> deployment.dbfs("health").out().contains("MOUNT_RESTARTED"));
+                () -> deployment
+                        .dbfs("health")
+                        .out()
+                        .lines()
+                        .anyMatch(line -> line.contains("MOUNT_RESTARTED") && line.contains(scratch.toString())));
         assertEquals(0, mount.unmount());
     }
 

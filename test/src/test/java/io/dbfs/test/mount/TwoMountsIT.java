@@ -3,6 +3,7 @@ package io.dbfs.test.mount;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.InProcessMount;
 import io.dbfs.test.harness.ServerProcess;
@@ -89,14 +90,14 @@ final class TwoMountsIT {
 
     @BeforeAll
     static void start() throws IOException {
-        deployment = Deployment.start(scratch, 3, 3);
+        deployment = DefaultSystem.get();
         second = InProcessMount.of(deployment, scratch.resolve("second"));
     }
 
     @AfterAll
     static void stop() {
         second.close();
-        deployment.close();
+        deployment.awaitHealthy();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.fuse.mount.MountPointLock;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
@@ -32,6 +33,9 @@ final class WaitingMountIT {
     static Path scratch;
 
     private static Deployment deployment;
+    /** The mount point of a persistent mount that is absent. */
+    private static Path missing;
+
     private Path directory;
 
     @BeforeAll
@@ -39,12 +43,20 @@ final class WaitingMountIT {
         Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "only root locks mount points");
         deployment = Deployment.start(scratch.resolve("system"), 1, 2);
         Shell.run(deployment.mount(), "mkdir shared; echo hello > shared/file; chmod 751 .; sync .");
+        // Health reports it after a minute, during which other tests can run.
+        missing = Files.createDirectory(scratch.resolve("missing"));
+        mount(missing, deployment.security().path(), "host=web3");
+        Shell.run(missing, "cat shared/file");
+        succeeds("umount", missing.toString());
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         if (deployment != null) {
             deployment.close();
+        }
+        if (missing != null) {
+            MountPointLock.unlock(missing);
         }
     }
 
@@ -68,6 +80,10 @@ final class WaitingMountIT {
     }
 
     private String mount(Path security, String options) {
+        return mount(directory, security, options);
+    }
+
+    private static String mount(Path directory, Path security, String options) {
         return succeeds(
                 "mount",
                 String.join(",", deployment.supernodeAddresses()),
@@ -157,13 +173,10 @@ final class WaitingMountIT {
 
     @Test
     void healthReportsAMissingMountUntilItIsForgotten() {
-        mount(deployment.security().path(), "host=web3");
-        Shell.run(directory, "cat shared/file");
-        succeeds("umount", directory.toString());
         Await.until(
                 "the mount is reported",
                 TIMEOUT,
-                () -> deployment.dbfs("health").out().contains("MOUNT_MISSING  mount web3:" + directory));
+                () -> deployment.dbfs("health").out().contains("MOUNT_MISSING  mount web3:" + missing));
         assertEquals(0, deployment.dbfs("health", "forget", "web3").status());
         Await.until(
                 "the mount is forgotten",
