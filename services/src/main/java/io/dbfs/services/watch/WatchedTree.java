@@ -233,7 +233,7 @@ final class WatchedTree implements AutoCloseable {
 
     /** Whether the names lead to the directory of transfers, where uploads and restores work outside of every tree. */
     private static boolean isStaged(List<NameInDirectory> ancestry) {
-        return !ancestry.isEmpty() && Iterables.getLast(ancestry).directory().equals(InodeId.TRANSFERS);
+        return ancestry.stream().anyMatch(name -> name.directory().equals(InodeId.TRANSFERS));
     }
 
     private Optional<FilePath> path(NameInDirectory entry, Function<InodeId, Optional<NameInDirectory>> names) {
