@@ -19,6 +19,23 @@ missing_kubernetes() {
   done
 }
 
+# fetch_kubernetes DIR: installs these programs from conda-forge.
+fetch_kubernetes() {
+  micromamba create --quiet --yes --prefix "$1" --override-channels --channel conda-forge \
+    kubernetes-{server,node,client}=1.34 etcd coredns
+}
+
+# require_kubernetes: puts these programs on the PATH, or exits with the status of a skipped test. Needs cache.sh.
+require_kubernetes() {
+  local missing
+  missing=$(missing_kubernetes | xargs)
+  [[ -n $missing ]] || return 0
+  command -v micromamba >/dev/null ||
+    die "kubernetes-test: skipped; install micromamba to get these from conda-forge, or put them on the PATH: $missing" 77
+  cached kubernetes-1.34 fetch_kubernetes
+  PATH=$cached/bin:$PATH
+}
+
 # start_control_plane: also exports KUBECONFIG, for kubectl in the namespace of "control".
 start_control_plane() {
   local pki=$place/pki credentials=$place/credentials

@@ -35,7 +35,7 @@ def scripts(*commands: str) -> list[str]:
 # The longest steps come first, so that no CPU is left idle at the end.
 STEPS = {
     "systemd": Step("the commands of the README and the manual, on Debian machines with systemd",
-                    scripts("systemd-test")),
+                    scripts("systemd-test three_hosts from_init from_release boots restarts")),
     "programs": Step("git, SQLite, PostgreSQL, rsync, Maven and others, on DBFS and on the local disk",
                      scripts("programs"), uses_host_ports=True),
     "upgrade": Step("a rolling upgrade from each earlier release, a rollback, a second upgrade, and finalization",
@@ -52,8 +52,10 @@ STEPS = {
     "container": Step("three hosts in containers with memory limits and read-only filesystems",
                       scripts("container-test")),
     "hosts": Step("four hosts in network namespaces, with each server host partitioned in turn", scripts("hosts")),
+    "quickstart": Step("the quick start of the README, in a new clone of the current commit",
+                       scripts("systemd-test from_readme"), uses_host_ports=True),
     "nfs": Step("a mount exported over NFS, with the NFS server killed during a copy", scripts("nfs")),
-    "kubernetes": Step("a three-host Kubernetes cluster; skipped if Kubernetes is not installed",
+    "kubernetes": Step("a three-host Kubernetes cluster; skipped without Kubernetes and micromamba",
                        scripts("kubernetes-test")),
 }
 # The steps spend much of their time waiting for timeouts, downloads and single threads.

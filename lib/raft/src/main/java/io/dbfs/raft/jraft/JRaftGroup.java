@@ -194,7 +194,7 @@ final class JRaftGroup implements ReplicatedGroup {
         return snapshots.transfer();
     }
 
-    /** Writes pending commits, takes a snapshot if one is due, and cleans up after transfers. Called about once a second. */
+    /** Maintains the state store, takes a snapshot if one is due, and cleans up after transfers. Called about once a second. */
     void checkStorage() {
         if (!closed.get()) {
             replica.maintainStore();

@@ -87,8 +87,8 @@ final class Replica extends StateMachineAdapter {
             store.writeIfDue();
             store.releaseFiles();
         } catch (IllegalStateException e) {
-            LOG.error("write the state of {}: halted", name, e);
-            leadership.fail("writing the state failed", e);
+            LOG.error("maintain the state of {}: halted", name, e);
+            leadership.fail("the state store failed", e);
         }
     }
 
