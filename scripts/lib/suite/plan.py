@@ -6,9 +6,11 @@ from dataclasses import dataclass, replace
 from .checkout import Checkout, TestClass
 
 SYSTEM_MODULE = "test"
+HOST_CLASS = "io.dbfs.test.harness.NetworkHost"
 # Every system of several processes is started through one of these classes.
-SYSTEM_CLASSES = ("io.dbfs.test.harness.Deployment", "io.dbfs.test.harness.NetworkHost")
-SHARED_SYSTEM_CLASS = "io.dbfs.test.harness.DefaultSystem"
+SYSTEM_CLASSES = ("io.dbfs.test.harness.Deployment", HOST_CLASS)
+# The classes that use one of these systems run in one JVM.
+SHARED_SYSTEM_CLASSES = ("io.dbfs.test.harness.DefaultSystem", "io.dbfs.test.harness.TwoClusterSystem")
 ARCHITECTURE_PACKAGE = "io.dbfs.test.architecture."
 # A JVM needs seconds to load and compile the libraries. Still, a large module must not outlast all others.
 CLASSES_PER_JVM = 40
@@ -48,11 +50,8 @@ def make_plan(checkout: Checkout, classes: list[TestClass], shuffler: random.Ran
     architecture = [test for test in classes if test.name.startswith(ARCHITECTURE_PACKAGE)]
     classes = [test for test in classes if test not in architecture]
     starters = checkout.users_of(SYSTEM_MODULE, *SYSTEM_CLASSES)
-    sharers = checkout.users_of(SYSTEM_MODULE, SHARED_SYSTEM_CLASS)
     of_systems = [test for test in classes if test.name in starters]
-    shared = [test for test in of_systems if test.name in sharers]
-    # The other systems mostly wait, and leave CPU time to the modules. The shared one is busy, so it comes last.
-    systems = divide([test for test in of_systems if test not in shared]) + together(shared)
+    systems = system_jobs(checkout, of_systems)
     modules = []
     for module in dict.fromkeys(test.module for test in classes):
         modules += divide([test for test in classes if test.module == module and test not in of_systems])
@@ -62,6 +61,19 @@ def make_plan(checkout: Checkout, classes: list[TestClass], shuffler: random.Ran
         # Modules that come later in the build start whole systems in their tests, and take longest.
         modules.reverse()
     return Plan(together(architecture), systems, modules)
+
+
+def system_jobs(checkout: Checkout, classes: list[TestClass]) -> list[Job]:
+    """Puts the jobs that leave most CPU time to the modules first, because the modules end before the systems do."""
+    shared = []
+    for system in SHARED_SYSTEM_CLASSES:
+        sharers = checkout.users_of(SYSTEM_MODULE, system)
+        shared += together([test for test in classes if test.name in sharers])
+        classes = [test for test in classes if test.name not in sharers]
+    # These run one command after the other.
+    users_of_hosts = checkout.users_of(SYSTEM_MODULE, HOST_CLASS)
+    on_hosts = [test for test in classes if test.name in users_of_hosts]
+    return divide(on_hosts) + shared + divide([test for test in classes if test not in on_hosts])
 
 
 def together(classes: list[TestClass]) -> list[Job]:

@@ -3,6 +3,7 @@ package io.dbfs.test.aging;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.Concurrently;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.HostNetwork;
 import io.dbfs.test.harness.NetworkHost;
@@ -119,7 +120,7 @@ final class AgingSystem implements AutoCloseable {
             files.put(
                     name, host.run("cd " + host.mount() + "; sha256sum " + name).strip());
         }
-        for (NetworkHost host : running) {
+        Concurrently.forEach(running, host -> {
             Await.until(step + ": all files are read", RECOVERY, () -> {
                 assertFiles(host);
                 return true;
@@ -128,7 +129,7 @@ final class AgingSystem implements AutoCloseable {
                     step + ": root creates a token",
                     RECOVERY,
                     () -> host.dbfs("token", "create", "--role", "mount").contains("DBFS1-"));
-        }
+        });
         for (NetworkHost host : running) {
             Await.until(step + ": the processes have renewed their certificates", RECOVERY.multipliedBy(2), () -> {
                 for (String role : List.of("supernode", "node", "gateway")) {
@@ -156,7 +157,7 @@ final class AgingSystem implements AutoCloseable {
 
     /** Runs the timers of the running hosts, and waits until the health checks find nothing. */
     void awaitHealth() {
-        running.forEach(this::runTimer);
+        Concurrently.forEach(running, this::runTimer);
         Await.until("the system is healthy", RECOVERY.multipliedBy(2), () -> {
             DbfsCommand.Result health = running.get(0).tryDbfs("health");
             assertEquals(0, health.status(), () -> health.out() + health.err());

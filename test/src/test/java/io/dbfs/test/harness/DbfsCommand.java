@@ -169,6 +169,8 @@ public final class DbfsCommand {
                 // Mapping the class archive at a random address would copy all of it at each start.
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:ArchiveRelocationMode=0",
+                // The tests of the modules verify the same classes.
+                "-XX:-BytecodeVerificationRemote",
                 "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false",
                 "-Xmx" + heapMegabytes + "m",
                 "-XX:MaxDirectMemorySize=256m",

@@ -48,6 +48,11 @@ public final class DefaultSystem implements AutoCloseable {
         return created;
     }
 
+    /** Returns the path at which another mount of this system shows a directory from {@link #newDirectory}. */
+    public static Path seenBy(MountProcess other, Path directory) {
+        return other.path().resolve(directory.getFileName());
+    }
+
     @Override
     public void close() {
         deployment.close();

@@ -257,6 +257,11 @@ public final class Deployment implements AutoCloseable {
                         "the cluster has a leader", () -> Stream.of(cluster().getLeader())));
     }
 
+    /** Returns the data directory of a supernode process or a node. */
+    public Path dataOf(ServerProcess server) {
+        return directory.resolve(server.name());
+    }
+
     /** The storage node of this name. */
     public ServerProcess node(String name) {
         return system.nodes().stream()

@@ -2,7 +2,6 @@ package io.dbfs.test.mount;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
@@ -44,41 +43,6 @@ final class LeasesIT {
             new LeaseRound(system, other.path(), scratch, LeaseRound.Program.RENAMES)
                     .run(LeaseRound.Failure.MOUNT_KILLED, 300);
             aSynchronousMountLosesNothing(other, system.mount());
-        }
-    }
-
-    @Test
-    void aPausedMountLosesNoClosedFile() throws Exception {
-        try (Deployment system = Deployment.start(scratch, 1, 2);
-                MountProcess paused = system.anotherMount("paused")) {
-            long daemon = paused.process().pid();
-            // Shell builtins, so that the last files are still in the journal when the daemon stops.
-            Shell.run(
-                    paused.path(),
-                    "mkdir out; sync .; for i in {1..300}; do echo $i >out/$i; done; echo mine >out/taken; cd /; kill -STOP "
-                            + daemon);
-            try {
-                assumeTrue(
-                        Shell.run(system.mount(), "echo theirs >>out/taken; cat out/taken")
-                                .equals("theirs\n"),
-                        "the journal was flushed before the pause");
-            } finally {
-                paused.process().resume();
-            }
-
-            Shell.run(paused.path(), "sync out && cat out/{1..300} | cmp - <(seq 300) && grep -qx theirs out/taken");
-            Shell.run(
-                    system.mount(),
-                    "cat out/{1..300} | cmp - <(seq 300) && grep -qx mine lost+found/0/*/$(stat -c %i out)/taken");
-            Await.until(
-                    "the saved file is reported",
-                    Duration.ofMinutes(1),
-                    () -> system.dbfs("health").out().contains("directory /lost+found/0/"));
-            Shell.run(system.mount(), "rm -r lost+found; sync .");
-            Await.until(
-                    "the finding is gone",
-                    Duration.ofMinutes(1),
-                    () -> !system.dbfs("health").out().contains("FILES_RECOVERED"));
         }
     }
 

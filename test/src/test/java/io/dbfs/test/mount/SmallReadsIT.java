@@ -2,6 +2,7 @@ package io.dbfs.test.mount;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.MountProcess;
 import io.dbfs.test.harness.Shell;
@@ -65,26 +66,29 @@ final class SmallReadsIT {
 
     @Test
     void aRandomReadTakesNoDetour() throws IOException {
-        try (Deployment deployment = Deployment.start(scratch, 1, 2)) {
-            Shell.run(deployment.mount(), "head -c " + (BLOCKS << 16) + " /dev/urandom >file && sync file");
-            deployment.remount();
+        Deployment deployment = DefaultSystem.get();
+        Path directory = DefaultSystem.newDirectory();
+        Shell.run(directory, "head -c " + (BLOCKS << 16) + " /dev/urandom >file && sync file");
+        try (MountProcess near = deployment.anotherMount("near")) {
             // The request, and the page from the chunk's file.
-            Cost[] here = costs(deployment.mount(), deployment.mountProcess().pid());
+            Cost[] here =
+                    costs(DefaultSystem.seenBy(near, directory), near.process().pid());
             here[0].requireAtMost(2.5, 6000, 0.2);
             here[1].requireAtMost(2.5, 6000, 0.2);
-            try (MountProcess far = deployment.anotherMount("far", "read_host_files=false", "block_cache=128MiB")) {
-                Cost[] there = costs(far.path(), far.process().pid());
-                // A block of 64 KiB from a node's connection; its other pages are in memory then.
-                there[0].requireAtMost(6, 80_000, 5);
-                there[1].requireAtMost(1.5, 1000, 0.2);
-            }
+        }
+        try (MountProcess far = deployment.anotherMount("far", "read_host_files=false", "block_cache=128MiB")) {
+            Cost[] there =
+                    costs(DefaultSystem.seenBy(far, directory), far.process().pid());
+            // A block of 64 KiB from a node's connection; its other pages are in memory then.
+            there[0].requireAtMost(6, 80_000, 5);
+            there[1].requireAtMost(1.5, 1000, 0.2);
         }
     }
 
-    private Cost[] costs(Path mount, long pid) {
+    private Cost[] costs(Path directory, long pid) {
         String printed = Shell.run(
                 scratch,
-                "python3 -c \"$(cat <<'END'\n" + PROGRAM + "\nEND\n)\" '" + mount + "/file' " + pid + " " + BLOCKS);
+                "python3 -c \"$(cat <<'END'\n" + PROGRAM + "\nEND\n)\" '" + directory + "/file' " + pid + " " + BLOCKS);
         System.out.println("system calls, bytes, waits of a read:\n" + printed);
         return printed.lines().map(Cost::parse).toArray(Cost[]::new);
     }

@@ -9,10 +9,10 @@ import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,20 +23,18 @@ final class SpaceIT {
     private static final Duration AT_REST = Duration.ofMinutes(1);
     private static final int FILES = 4000;
     private static final int FILE_BYTES = 30_000;
+    private static final String CHECKSUM = "cat d/* | sha256sum";
 
     @TempDir
     private Path directory;
 
     private Deployment system;
 
-    @BeforeEach
-    void start() throws IOException {
-        system = Deployment.start(directory, 1, 3);
-    }
-
     @AfterEach
     void stop() {
-        system.close();
+        if (system != null) {
+            system.close();
+        }
     }
 
     private String run(String script) {
@@ -65,15 +63,19 @@ final class SpaceIT {
 
     private void assertUnchanged(String checksum) {
         system.remount();
-        assertEquals(checksum, run("cat d/* | sha256sum"));
+        assertEquals(checksum, run(CHECKSUM));
         dbfs("fsck");
     }
 
     @Test
-    void smallFilesLeaveTheMetadataEvenIfTheLeaderIsKilled() {
-        run("mkdir d; head -c " + FILES * FILE_BYTES + " /dev/urandom | split -a 4 -d -b " + FILE_BYTES
-                + " - d/; sync d");
-        String checksum = run("cat d/* | sha256sum");
+    void smallFilesLeaveTheMetadataEvenIfTheLeaderIsKilled() throws IOException {
+        system = Deployment.start(directory, 1, 3);
+        Path local = Files.createDirectory(directory.resolve("local"));
+        Shell.run(
+                local,
+                "mkdir d; head -c " + FILES * FILE_BYTES + " /dev/urandom | split -a 4 -d -b " + FILE_BYTES + " - d/");
+        run("mkdir d; cp " + local + "/d/* d; sync d");
+        String checksum = Shell.run(local, CHECKSUM).strip();
 
         ServerProcess leader = system.leadingNode();
         dbfs("gc");
@@ -91,7 +93,7 @@ final class SpaceIT {
         assertUnchanged(checksum);
 
         run("rm d/*[0-2]");
-        checksum = run("cat d/* | sha256sum");
+        checksum = Shell.run(local, "rm d/*[0-2]; " + CHECKSUM).strip();
         Await.until(
                 "the files are released",
                 AT_REST,
@@ -101,7 +103,9 @@ final class SpaceIT {
     }
 
     @Test
-    void holesAndOverwritesFreeTheirSpace() {
+    void holesAndOverwritesFreeTheirSpace() throws IOException {
+        // A commit after the usual delay would end a chunk at an arbitrary offset, which changes the exact waste.
+        system = Deployment.start(directory, 1, 3, "commit_delay=1m");
         run("""
                 mkdir d; head -c 64M /dev/urandom >d/image; sync d/image
                 for at in $(seq 0 63); do
@@ -109,11 +113,12 @@ final class SpaceIT {
                   dd if=/dev/urandom of=d/image bs=128K seek=$((8 * at + 4)) count=1 conv=notrunc status=none
                 done
                 sync d/image""");
-        String checksum = run("cat d/* | sha256sum");
-        Await.until(
-                "status shows the waste",
-                AT_REST,
-                () -> system.dbfs("status").out().contains("48.0 MiB reclaimable"));
+        String checksum = run(CHECKSUM);
+        Await.until("status shows the waste", AT_REST, () -> {
+            String status = system.dbfs("status").out();
+            assertTrue(status.contains("48.0 MiB reclaimable"), status);
+            return true;
+        });
 
         awaitStoredWithin(48 << 20);
 

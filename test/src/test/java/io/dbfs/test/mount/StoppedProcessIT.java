@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
+import io.dbfs.test.harness.MountProcess;
 import io.dbfs.test.harness.ServerProcess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,10 +19,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A process that is stopped (SIGSTOP) keeps its connections and answers nothing: programs go on, and fsync tells the truth. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
@@ -39,8 +41,7 @@ final class StoppedProcessIT {
 
     private final byte[] bytes = new byte[FILE_BYTES];
 
-    @TempDir
-    Path scratch;
+    private final Deployment deployment = DefaultSystem.get();
 
     private String longest = "nothing";
     private long longestNanos;
@@ -49,20 +50,27 @@ final class StoppedProcessIT {
         void run() throws IOException;
     }
 
+    @AfterEach
+    void resume() {
+        deployment.servers().forEach(ServerProcess::resume);
+        deployment.awaitHealthy();
+    }
+
     @Test
     void programsGoOnWhileAnyOneProcessIsStopped(TestReporter reporter) throws IOException {
-        try (Deployment deployment = Deployment.start(scratch, 3, 3, FROM_NODES)) {
-            workWhileStopped("following node", deployment, deployment.followingNode(), reporter);
-            workWhileStopped("leading node", deployment, deployment.leadingNode(), reporter);
-            workWhileStopped("leading supernode", deployment, deployment.leadingSupernode(), reporter);
+        try (MountProcess mount = deployment.anotherMount("working", FROM_NODES)) {
+            Path directory = Files.createTempDirectory(mount.path(), "test");
+            workWhileStopped("following node", directory, deployment.followingNode(), reporter);
+            workWhileStopped("leading node", directory, deployment.leadingNode(), reporter);
+            workWhileStopped("leading supernode", directory, deployment.leadingSupernode(), reporter);
         }
     }
 
     @Test
     void fsyncFailsWhenOneNodeIsLeftOfTheTwoThatMustStore() throws IOException {
-        try (Deployment deployment =
-                        Deployment.start(scratch, 1, 3, FROM_NODES, "operation_timeout=5s", "log_format=json");
-                FileChannel channel = create(deployment.mount().resolve("file"))) {
+        try (MountProcess mount =
+                        deployment.anotherMount("impatient", FROM_NODES, "operation_timeout=5s", "log_format=json");
+                FileChannel channel = create(mount.path().resolve("left-alone"))) {
             channel.write(ByteBuffer.wrap(bytes));
             List<ServerProcess> followers = deployment.followingNodes();
             followers.forEach(ServerProcess::pause);
@@ -73,7 +81,7 @@ final class StoppedProcessIT {
             } finally {
                 followers.forEach(ServerProcess::resume);
             }
-            String log = deployment.mountProcess().log();
+            String log = mount.process().log();
             assertTrue(FAILED.matcher(log).find(), log);
         }
     }
@@ -82,12 +90,12 @@ final class StoppedProcessIT {
         return FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     }
 
-    private void workWhileStopped(String what, Deployment deployment, ServerProcess victim, TestReporter reporter)
+    private void workWhileStopped(String what, Path directory, ServerProcess victim, TestReporter reporter)
             throws IOException {
         longestNanos = 0;
         for (int round = 0; round < ROUNDS; round++) {
             new SplittableRandom(round).nextBytes(bytes);
-            Path file = deployment.mount().resolve(what.replace(' ', '-') + round);
+            Path file = directory.resolve(what.replace(' ', '-') + round);
             try (FileChannel channel = create(file)) {
                 timed("write", () -> channel.write(ByteBuffer.wrap(bytes)));
                 if (round == 0) {

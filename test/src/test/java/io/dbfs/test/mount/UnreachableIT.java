@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
+import io.dbfs.test.harness.MountProcess;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
 import java.io.IOException;
@@ -35,25 +37,28 @@ final class UnreachableIT {
     static Path scratch;
 
     private static Deployment deployment;
+    private static MountProcess mount;
     private Path mounted;
 
     @BeforeAll
     static void start() throws IOException {
-        deployment = Deployment.start(scratch, 1, 3);
+        deployment = DefaultSystem.get();
+        mount = deployment.anotherMount("unreachable");
     }
 
     @AfterAll
     static void stop() {
-        if (deployment != null) {
-            deployment.close();
+        if (mount != null) {
+            mount.close();
         }
     }
 
+    /** Another mount creates the files, so that this one has only cached "hot" and holds no directory lease. */
     @BeforeEach
-    void prepare() {
-        mounted = deployment.mount();
-        Shell.run(mounted, "rm -rf *; head -c 3000000 /dev/urandom > cold; echo hot > hot; mkdir sub");
-        deployment.remount();
+    void prepare() throws IOException {
+        Path directory = DefaultSystem.newDirectory();
+        Shell.run(directory, "head -c 3000000 /dev/urandom > cold; echo hot > hot; mkdir sub; sync cold hot .");
+        mounted = DefaultSystem.seenBy(mount, directory);
         Shell.run(mounted, "cat hot");
     }
 
@@ -61,6 +66,7 @@ final class UnreachableIT {
     void resume() {
         deployment.servers().forEach(ServerProcess::resume);
         deployment.awaitHealthy();
+        Shell.run(mounted, "sync written; rm written");
     }
 
     @Test
@@ -146,7 +152,10 @@ final class UnreachableIT {
         Process program = waiting("exec " + command);
         Shell.run(Path.of("/"), "kill -" + signal + " " + program.pid());
         boolean ended = awaitEnd(program);
-        assertTrue(ended, () -> command + " outlived SIG" + signal + " by " + PROMPT + "\n" + deployment.logs());
+        assertTrue(
+                ended,
+                () -> command + " outlived SIG" + signal + " by " + PROMPT + "\n"
+                        + mount.process().logEnd());
     }
 
     private static boolean awaitEnd(Process program) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.Concurrently;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.HostNetwork;
 import io.dbfs.test.harness.NetworkHost;
@@ -80,16 +81,16 @@ final class CertificateErrorsIT {
 
     @Test
     void aHostThatDoesNotAdministerIsToldWhereToGo() {
-        assertSays("not an administrator", worker.tryDbfs("token", "create", "--role", "admin"));
-        assertSays("not an administrator", worker.tryDbfs("node", "drain", "first"));
-        assertSays("not an administrator", worker.tryDbfs("scrub", "start"));
+        Concurrently.forEach(
+                List.of("token create --role admin", "node drain first", "scrub start"),
+                command -> assertSays("not an administrator", worker.tryDbfs(command.split(" ", -1))));
     }
 
     @Test
     void anOrdinaryUserIsToldToUseSudo() {
-        for (List<String> command : List.of(List.of("status"), List.of("token", "list"), List.of("ls", "/"))) {
-            assertSays("sudo", first.tryDbfsAsNobody(command.toArray(String[]::new)));
-        }
+        Concurrently.forEach(
+                List.of("status", "token list", "ls /"),
+                command -> assertSays("sudo", first.tryDbfsAsNobody(command.split(" ", -1))));
     }
 
     @Test
@@ -98,10 +99,13 @@ final class CertificateErrorsIT {
         first.dbfs("cert", "revoke", "mount/revoked");
         Await.until("the servers know", WAIT, () -> revoked.tryDbfs("status").status() != 0);
 
-        assertSays("has been revoked; to join again", revoked.tryDbfs("status"));
-        assertSays("has been revoked", revoked.tryDbfs("ls", "/"));
-        assertSays("has been revoked", revoked.tryDbfs("cert", "renew"));
-        assertSays("has been revoked", revoked.tryDbfs("mount", revoked.mount().toString()));
+        Concurrently.run(
+                () -> assertSays("has been revoked; to join again", revoked.tryDbfs("status")),
+                () -> assertSays("has been revoked", revoked.tryDbfs("ls", "/")),
+                () -> assertSays("has been revoked", revoked.tryDbfs("cert", "renew")),
+                () -> assertSays(
+                        "has been revoked",
+                        revoked.tryDbfs("mount", revoked.mount().toString(), "-o", "operation_timeout=10s")));
 
         revoked.dbfs("join", token("mount"));
         revoked.dbfs("status");

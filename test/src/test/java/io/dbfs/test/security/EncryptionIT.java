@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.Concurrently;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.HostNetwork;
 import io.dbfs.test.harness.NetworkHost;
@@ -91,11 +92,13 @@ final class EncryptionIT {
         removeNode(a, c);
         Path backup = directory.resolve("backup");
         a.dbfs("backup", "create", backup.toString());
-        assertRefused(a, "--recovery-key-file", "backup", "verify", backup.toString());
-        assertRefused(
-                a, "but the given key is", "backup", "verify", backup.toString(), "--recovery-key-file", firstKey);
-        assertTrue(a.dbfs("backup", "verify", backup.toString(), "--recovery-key-file", key)
-                .contains("files: 2"));
+        String saved = backup.toString();
+        Concurrently.run(
+                () -> assertRefused(a, "--recovery-key-file", "backup", "verify", saved),
+                () -> assertRefused(
+                        a, "but the given key is", "backup", "verify", saved, "--recovery-key-file", firstKey),
+                () -> assertTrue(a.dbfs("backup", "verify", saved, "--recovery-key-file", key)
+                        .contains("files: 2")));
         // The backup must outlast this rotation.
         assertEquals(3, a.dbfs("encryption", "rotate").lines().count());
         requireNoKeyLeaks(a, key);
@@ -163,8 +166,18 @@ final class EncryptionIT {
         }
         NetworkHost a = hosts.get(0);
         assertRefused(a, "use --replace", "backup", "restore", backup.toString(), NODE, "--recovery-key-file", key);
-        a.dbfs("backup", "restore", backup.toString(), SUPERNODE, NODE, "--recovery-key-file", key, "--replace");
-        hosts.get(1).dbfs("backup", "restore", backup.toString(), NODE, "--recovery-key-file", key, "--replace");
+        Concurrently.run(
+                () -> a.dbfs(
+                        "backup",
+                        "restore",
+                        backup.toString(),
+                        SUPERNODE,
+                        NODE,
+                        "--recovery-key-file",
+                        key,
+                        "--replace"),
+                () -> hosts.get(1)
+                        .dbfs("backup", "restore", backup.toString(), NODE, "--recovery-key-file", key, "--replace"));
         a.spawn("supernode", "supernode", "-c", SUPERNODE);
         for (NetworkHost host : hosts) {
             host.spawn("node", "node", "-c", NODE);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.Concurrently;
 import io.dbfs.test.harness.HostNetwork;
 import io.dbfs.test.harness.NetworkHost;
 import java.io.IOException;
@@ -40,9 +41,7 @@ final class JoinedHostsIT {
                 .map(host -> host.dbfs("join", token))
                 .toList();
         HostNetwork.awaitNodes(first, 4);
-        for (NetworkHost host : members) {
-            host.dbfs("mount", host.mount().toString(), "--daemon");
-        }
+        Concurrently.forEach(members, host -> host.dbfs("mount", host.mount().toString(), "--daemon"));
     }
 
     @AfterAll
@@ -71,10 +70,8 @@ final class JoinedHostsIT {
 
     @Test
     void aFileWrittenOnOneHostIsReadOnEveryOther() {
-        for (NetworkHost host : members) {
-            // Processes that run take the new certificates.
-            host.dbfs("cert", "renew");
-        }
+        // Processes that run take the new certificates.
+        Concurrently.forEach(members, host -> host.dbfs("cert", "renew"));
         for (NetworkHost writer : members) {
             String name = "from-" + members.indexOf(writer);
             writer.run("head -c 3000000 /dev/urandom >" + writer.mount() + "/" + name);

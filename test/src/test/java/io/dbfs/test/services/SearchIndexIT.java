@@ -14,6 +14,7 @@ import io.dbfs.proto.SearchIndexGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
+import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.LoopbackSystem.GatewayProcess;
 import io.dbfs.test.harness.ServerProcess;
@@ -31,29 +32,28 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The search indexes of a running system: current, the same at each supernode process, and never a loss. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 final class SearchIndexIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    @TempDir
-    Path scratch;
-
-    private Deployment deployment;
+    private final Deployment deployment = DefaultSystem.get();
+    private Path directory;
+    private long directoryInode;
     private Channels channels;
 
     @BeforeEach
     void start() throws IOException {
-        deployment = Deployment.start(scratch, 3, 2);
+        directory = DefaultSystem.newDirectory();
+        directoryInode = (long) Files.getAttribute(directory, "unix:ino");
         channels = new Channels(deployment.security().open(Role.GATEWAY));
     }
 
     @AfterEach
     void stop() {
-        deployment.close();
         channels.close();
+        deployment.restart();
     }
 
     /** The reply of one supernode process; empty while its index is not ready. */
@@ -62,7 +62,7 @@ final class SearchIndexIT {
             FindReply reply = SearchIndexGrpc.newBlockingStub(channels.control(supernode))
                     .withDeadlineAfter(60, TimeUnit.SECONDS)
                     .find(FindRequest.newBuilder()
-                            .setQuery(query)
+                            .setQuery(query.setBelow(directoryInode))
                             .setLimit(1000)
                             .setFresh(true)
                             .build());
@@ -95,7 +95,7 @@ final class SearchIndexIT {
     }
 
     private void run(String script) {
-        Shell.run(deployment.mount(), script);
+        Shell.run(directory, script);
     }
 
     @Test
@@ -113,10 +113,11 @@ final class SearchIndexIT {
         GatewayProcess gateway = deployment.gateway("gateway");
         try (ServerProcess process = gateway.process()) {
             process.start();
-            DbfsCommand.Result found =
-                    deployment.dbfs("find", "--at", gateway.address(), "--timeout", "1m", "--fresh", "--name", "l*r*");
+            String top = "/" + directory.getFileName();
+            DbfsCommand.Result found = deployment.dbfs(
+                    "find", "--below", top, "--at", gateway.address(), "--timeout", "1m", "--fresh", "--name", "l*r*");
             assertTrue(
-                    found.out().endsWith("/a/large-report\n/a/b/letter\n"),
+                    found.out().endsWith(top + "/a/large-report\n" + top + "/a/b/letter\n"),
                     () -> found.out() + found.err() + "\n" + deployment.logs());
         }
     }
@@ -136,14 +137,14 @@ final class SearchIndexIT {
         expect(text("e").setMinSize(1), "before", "elsewhere");
 
         follower.kill();
-        damageIndexes(follower.name());
+        damageIndexes(follower);
         run("echo after > later");
         follower.start();
         expect(text("e").setMinSize(1), "before", "elsewhere", "later");
     }
 
-    private void damageIndexes(String server) throws IOException {
-        Path index = scratch.resolve(server).resolve("search");
+    private void damageIndexes(ServerProcess server) throws IOException {
+        Path index = deployment.dataOf(server).resolve("search");
         try (Stream<Path> files = Files.list(index)) {
             List<Path> all = files.filter(file -> !file.endsWith("write.lock")).toList();
             assertTrue(all.size() > 0, "there is an index in " + index);

@@ -33,6 +33,7 @@ import io.dbfs.proto.csi.VolumeSource;
 import io.dbfs.proto.csi.VolumeStatsRequest;
 import io.dbfs.proto.csi.VolumeUsage;
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
@@ -66,7 +67,7 @@ final class StorageDriverIT {
     @BeforeAll
     static void start() throws IOException {
         Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "only root may bind directories");
-        deployment = Deployment.start(scratch.resolve("system"), 1, 2);
+        deployment = DefaultSystem.get();
         Path socket = scratch.resolve("csi.sock");
         driver = deployment.storageDriver(socket, "host-1");
         driver.start();
@@ -82,7 +83,7 @@ final class StorageDriverIT {
                     scratch,
                     Duration.ofSeconds(20),
                     "for at in pods/* container; do while umount -l \"$at\" 2> /dev/null; do :; done; done");
-            deployment.close();
+            Shell.run(deployment.mount(), "rm -rf volumes");
         }
     }
 

@@ -9,6 +9,7 @@ import io.dbfs.files.Destination;
 import io.dbfs.files.FileInfo;
 import io.dbfs.services.client.ClientAccess;
 import io.dbfs.services.client.FilesClient;
+import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.LoopbackSystem.GatewayProcess;
 import io.dbfs.test.harness.ServerProcess;
@@ -19,7 +20,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Uploads and downloads go on by themselves when a process that serves them is killed in their middle. */
 @Timeout(600)
@@ -43,13 +42,11 @@ final class TransferFaultsIT {
     private static final int COPIES = 4;
     private static final int BYTES_MIN = 3_000_000;
 
-    @TempDir
-    Path directory;
-
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<GatewayProcess> gateways = new ArrayList<>();
     private final Map<ByteString, byte[]> files = new TreeMap<>(ByteString.unsignedLexicographicalComparator());
-    private Deployment system;
+    private final Deployment system = DefaultSystem.get();
+    private String directory;
     private FilesClient client;
     private SplittableRandom random;
 
@@ -58,7 +55,7 @@ final class TransferFaultsIT {
         long seed = Seeds.ofRun();
         System.out.println("seed " + seed);
         random = new SplittableRandom(seed);
-        system = Deployment.start(directory, 3, 3);
+        directory = "/" + DefaultSystem.newDirectory().getFileName();
         for (int i = 1; i <= 2; i++) {
             // What a download has not sent is still at the nodes.
             GatewayProcess gateway = system.gateway("gateway" + i, "download_cache: 0B", "fetch_parallel: 1");
@@ -76,13 +73,13 @@ final class TransferFaultsIT {
         threads.shutdownNow();
         client.close();
         gateways.forEach(gateway -> gateway.process().close());
-        system.close();
+        system.restart();
     }
 
     @Test
     void everyTransferCompletesWhateverIsKilled() throws Exception {
         for (int i = 0; i < COPIES; i++) {
-            upload("/first" + i, bytes(), new Halfway(1));
+            upload(directory + "/first" + i, bytes(), new Halfway(1));
         }
         copyWhileKilled("gateway", gateways.get(0).process());
         copyWhileKilled("node", system.leadingNode());
@@ -101,7 +98,7 @@ final class TransferFaultsIT {
         Map<String, Integer> sizes = new TreeMap<>();
         for (int i = 0; i < COPIES; i++) {
             byte[] bytes = bytes();
-            String path = "/" + what + i;
+            String path = directory + "/" + what + i;
             copies.add(threads.submit(call(() -> upload(path, bytes, halfway))));
             sizes.put(path, bytes.length);
         }
@@ -133,7 +130,7 @@ final class TransferFaultsIT {
     private void watch(Map<String, Integer> sizes, AtomicBoolean done) {
         while (!done.get()) {
             try {
-                client.list(ByteString.copyFromUtf8("/"), false, found -> {
+                client.list(ByteString.copyFromUtf8(directory), false, found -> {
                     String path = found.getPath().toStringUtf8();
                     assertEquals(sizes.getOrDefault(path, (int) found.getSize()), (int) found.getSize(), path);
                 });

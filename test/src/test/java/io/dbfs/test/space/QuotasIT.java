@@ -1,5 +1,6 @@
 package io.dbfs.test.space;
 
+import static io.dbfs.test.harness.TwoClusterSystem.dbfs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,7 @@ import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
+import io.dbfs.test.harness.TwoClusterSystem;
 import io.dbfs.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,33 +28,21 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Quotas and usage in a system of processes with two clusters, TLS and directory leases. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class QuotasIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-    private Path scratch;
-    private Deployment deployment;
-    private Path mount;
+    private final Deployment deployment = TwoClusterSystem.get();
+    private final Path mount = deployment.mount();
 
-    @BeforeAll
-    void start(@TempDir Path directory) throws IOException {
-        scratch = directory;
-        deployment = Deployment.start(scratch, 3, List.of("east", "west"), 2);
-        mount = deployment.mount();
-    }
-
-    @AfterAll
-    void stop() {
-        deployment.close();
+    @AfterEach
+    void deleteEverything() {
+        TwoClusterSystem.empty();
     }
 
     @Test
@@ -124,7 +114,7 @@ final class QuotasIT {
         for (String address : deployment.supernodeAddresses()) {
             ServerProcess supernode = deployment.supernode(address);
             supernode.stop();
-            FileTrees.delete(scratch.resolve(supernode.name()).resolve("usage"));
+            FileTrees.delete(deployment.dataOf(supernode).resolve("usage"));
         }
         deployment.restart();
         assertTotalsEqualTraversal();
@@ -181,11 +171,5 @@ final class QuotasIT {
     private JsonElement json(String... arguments) {
         return JsonParser.parseString(
                 dbfs(Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new)));
-    }
-
-    private String dbfs(String... arguments) {
-        DbfsCommand.Result result = deployment.dbfs(arguments);
-        assertEquals(0, result.status(), result.out() + result.err());
-        return result.out();
     }
 }

@@ -1,5 +1,7 @@
 package io.dbfs.test.space;
 
+import static io.dbfs.test.harness.TwoClusterSystem.dbfs;
+import static io.dbfs.test.harness.TwoClusterSystem.snapshots;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,15 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.dbfs.common.ExitCode;
-import io.dbfs.proto.ClusterStatus;
-import io.dbfs.proto.GetStatusReply;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.MountProcess;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
-import java.io.IOException;
+import io.dbfs.test.harness.TwoClusterSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,58 +29,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots of a system of processes with two clusters, TLS and directory leases. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SnapshotsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-    private Deployment deployment;
-    private Path mount;
-
-    @BeforeAll
-    void start(@TempDir Path scratch) throws IOException {
-        deployment = Deployment.start(scratch, 3, List.of("east", "west"), 3);
-        mount = deployment.mount();
-    }
-
-    @AfterAll
-    void stop() {
-        deployment.close();
-    }
+    private final Deployment deployment = TwoClusterSystem.get();
+    private final Path mount = deployment.mount();
 
     /** Every test ends by showing that the history and its space go away. */
     @AfterEach
     void deleteEverything() {
-        dbfs("snapshot", "schedule", "--off");
-        Shell.run(mount, "rm -rf ./*");
-        Await.until("no snapshot is left", PATIENCE, () -> {
-            List<String> names = names();
-            if (!names.isEmpty()) {
-                dbfs(Stream.concat(Stream.of("snapshot", "delete"), names.stream())
-                        .toArray(String[]::new));
-            }
-            return names.isEmpty();
-        });
-        Await.until("the history and all chunks are gone", PATIENCE, () -> {
-            GetStatusReply status = deployment.status();
-            return status.getSnapshots().getMetadataBytes() == 0
-                    && status.getClustersList().stream()
-                            .map(ClusterStatus::getFigures)
-                            .allMatch(figures -> figures.getEpochsCount()
-                                            + figures.getSnapshotMetadataBytes()
-                                            + figures.getSnapshotBytes()
-                                            + figures.getChunks()
-                                    == 0);
-        });
+        TwoClusterSystem.empty();
     }
 
     @Test
@@ -113,7 +77,7 @@ final class SnapshotsIT {
                 deployment.awaitHealthy();
             }
         }
-        List<String> names = names();
+        List<String> names = snapshots();
         assertTrue(names.containsAll(syncedBefore.keySet()));
         for (String name : names) {
             Path then = directory.resolve(".snapshots").resolve(name);
@@ -222,7 +186,7 @@ final class SnapshotsIT {
             assertEquals(ExitCode.UNAVAILABLE, result.status(), result.err());
             assertTrue(result.err().contains("no snapshot was taken: cluster west is unavailable"), result.err());
             assertEquals(1, result.err().lines().count());
-            assertEquals(List.of(), names());
+            assertEquals(List.of(), snapshots());
         } finally {
             west.forEach(ServerProcess::start);
             deployment.awaitHealthy();
@@ -281,7 +245,7 @@ final class SnapshotsIT {
             assertNotEquals(0, result.status(), bad.toString());
             assertEquals(1, result.err().lines().count(), result.err());
         }
-        assertEquals(List.of("one", "two", "three"), names());
+        assertEquals(List.of("one", "two", "three"), snapshots());
     }
 
     @Test
@@ -290,7 +254,7 @@ final class SnapshotsIT {
         dbfs("snapshot", "schedule", "--every", "10s:1");
         Set<String> seen = new HashSet<>();
         Await.until("a second scheduled snapshot has replaced the first", PATIENCE, () -> {
-            List<String> names = names();
+            List<String> names = snapshots();
             seen.addAll(names);
             return seen.size() >= 3 && names.size() == 2 && names.contains("manual");
         });
@@ -328,21 +292,9 @@ final class SnapshotsIT {
         }
     }
 
-    private List<String> names() {
-        return json("snapshot", "list").getAsJsonArray("snapshots").asList().stream()
-                .map(snapshot -> snapshot.getAsJsonObject().get("name").getAsString())
-                .toList();
-    }
-
     private JsonObject json(String... arguments) {
         return JsonParser.parseString(dbfs(
                         Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new)))
                 .getAsJsonObject();
-    }
-
-    private String dbfs(String... arguments) {
-        DbfsCommand.Result result = deployment.dbfs(arguments);
-        assertEquals(0, result.status(), result.out() + result.err());
-        return result.out();
     }
 }
