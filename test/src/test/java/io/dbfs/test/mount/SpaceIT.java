@@ -28,6 +28,7 @@ final class SpaceIT {
     @TempDir
     private Path directory;
 
+    @SuppressWarnings("NullAway.Init") // Each test starts it, with options of its own.
     private Deployment system;
 
     @AfterEach
