@@ -174,7 +174,7 @@ require_packages() {
   case " $* " in *' build '* | *' bench '*) compiler=javac ;; esac
   # Export the result, to avoid repeated searches.
   find_java $compiler || true
-  mapfile -t missing < <(missing_packages "$@")
+  mapfile -t missing < <(missing_packages "$@" | awk '!seen[$0]++')
   [[ ${#missing[@]} -eq 0 ]] || install_packages "${missing[@]}"
   find_java $compiler || die "no Java ${compiler:+compiler }of release $java_oldest or newer found; set JAVA_HOME"
 }

@@ -11,7 +11,7 @@ from . import explore, options, tests, verify
 from .checkout import Checkout
 
 COMMANDS = {
-    "test": (options.parse, tests.main, options.HELP),
+    "test": (tests.check, tests.main, options.HELP),
     "verify": (verify.parse, verify.main, verify.HELP),
     "explore": (explore.parse, explore.main, explore.HELP),
 }
@@ -20,13 +20,13 @@ COMMANDS = {
 def main(words: list[str]) -> int:
     only_checks = words[0] == "--check"
     name, *arguments = words[1:] if only_checks else words
-    parse, command, help_text = COMMANDS[name]
+    check, command, help_text = COMMANDS[name]
     if "--help" in arguments or "-h" in arguments:
         print(help_text, end="")
         return 0
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
-        parse(arguments)
+        check(arguments)
         return 0 if only_checks else command(Checkout(Path.cwd()), arguments)
     except options.UsageError as error:
         print(f"dbfs: {name}: {error} (see: scripts/{name} --help)", file=sys.stderr)

@@ -88,7 +88,7 @@ target/explore/PART.log. Turn each failure into a regression test with a fixed s
   --minutes N  the total time
   --seed N     the seed of the selection and of all parts (default: a fresh one)
 
-Parts, with the least number of minutes that each needs:
+It installs missing packages first. The parts, with the least number of minutes in which each is useful:
 
 """ + "".join(f"  {name:<10}{part.minutes:3}  {part.description}\n" for name, part in PARTS.items()) + """
 Exit status: 0 nothing was found, 1 a part failed, 2 wrong usage.
@@ -120,9 +120,9 @@ def parse(arguments: list[str]) -> argparse.Namespace:
     options = parser.parse_intermixed_args(arguments)
     for name in options.parts:
         if name not in PARTS:
-            raise UsageError(f"{name}: no such part (expected: {' '.join(PARTS)})")
+            raise UsageError(f"{name}: no such part; expected one of: {' '.join(PARTS)}")
     if options.seed < 0:
-        raise UsageError(f"seed: {options.seed} (expected: a number that is not negative)")
+        raise UsageError(f"--seed {options.seed}: the seed must not be negative")
     return options
 
 

@@ -20,7 +20,7 @@ Without --all, it runs the gate, which every change must pass. docs/testing.md d
 
   --all         run every regression test; continues an interrupted run on the same tree
   --restart     with --all, do not continue an interrupted run
-  --failed      run only the classes that failed in the last run
+  --failed      run only the classes that failed on this tree, or else in the last run of this checkout
   --status      print what has passed, failed and not run on this tree, including scripts/verify
   --only CLASS  run only these classes, of any suite, and show their output; * matches any characters
   --tag TAG     run only the tests with this tag, such as long or browser
@@ -30,7 +30,7 @@ Without --all, it runs the gate, which every change must pass. docs/testing.md d
   --minutes N   stop after this time; classes that have not finished by then do not count as failed
   -DNAME=VALUE  set a system property of the tests
 
-Other options are passed to Maven. Results are recorded if there is no option other than --all, --restart and --failed.
+Other options are passed to Maven. A run with a selection, a seed, a time limit or a system property is not recorded.
 Example: scripts/test --seed 7 --only NamesModelTest
 
 Exit status: 0 no test failed, 1 the build or a test failed (with --status, or has not run), 2 wrong usage.
@@ -101,7 +101,7 @@ class Options:
             pattern, _, method = selection.replace("/", ".").partition("#")
             found = {test.name for test in classes if fnmatch.fnmatchcase("." + test.name, "*." + pattern)}
             if not found:
-                raise UsageError(f"{pattern}: no such test class (expected: a name such as NamesModelTest)")
+                raise UsageError(f"{pattern}: no such test class; expected a name such as NamesModelTest")
             names |= found
             methods |= {name: method.replace("*", ".*").replace("+", "|") for name in found if method}
         return [test for test in classes if test.name in names], methods
@@ -119,13 +119,13 @@ def split_properties(options: tuple[str, ...]) -> dict[str, str]:
 
 def seed_number(text: str) -> int:
     if not re.fullmatch(r"-?[0-9]{1,18}", text):
-        raise argparse.ArgumentTypeError(f"{text} (expected: an integer of at most 18 digits)")
+        raise argparse.ArgumentTypeError(f"{text} is not an integer of at most 18 digits")
     return int(text)
 
 
 def minutes_number(text: str) -> float:
     if not re.fullmatch(r"[0-9]{1,6}(\.[0-9]+)?", text) or float(text) == 0:
-        raise argparse.ArgumentTypeError(f"{text} (expected: a positive number)")
+        raise argparse.ArgumentTypeError(f"{text} is not a positive number")
     return float(text)
 
 

@@ -6,6 +6,7 @@ import random
 import shlex
 import time
 from dataclasses import replace
+from pathlib import Path
 
 from . import build, summary, verify
 from .checkout import Checkout
@@ -21,6 +22,13 @@ HANG_SECONDS = 15 * 60
 # longest, so fewer other tests compete with them, and at a lower priority.
 MODULE_JVMS = {GATE: 3, ALL: 2}
 MODULE_NICE = {GATE: 0, ALL: 5}
+
+
+def check(arguments: list[str]) -> None:
+    """Rejects wrong options, and classes that the checkout in the current directory does not have."""
+    options = parse(arguments)
+    if options.only:
+        options.select(Checkout(Path.cwd()).test_classes())
 
 
 def main(checkout: Checkout, arguments: list[str]) -> int:

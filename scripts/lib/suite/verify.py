@@ -72,7 +72,7 @@ usage: scripts/verify [--restart | --failed | STEP...]
 
 Tests the installation of DBFS and its use by outside programs. Without an argument, it runs all of the following steps,
 two at a time, and continues an interrupted run on the same tree. The output of each step goes to
-target/verify/STEP.log, and scripts/test --status shows the results.
+target/verify/STEP.log, and scripts/test --status shows the results. It installs missing packages first.
 
 """ + "".join(f"  {name:<11}{step.description}\n" for name, step in STEPS.items()) + f"""
   --restart  do not continue an interrupted run
@@ -129,15 +129,17 @@ def run_all(names: list[str], record: Record) -> None:
 
 
 def parse(arguments: list[str]) -> argparse.Namespace:
+    if "--status" in arguments:
+        raise UsageError("--status: no such option; scripts/test --status shows the results of the steps")
     parser = Parser(add_help=False, allow_abbrev=False)
     choice = parser.add_mutually_exclusive_group()
     choice.add_argument("--restart", action="store_true")
     choice.add_argument("--failed", action="store_true")
-    choice.add_argument("steps", nargs="*", default=[])
+    choice.add_argument("steps", nargs="*", default=[], metavar="STEP")
     options = parser.parse_args(arguments)
     for name in options.steps:
         if name not in STEPS and name not in explore.PARTS:
-            raise UsageError(f"{name}: no such step (expected: {' '.join([*STEPS, *explore.PARTS])})")
+            raise UsageError(f"{name}: no such step; expected one of: {' '.join([*STEPS, *explore.PARTS])}")
     return options
 
 

@@ -203,11 +203,13 @@ final class SuiteIT {
     void wrongUsageGetsOneLine() {
         for (String command : List.of(
                 "test --only NoSuchTest",
+                "--check test --only NoSuchTest",
                 "test --seed x",
                 "test GoodTest",
                 "test --failed --seed 1",
                 "test --status --all",
                 "verify nothing",
+                "verify --status",
                 "explore",
                 "explore --minutes 0",
                 "explore --minutes 5 nothing")) {
