@@ -131,7 +131,10 @@ final class AgingIT {
                 "the new supernode process has joined",
                 WAIT,
                 () -> b.tryDbfs("supernode", "remove", "10.77.0.1:7400").status() == 0);
-        b.dbfs("node", "remove", "a");
+        Await.until(
+                "the lost node is declared dead and can be removed",
+                WAIT,
+                () -> b.tryDbfs("node", "remove", "a").status() == 0);
         for (String role : List.of("supernode", "node", "gateway", "mount", "admin")) {
             b.dbfs("cert", "revoke", role + "/a");
         }
