@@ -2,6 +2,7 @@ package io.dbfs.fuse.kernel;
 
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.fuse.kernel.protocol.Requests;
+import io.dbfs.fuse.kernel.protocol.Signals;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
@@ -12,6 +13,7 @@ public final class IdleRequests {
     public static Requests create() {
         ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(0);
         timer.shutdown();
-        return new Requests((address, length) -> true, pid -> false, timer, new CallTimes(System::nanoTime), 0);
+        return new Requests(
+                (address, length) -> true, pid -> Signals.State.NONE, timer, new CallTimes(System::nanoTime), 0);
     }
 }

@@ -57,9 +57,10 @@ final class UnreachableIT {
     @BeforeEach
     void prepare() throws IOException {
         Path directory = DefaultSystem.newDirectory();
-        Shell.run(directory, "head -c 3000000 /dev/urandom > cold; echo hot > hot; mkdir sub; sync cold hot .");
+        Shell.run(directory, "head -c 3000000 /dev/urandom > cold; echo hot > hot; mkdir sub; touch first; sync * .");
         mounted = DefaultSystem.seenBy(mount, directory);
-        Shell.run(mounted, "cat hot");
+        // The first write of a mount waits for the cluster before it buffers any data.
+        Shell.run(mounted, "cat hot; head -c 1M /dev/zero >> first; sync first");
     }
 
     @AfterEach
@@ -86,7 +87,18 @@ final class UnreachableIT {
 
     @Test
     void aWriterWhoseMemoryIsFullIsEndedByInterrupt() throws IOException {
-        assertEndsBy("INT", "head -c 400M /dev/zero >&3");
+        // Unlike head, dd does not call fstat, which could block before the first write.
+        assertEndsBy("INT", "dd if=/dev/zero bs=1M count=400 >&3");
+    }
+
+    @Test
+    void aWriterThatSyncsIsEndedByTerminate() throws IOException {
+        assertEndsBy("TERM", "dd if=/dev/zero bs=1M count=8 conv=fsync >&3");
+    }
+
+    @Test
+    void aWriterIsEndedByASignalThatDumpsCore() throws IOException {
+        assertEndsBy("ABRT", "prlimit --core=0 dd if=/dev/zero bs=1M count=8 conv=fsync >&3");
     }
 
     @Test

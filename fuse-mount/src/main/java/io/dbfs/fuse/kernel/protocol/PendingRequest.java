@@ -18,6 +18,7 @@ public final class PendingRequest {
 
     private final Requests requests;
     private final AtomicBoolean answered = new AtomicBoolean();
+    private volatile boolean flush;
     private volatile boolean interrupted;
     private volatile boolean abandonable = true;
     private volatile @Nullable Runnable onInterrupt;
@@ -47,6 +48,10 @@ public final class PendingRequest {
         return tookNanos;
     }
 
+    long ageNanos() {
+        return requests.nowNanos() - beganNanos;
+    }
+
     boolean isAnswered() {
         return answered.get();
     }
@@ -59,7 +64,7 @@ public final class PendingRequest {
     boolean claim(@Nullable Errno failure) {
         boolean first = answered.compareAndSet(false, true);
         if (first) {
-            tookNanos = requests.nowNanos() - beganNanos;
+            tookNanos = ageNanos();
             operation.took(tookNanos, failure == null ? null : failure.name());
             requests.end(this);
         }
@@ -100,9 +105,14 @@ public final class PendingRequest {
         return !answered.get();
     }
 
-    /** Keeps a dying program waiting until {@link #allowAbandon}. Must precede the request's registration. */
-    void deferAbandon() {
+    /** A FLUSH keeps a dying program waiting until {@link #allowAbandon}. Must precede the request's registration. */
+    void markAsFlush() {
+        flush = true;
         abandonable = false;
+    }
+
+    boolean isFlush() {
+        return flush;
     }
 
     /** Called when the handler has recorded what must be known once the program is gone. */

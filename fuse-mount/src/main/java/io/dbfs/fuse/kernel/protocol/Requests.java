@@ -14,6 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The requests in progress, which can be interrupted by signals. Thread-safe.
@@ -21,11 +22,17 @@ import java.util.concurrent.TimeUnit;
  * <p>Any signal ends a wait for a lock. Other requests continue unless the program is dying, as on a local disk: programs do not
  * expect EINTR from file operations. The kernel only reports the first signal, so an interrupted request is polled until it is
  * answered. The thread that serves a dead program's request completes it anyway, and its reply is discarded.
+ *
+ * <p>The kernel closes the files of a program after it has delivered the fatal signal, and need not interrupt these FLUSH
+ * requests. Therefore slow ones are polled too.
  */
 public final class Requests {
     private static final long LOOK_MILLIS = 100;
+    /** How long a terminated program waits for each file, so that its data is normally committed when it has exited. */
+    private static final long EXIT_FLUSH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ConcurrentMap<Long, PendingRequest> pending = new ConcurrentHashMap<>();
+    private final AtomicBoolean flushCheckScheduled = new AtomicBoolean();
     private final Outlet outlet;
     private final Signals signals;
     private final CallTimes operations;
@@ -64,9 +71,12 @@ public final class Requests {
         PendingRequest request = new PendingRequest(unique, pid, operation, nowNanos(), this);
         if (opcode == Opcode.FLUSH) {
             // The parent of a killed process must not find its locks still held.
-            request.deferAbandon();
+            request.markAsFlush();
         }
         pending.put(unique, request);
+        if (request.isFlush()) {
+            scheduleFlushCheck();
+        }
         return request;
     }
 
@@ -107,12 +117,39 @@ public final class Requests {
         if (request.isAnswered()) {
             return;
         }
-        if (request.isAbandonable() && signals.isDying(request.pid())) {
+        if (request.isAbandonable() && signals.fatalSignal(request.pid()) == Signals.State.PENDING) {
             request.abandon();
             return;
         }
+        schedule(() -> look(request));
+    }
+
+    private void scheduleFlushCheck() {
+        if (flushCheckScheduled.compareAndSet(false, true)) {
+            schedule(this::checkFlushes);
+        }
+    }
+
+    /** Aborts the slow FLUSH requests of programs that a signal has terminated. Repeats while any FLUSH is in progress. */
+    void checkFlushes() {
+        flushCheckScheduled.set(false);
+        for (PendingRequest request : pending.values()) {
+            if (!request.isFlush()) {
+                continue;
+            }
+            if (request.isAbandonable()
+                    && request.ageNanos() >= EXIT_FLUSH_NANOS
+                    && signals.fatalSignal(request.pid()) == Signals.State.DELIVERED) {
+                request.abandon();
+            } else {
+                scheduleFlushCheck();
+            }
+        }
+    }
+
+    private void schedule(Runnable check) {
         try {
-            ScheduledFuture<?> unused = timer.schedule(() -> look(request), LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            ScheduledFuture<?> unused = timer.schedule(check, LOOK_MILLIS, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException ended) {
             // The mount has ended, and all waits with it.
         }

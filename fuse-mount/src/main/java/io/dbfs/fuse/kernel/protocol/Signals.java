@@ -1,8 +1,17 @@
 package io.dbfs.fuse.kernel.protocol;
 
-/** Detects pending signals of threads. Thread-safe. */
+/** Detects fatal signals of threads. Thread-safe. */
 @FunctionalInterface
 public interface Signals {
-    /** Whether this thread is being killed or has ended; false if unknown. */
-    boolean isDying(int pid);
+    /** How far a fatal signal has got with a thread. */
+    enum State {
+        /** The thread has no fatal signal, or its state is unknown. */
+        NONE,
+        /** A fatal signal is pending, or the thread no longer exists. */
+        PENDING,
+        /** A fatal signal has been delivered, and the kernel is closing the thread's files. */
+        DELIVERED
+    }
+
+    State fatalSignal(int pid);
 }

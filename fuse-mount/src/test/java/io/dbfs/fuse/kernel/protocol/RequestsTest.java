@@ -7,14 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.kenai.jffi.MemoryIO;
 import io.dbfs.common.Errno;
 import io.dbfs.common.metrics.CallTimes;
-import io.dbfs.fuse.kernel.device.ProcSignals;
+import io.dbfs.fuse.kernel.protocol.Signals.State;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,10 +27,11 @@ final class RequestsTest {
 
     private final RequestMemory memory = new RequestMemory();
     private final List<String> answers = new ArrayList<>();
-    private final AtomicBoolean dying = new AtomicBoolean();
+    private final AtomicReference<State> signal = new AtomicReference<>(State.NONE);
+    private final AtomicLong nanos = new AtomicLong();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
     private final Requests requests =
-            new Requests(this::sent, pid -> dying.get(), timer, new CallTimes(System::nanoTime), 0);
+            new Requests(this::sent, pid -> signal.get(), timer, new CallTimes(nanos::get), 0);
     private final Dispatcher dispatcher = new Dispatcher(requests);
     private final Request request = new Request(memory.request(), NodeIds.SAME);
     private final Reply reply = new Reply(memory, this::sent);
@@ -64,7 +68,7 @@ final class RequestsTest {
     @Test
     void aDyingProgramWaitsNoLonger() {
         PendingRequest pending = requests.begin(42, 7, Opcode.READ, requests.operation(Opcode.READ));
-        dying.set(true);
+        signal.set(State.PENDING);
         interrupt(42);
         assertEquals(List.of("42: " + Errno.EINTR.code()), answers);
         assertFalse(pending.answer(Optional.empty()), "the one who serves it finds that nobody waits");
@@ -74,7 +78,7 @@ final class RequestsTest {
     void whatADyingProgramAskedForIsAbandonedBeforeItIsGone() {
         PendingRequest pending = requests.begin(42, 7, Opcode.READ, requests.operation(Opcode.READ));
         assertTrue(pending.onAbandon(() -> assertEquals(List.of(), answers)));
-        dying.set(true);
+        signal.set(State.PENDING);
         interrupt(42);
         assertEquals(List.of("42: " + Errno.EINTR.code()), answers);
         assertFalse(pending.onAbandon(() -> {}), "who serves it finds that the program is gone");
@@ -83,7 +87,7 @@ final class RequestsTest {
     @Test
     void aDyingProgramWaitsInCloseUntilTheReleaseOfItsLocksIsAnnounced() {
         PendingRequest pending = requests.begin(42, 7, Opcode.FLUSH, requests.operation(Opcode.FLUSH));
-        dying.set(true);
+        signal.set(State.PENDING);
         interrupt(42);
         assertFalse(pending.isAnswered());
         pending.allowAbandon();
@@ -110,9 +114,25 @@ final class RequestsTest {
     }
 
     @Test
-    void aKillIsSeenInTheStatusOfAThread() {
-        assertTrue(ProcSignals.isKilled("Name:\tcat\nSigPnd:\t0000000000000100\nShdPnd:\t0000000000000000\n"));
-        assertFalse(ProcSignals.isKilled("Name:\tcat\nSigPnd:\t0000000000000002\nShdPnd:\t0000000000000000\n"));
-        assertFalse(new ProcSignals().isDying((int) ProcessHandle.current().pid()));
+    void aTerminatedProgramWaitsInCloseOnlyBriefly() {
+        timer.shutdown();
+        PendingRequest pending = requests.begin(42, 7, Opcode.FLUSH, requests.operation(Opcode.FLUSH));
+        pending.allowAbandon();
+        signal.set(State.DELIVERED);
+        interrupt(42);
+        requests.checkFlushes();
+        assertEquals(List.of(), answers);
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+        requests.checkFlushes();
+        assertEquals(List.of("42: " + Errno.EINTR.code()), answers);
+    }
+
+    @Test
+    void aProgramThatExitsNormallyWaitsInClose() {
+        PendingRequest pending = requests.begin(42, 7, Opcode.FLUSH, requests.operation(Opcode.FLUSH));
+        pending.allowAbandon();
+        nanos.addAndGet(TimeUnit.HOURS.toNanos(1));
+        requests.checkFlushes();
+        assertFalse(pending.isAnswered());
     }
 }
