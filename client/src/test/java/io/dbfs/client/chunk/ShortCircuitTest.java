@@ -25,6 +25,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -43,6 +44,9 @@ final class ShortCircuitTest {
     private static final int BLOCK = BlockChecksums.BLOCK_BYTES;
     private static final int CHUNK_BYTES = 20 * BLOCK + 1234;
     private static final ChunkId ID = new ChunkId(77);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    /** A hedged request that finishes first cancels the read of the replica that a test has damaged. */
+    private static final Duration NO_HEDGING = Duration.ofDays(1);
 
     @TempDir
     Path root;
@@ -68,7 +72,7 @@ final class ShortCircuitTest {
                 (chunk, node, missing) -> reported.add(chunk.chunk().value() + " " + node + " " + missing),
                 nodes.timer,
                 System::nanoTime,
-                ChunkTransportOptions.defaults(Set.of(), readsHostFiles));
+                new ChunkTransportOptions(TIMEOUT, TIMEOUT, TIMEOUT, NO_HEDGING, Set.of(), true, readsHostFiles));
     }
 
     @AfterEach
