@@ -30,7 +30,9 @@ Without --all, it runs the gate, which every change must pass. docs/testing.md d
   --minutes N   stop after this time; classes that have not finished by then do not count as failed
   -DNAME=VALUE  set a system property of the tests
 
-Other options are passed to Maven. A run with a selection, a seed, a time limit or a system property is not recorded.
+Other options are passed to Maven. A run with a selection, a seed, a random order, a time limit or a system property is
+not recorded.
+
 Example: scripts/test --seed 7 --only NamesModelTest
 
 Exit status: 0 no test failed, 1 the build or a test failed (with --status, or has not run), 2 wrong usage.
