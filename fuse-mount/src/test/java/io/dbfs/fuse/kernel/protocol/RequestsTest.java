@@ -17,7 +17,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,11 +26,10 @@ final class RequestsTest {
 
     private final RequestMemory memory = new RequestMemory();
     private final List<String> answers = new ArrayList<>();
-    private final AtomicReference<State> signal = new AtomicReference<>(State.NONE);
+    private volatile State signal = State.NONE;
     private final AtomicLong nanos = new AtomicLong();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
-    private final Requests requests =
-            new Requests(this::sent, pid -> signal.get(), timer, new CallTimes(nanos::get), 0);
+    private final Requests requests = new Requests(this::sent, pid -> signal, timer, new CallTimes(nanos::get), 0);
     private final Dispatcher dispatcher = new Dispatcher(requests);
     private final Request request = new Request(memory.request(), NodeIds.SAME);
     private final Reply reply = new Reply(memory, this::sent);
@@ -68,7 +66,7 @@ final class RequestsTest {
     @Test
     void aDyingProgramWaitsNoLonger() {
         PendingRequest pending = requests.begin(42, 7, Opcode.READ, requests.operation(Opcode.READ));
-        signal.set(State.PENDING);
+        signal = State.PENDING;
         interrupt(42);
         assertEquals(List.of("42: " + Errno.EINTR.code()), answers);
         assertFalse(pending.answer(Optional.empty()), "the one who serves it finds that nobody waits");
@@ -78,7 +76,7 @@ final class RequestsTest {
     void whatADyingProgramAskedForIsAbandonedBeforeItIsGone() {
         PendingRequest pending = requests.begin(42, 7, Opcode.READ, requests.operation(Opcode.READ));
         assertTrue(pending.onAbandon(() -> assertEquals(List.of(), answers)));
-        signal.set(State.PENDING);
+        signal = State.PENDING;
         interrupt(42);
         assertEquals(List.of("42: " + Errno.EINTR.code()), answers);
         assertFalse(pending.onAbandon(() -> {}), "who serves it finds that the program is gone");
@@ -87,7 +85,7 @@ final class RequestsTest {
     @Test
     void aDyingProgramWaitsInCloseUntilTheReleaseOfItsLocksIsAnnounced() {
         PendingRequest pending = requests.begin(42, 7, Opcode.FLUSH, requests.operation(Opcode.FLUSH));
-        signal.set(State.PENDING);
+        signal = State.PENDING;
         interrupt(42);
         assertFalse(pending.isAnswered());
         pending.allowAbandon();
@@ -118,7 +116,7 @@ final class RequestsTest {
         timer.shutdown();
         PendingRequest pending = requests.begin(42, 7, Opcode.FLUSH, requests.operation(Opcode.FLUSH));
         pending.allowAbandon();
-        signal.set(State.DELIVERED);
+        signal = State.DELIVERED;
         interrupt(42);
         requests.checkFlushes();
         assertEquals(List.of(), answers);
