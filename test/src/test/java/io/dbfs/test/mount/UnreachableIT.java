@@ -87,8 +87,8 @@ final class UnreachableIT {
 
     @Test
     void aWriterWhoseMemoryIsFullIsEndedByInterrupt() throws IOException {
-        // Unlike head, dd does not call fstat, which could block before the first write.
-        assertEndsBy("INT", "dd if=/dev/zero bs=1M count=400 >&3");
+        // head could block in fstat before its first write, and dd catches SIGINT.
+        assertEndsBy("INT", "perl -e 'syswrite STDOUT, q(x) x 2**20 for 1..400' >&3");
     }
 
     @Test
