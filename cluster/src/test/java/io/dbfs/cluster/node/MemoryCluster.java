@@ -104,7 +104,7 @@ public final class MemoryCluster implements AutoCloseable {
             String name, int number, List<String> supernodes, LeaderSettings settings, TransportSecurity security)
             throws IOException {
         MemoryChunkStore store = new MemoryChunkStore(InstantSource.system(), NODE_BYTES);
-        Optional<ReplicatedGroup> group = number == 1
+        Optional<LocalGroup> group = number == 1
                 ? Optional.of(new LocalGroup(new ContentsMachine(), new MemoryKvStore(), InstantSource.system()))
                 : Optional.empty();
         stores.add(store);
@@ -122,7 +122,7 @@ public final class MemoryCluster implements AutoCloseable {
                 NodeIdentity.inMemory(),
                 store,
                 new FixedHostStatistics(new HostLoad(0, 1, 1, NODE_BYTES, NODE_BYTES, 0)),
-                group,
+                group.map(ReplicatedGroup.class::cast),
                 number == 1 ? Optional.empty() : Optional.of(() -> Optional.of(leaderAddress())),
                 new SupernodeAddresses(supernodes),
                 BackgroundParts.of(BackgroundSettings.DEFAULTS, ScrubProgress.inMemory()),
@@ -131,6 +131,7 @@ public final class MemoryCluster implements AutoCloseable {
                 line -> {
                     throw new IllegalStateException(line);
                 }));
+        group.ifPresent(local -> local.setRaftAddress(node.address().raft()));
         nodes.add(node);
         awaitJoined(node);
     }

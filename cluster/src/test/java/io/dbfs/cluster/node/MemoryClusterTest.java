@@ -10,6 +10,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.Extent;
+import io.dbfs.proto.LeaveRequest;
 import io.dbfs.proto.ReportBadReplicaRequest;
 import java.time.Duration;
 import java.util.Arrays;
@@ -51,6 +52,15 @@ class MemoryClusterTest {
         List<Integer> nodes = client.write(leader, INODE, bytes);
         assertEquals(2, new TreeSet<>(nodes).size());
         assertArrayEquals(bytes, client.read(leader, INODE));
+    }
+
+    @Test
+    void theOnlyVoterIsNotRemovedEvenByForce() {
+        LeaveRequest request =
+                LeaveRequest.newBuilder().setNodeId(1).setForce(true).build();
+        assertEquals(
+                "node node-1 is a voter, and removing it would lose quorum (expected: start the other voters first)",
+                client.members(leader).leave(request).getRefusal().getMessage());
     }
 
     @Test

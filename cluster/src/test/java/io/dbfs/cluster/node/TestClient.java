@@ -23,6 +23,8 @@ import io.dbfs.proto.Extent;
 import io.dbfs.proto.ListLostReply;
 import io.dbfs.proto.ListLostRequest;
 import io.dbfs.proto.LostChunk;
+import io.dbfs.proto.MembersGrpc;
+import io.dbfs.proto.MembersGrpc.MembersBlockingStub;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.OpenReply;
 import io.dbfs.proto.OpenRequest;
@@ -46,6 +48,10 @@ final class TestClient implements AutoCloseable {
 
     ContentsBlockingStub contents(String leader) {
         return ContentsGrpc.newBlockingStub(channels.control(leader)).withDeadlineAfter(10, TimeUnit.SECONDS);
+    }
+
+    MembersBlockingStub members(String leader) {
+        return MembersGrpc.newBlockingStub(channels.control(leader)).withDeadlineAfter(10, TimeUnit.SECONDS);
     }
 
     ScrubBlockingStub scrub(String node) {

@@ -29,11 +29,10 @@ import java.util.concurrent.CompletableFuture;
  * closes its store.
  */
 public final class LocalGroup implements ReplicatedGroup {
-    private static final String ADDRESS = "local:0";
-
     private final KvStore store;
     private final Applier applier;
     private final InstantSource clock;
+    private volatile String raftAddress = "local:0";
     private boolean halted;
 
     /** Continues from the store's state; a new group has the newest feature level. */
@@ -49,6 +48,11 @@ public final class LocalGroup implements ReplicatedGroup {
         if (store.appliedIndex() == 0 && level > FeatureLevel.FIRST) {
             applier.apply(1, new LevelEntry(LogClock.stamp(clock), level));
         }
+    }
+
+    /** Sets the address of the only member, by which a server recognizes itself as a voter. */
+    public void setRaftAddress(String address) {
+        raftAddress = address;
     }
 
     /** An exception of the machine halts the group, as it halts a replica, and fails the future. */
@@ -97,7 +101,7 @@ public final class LocalGroup implements ReplicatedGroup {
 
     @Override
     public Leadership leadership() {
-        return new Leadership(true, ADDRESS, 1);
+        return new Leadership(true, raftAddress, 1);
     }
 
     @Override
@@ -107,7 +111,7 @@ public final class LocalGroup implements ReplicatedGroup {
 
     @Override
     public List<Member> members() {
-        return List.of(new Member(ADDRESS, true));
+        return List.of(new Member(raftAddress, true));
     }
 
     @Override
