@@ -113,7 +113,9 @@ final class VaultIT {
     @Test
     void aKillOrAPowerLossAtAnyStepLeavesADirectoryThatUnlocks() throws Exception {
         run("umount disk; cp image original");
-        String program = Path.of(System.getProperty("java.home"), "bin/java") + " -XX:TieredStopAtLevel=1 -cp '"
+        String program = Path.of(System.getProperty("java.home"), "bin/java")
+                + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData"
+                + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -cp '"
                 + System.getProperty("java.class.path") + "' " + VaultIT.class.getName() + " "
                 + directory.resolve("disk");
         int step = 0;
