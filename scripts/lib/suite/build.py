@@ -6,6 +6,7 @@ import subprocess
 from pathlib import Path
 
 from .checkout import Checkout
+from .options import UsageError
 
 OUTPUT = "target/unchecked"
 CLASS_PATH_GOAL = "org.apache.maven.plugins:maven-dependency-plugin:build-classpath"
@@ -36,7 +37,10 @@ def build(checkout: Checkout, maven_options: list[str]) -> None:
     with log.open("wb") as output:
         status = subprocess.call(command, cwd=checkout.root, stdout=output, stderr=subprocess.STDOUT)
     if status != 0:
-        raise BuildFailed("\n".join(errors(log.read_text(errors="replace").replace(f"{checkout.root}/", ""))))
+        text = log.read_text(errors="replace").replace(f"{checkout.root}/", "")
+        if unknown := re.search(r"Unable to parse command line options: Unrecognized option: (\S+)", text):
+            raise UsageError(f"{unknown[1]}: not an option of scripts/test or of Maven")
+        raise BuildFailed("\n".join(errors(text)))
     stamp.write_text(describe(checkout, inputs, maven_options))
 
 

@@ -81,12 +81,12 @@ PARTS = {
 HELP = """\
 usage: scripts/explore --minutes N [--seed N] [PART...]
 
-Searches for new faults with fresh seeds, random order and load, and stops after N minutes. The time is divided among
+Searches for new bugs with fresh seeds, random order and load, and stops after N minutes. The time is divided among
 the parts. If it is too short for all of them, the seed selects some. The output of each part goes to
 target/explore/PART.log. Turn each failure into a regression test with a fixed seed.
 
   --minutes N  the total time
-  --seed N     the seed of the selection and of all parts (default: a fresh one)
+  --seed N     the seed of the selection and of all parts except fuzz and catchup (default: a fresh one)
 
 It installs missing packages first. The parts, with the least number of minutes in which each is useful:
 
@@ -129,7 +129,9 @@ def parse(arguments: list[str]) -> argparse.Namespace:
 def main(_checkout: Checkout, arguments: list[str]) -> int:
     options = parse(arguments)
     names = options.parts or choose(options.minutes, options.seed)
-    print(f"exploring for {options.minutes:g} minutes with seed {options.seed}: {' '.join(names)}", flush=True)
+    print(f"exploring for {options.minutes:g} min with seed {options.seed}: {' '.join(names)}", flush=True)
+    if (needed := sum(PARTS[name].minutes for name in names)) > options.minutes:
+        print(f"these parts may not finish in less than {needed} minutes", flush=True)
     start = time.monotonic()
     end = start + options.minutes * 60
     results = []

@@ -1,6 +1,7 @@
 """The command line of scripts/test."""
 
 import argparse
+import difflib
 import fnmatch
 import os
 import re
@@ -35,7 +36,8 @@ not recorded.
 
 Example: scripts/test --seed 7 --only NamesModelTest
 
-Exit status: 0 no test failed, 1 the build or a test failed (with --status, or has not run), 2 wrong usage.
+Exit status: 0 no test failed, 1 the build or a test failed, 2 wrong usage. With --status, 1 also means that a
+suite has not run.
 """
 
 # scripts/verify and scripts/explore run these.
@@ -103,7 +105,9 @@ class Options:
             pattern, _, method = selection.replace("/", ".").partition("#")
             found = {test.name for test in classes if fnmatch.fnmatchcase("." + test.name, "*." + pattern)}
             if not found:
-                raise UsageError(f"{pattern}: no such test class; expected a name such as NamesModelTest")
+                similar = difflib.get_close_matches(pattern, [test.name.rpartition(".")[2] for test in classes], 1)
+                example = similar[0] if similar else "NamesModelTest"
+                raise UsageError(f"{pattern}: no such test class; expected a name such as {example}")
             names |= found
             methods |= {name: method.replace("*", ".*").replace("+", "|") for name in found if method}
         return [test for test in classes if test.name in names], methods

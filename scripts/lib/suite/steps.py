@@ -13,11 +13,11 @@ from .record import Result
 
 POLL_SECONDS = 0.5
 SKIPPED_STATUS = 77
-OUT_OF_TIME = "stopped at the end of its time"
+OUT_OF_TIME = "time limit reached"
 
 
 def run_step(name: str, commands: list[str], log: Path, is_over: Callable[[], bool], busy_loops: int = 0) -> Result:
-    """Runs the commands until one fails or the time is over."""
+    """Runs the commands until one fails or the time limit is reached."""
     start = time.monotonic()
     log.parent.mkdir(parents=True, exist_ok=True)
     status: int | None = 0

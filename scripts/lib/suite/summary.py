@@ -103,5 +103,5 @@ def conclude_steps(results: list[Result], seconds: float) -> int:
     failed = sum(bool(result.failures) for result in results)
     passed = sum(result.passed for result in results)
     print(f"{passed} passed, {failed} failed, {len(results) - passed - failed} unfinished or skipped"
-          f" in {seconds / 60:.0f} minutes")
+          f" in {seconds / 60:.0f} min")
     return 1 if failed else 0

@@ -132,8 +132,9 @@ class Run:
         summary.print_details(results)
         if self.record and self.checkout.tree() != self.tree:
             print("files were changed during the run; the results are recorded for the earlier tree")
-        if len(results) < len(self.classes):
-            print(f"the time is over; {len(self.classes) - len(results)} of {len(self.classes)} classes did not finish")
+        unfinished = len(self.classes) - len(results)
+        if unfinished:
+            print(f"time limit reached; {unfinished} of {len(self.classes)} classes did not finish")
         for line in summary.failure_lines(results):
             print(line)
         status, verdict = 0, "all tests passed"
@@ -141,7 +142,10 @@ class Run:
             print(f"  To repeat it: {self.repeat_command(failed)}")
             status, verdict = 1, "FAILED (the logs are in target/tests/logs)"
         elif not any(result.passed for result in results):
-            status, verdict = (0, "no class finished") if self.options.minutes else (1, "FAILED (no test ran)")
+            if not unfinished and not any(result.skipped for result in results):
+                selection = " with the tag ".join(filter(None, [self.options.only, self.options.tag]))
+                print(f"no test matches {selection}; check the spelling of the methods and tags")
+            status, verdict = (0, "no class finished") if unfinished else (1, "FAILED (no test ran)")
         elif any(result.skipped for result in results):
             verdict = "no test failed, but some were skipped"
         print(f"{verdict}, after {self.seconds():.0f} s\n{summary.counts(results)}")

@@ -70,7 +70,7 @@ UNLIMITED_MINUTES = 24 * 60
 HELP = """\
 usage: scripts/verify [--restart | --failed | STEP...]
 
-Tests the installation of DBFS and its use by outside programs. Without an argument, it runs all of the following steps,
+Tests the installation of DBFS and its use by third-party programs. Without an argument, it runs the following steps,
 two at a time, and continues an interrupted run on the same tree. The output of each step goes to
 target/verify/STEP.log, and scripts/test --status shows the results. It installs missing packages first.
 

@@ -88,6 +88,21 @@ final class SuiteIT {
     }
 
     @Test
+    void anOptionThatMavenDoesNotKnowIsWrongUsage() throws IOException {
+        Files.writeString(
+                home.resolve("build-error"), "Unable to parse command line options: Unrecognized option: --al\n");
+
+        assertEnd(2, checkout.run("$suite test --al"), "--al: not an option");
+    }
+
+    @Test
+    void anEmptySelectionFailsEvenWithATimeLimit() {
+        assertEnd(1, checkout.run("$suite test --only 'GoodTest#no' --minutes 9"), "no test matches GoodTest#no;");
+        assertEnd(1, checkout.run("$suite test --tag lnog --minutes 9"), "no test matches lnog;");
+        assertEnd(2, checkout.run("$suite test --only GoodTets"), "such as GoodTest");
+    }
+
+    @Test
     void anInterruptedRunContinuesInAnotherCloneAndKeepsItsFailures() throws IOException {
         checkout.addClass("BadTest", "@Test void fails() { fail(\"wrong\"); }");
         checkout.addClass("LateTest", """
@@ -196,7 +211,7 @@ final class SuiteIT {
 
         assertEnd(
                 1, checkout.run("$suite explore --minutes 0.3 --seed 5 soak"), "status 1: dbfs: differs with seed 5\n");
-        assertEnd(0, checkout.run("$suite explore --minutes 0.01 fuzz"), "stopped at the end of its time");
+        assertEnd(0, checkout.run("$suite explore --minutes 0.01 fuzz"), "time limit reached");
     }
 
     @Test
