@@ -126,9 +126,6 @@ final class StorageNode {
      */
     void announceStop(ScheduledExecutorService beats) {
         stopping = true;
-        if (identity.nodeId() == 0 || isDuplicate) {
-            return;
-        }
         CompletableFuture<Boolean> acknowledged = new CompletableFuture<>();
         ScheduledFuture<?> tries = beats.scheduleWithFixedDelay(
                 () -> tryToAnnounce(acknowledged), 0, ANNOUNCE_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
@@ -154,6 +151,11 @@ final class StorageNode {
      * delayed.
      */
     private void tryToAnnounce(CompletableFuture<Boolean> acknowledged) {
+        // This is checked on the heartbeats' thread, because a join that is in progress can change both.
+        if (identity.nodeId() == 0 || isDuplicate) {
+            acknowledged.complete(false);
+            return;
+        }
         StoppingRequest request =
                 StoppingRequest.newBuilder().setNodeId(identity.nodeId()).build();
         try {

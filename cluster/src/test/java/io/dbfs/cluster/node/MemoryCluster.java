@@ -65,7 +65,7 @@ public final class MemoryCluster implements AutoCloseable {
         MemoryCluster cluster = new MemoryCluster();
         try {
             for (int number = 1; number <= nodes; number++) {
-                cluster.add(name, number, supernodes, settings, security);
+                awaitJoined(cluster.add(name, NodeIdentity.inMemory(), supernodes, settings, security));
             }
         } catch (IOException failure) {
             cluster.close();
@@ -100,9 +100,15 @@ public final class MemoryCluster implements AutoCloseable {
         }
     }
 
-    private void add(
-            String name, int number, List<String> supernodes, LeaderSettings settings, TransportSecurity security)
+    /** Starts another node, and does not wait for it to join. */
+    NodeProcess add(
+            String name,
+            NodeIdentity identity,
+            List<String> supernodes,
+            LeaderSettings settings,
+            TransportSecurity security)
             throws IOException {
+        int number = nodes.size() + 1;
         MemoryChunkStore store = new MemoryChunkStore(InstantSource.system(), NODE_BYTES);
         Optional<LocalGroup> group = number == 1
                 ? Optional.of(new LocalGroup(new ContentsMachine(), new MemoryKvStore(), InstantSource.system()))
@@ -119,7 +125,7 @@ public final class MemoryCluster implements AutoCloseable {
                         List.of()),
                 WireServer.start(HostPort.parse(ANY_PORT).resolve(), List.of(), security),
                 settings,
-                NodeIdentity.inMemory(),
+                identity,
                 store,
                 new FixedHostStatistics(new HostLoad(0, 1, 1, NODE_BYTES, NODE_BYTES, 0)),
                 group.map(ReplicatedGroup.class::cast),
@@ -133,7 +139,7 @@ public final class MemoryCluster implements AutoCloseable {
                 }));
         group.ifPresent(local -> local.setRaftAddress(node.address().raft()));
         nodes.add(node);
-        awaitJoined(node);
+        return node;
     }
 
     @Override

@@ -8,9 +8,12 @@ import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.LeaveRequest;
+import io.dbfs.proto.ListNodesRequest;
+import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.ReportBadReplicaRequest;
 import java.time.Duration;
 import java.util.Arrays;
@@ -61,6 +64,31 @@ class MemoryClusterTest {
         assertEquals(
                 "node node-1 is a voter, and removing it would lose quorum (expected: start the other voters first)",
                 client.members(leader).leave(request).getRefusal().getMessage());
+    }
+
+    @Test
+    void aStopDuringTheFirstJoinIsAnnounced() throws Exception {
+        NodeIdentity identity = NodeIdentity.inMemory();
+        Thread stop;
+        // The node cannot store its ID while this monitor is held.
+        synchronized (identity) {
+            NodeProcess node =
+                    cluster.add("test", identity, List.of(), LeaderSettings.of(2, 2, 1 << 20), TransportSecurity.off());
+            Await.until("the leader has admitted the node", () -> listed().size() == 4);
+            stop = new Thread(node::announceStop);
+            stop.start();
+            Await.until("the stop has begun", () -> !stop.isAlive() || stop.getState() == Thread.State.TIMED_WAITING);
+        }
+        stop.join();
+        assertEquals(
+                1,
+                listed().stream().filter(node -> node.getRecord().getStopped()).count());
+    }
+
+    private List<ListedNode> listed() {
+        return client.members(leader)
+                .listNodes(ListNodesRequest.getDefaultInstance())
+                .getNodesList();
     }
 
     @Test
