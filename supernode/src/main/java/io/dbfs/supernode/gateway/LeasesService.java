@@ -109,6 +109,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
             throw new FsException(Errno.EBUSY, "large directories are leased after dbfs upgrade finalize");
         }
         LeaseCommands.requireGrantable(names, request);
+        requireNotSuspended();
         if (namespace.recalls().isCoolingDown(request.getInode())
                 || diskExhausted.getAsBoolean()
                 || names.sessions().values().stream()
@@ -134,7 +135,15 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
         return names.inode(new InodeId(directory)).orElseThrow().getSize() <= FURTHER_ENTRIES_MAX;
     }
 
-    private static JournalReply withNames(NamesReader names, AcquireLeaseRequest request, JournalReply granted) {
+    private void requireNotSuspended() {
+        if (namespace.areLeasesSuspended()) {
+            throw new FsException(Errno.EBUSY, "no lease is granted while a snapshot is being taken");
+        }
+    }
+
+    private JournalReply withNames(NamesReader names, AcquireLeaseRequest request, JournalReply granted) {
+        // A suspension that began during the commit may have missed this grant. The mount returns a refused lease.
+        requireNotSuspended();
         if (names.leases().holder(request.getInode()) != request.getJournal()) {
             throw new FsException(Errno.EBUSY, "the lease was recalled already");
         }
@@ -264,6 +273,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
                 .thenApply(over -> JournalReply.newBuilder()
                         .setJournal(journal)
                         .addAllRecalled(recalls.recalled(journal.getId()))
+                        .setSuspended(namespace.areLeasesSuspended())
                         .build());
     }
 

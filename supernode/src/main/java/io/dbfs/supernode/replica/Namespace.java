@@ -74,6 +74,7 @@ public final class Namespace {
 
     private final ReplicatedGroup group;
     private final LeaseWaits leases;
+    private volatile boolean leasesSuspended;
     private final Replies replies;
     private final io.dbfs.proto.Caller rootOwner;
     /** A range is this process's for ever, whoever leads meanwhile. */
@@ -384,9 +385,21 @@ public final class Namespace {
         return epoch == 0 ? readCurrent(session, question) : read(names -> question.apply(names.at(epoch)));
     }
 
-    /** As {@link #awaitJournals}, and completes with the sessions that have not flushed their journals. */
-    public CompletableFuture<List<SessionId>> flushJournals() {
+    /**
+     * Makes all mounts flush their journals and return their leases, and grants none until {@link #resumeLeases}. Completes with the
+     * sessions that have not responded. Only one caller may suspend the leases at a time.
+     */
+    public CompletableFuture<List<SessionId>> suspendLeases() {
+        leasesSuspended = true;
         return read(names -> names.leases().journals()).thenCompose(leases::unflushed);
+    }
+
+    public void resumeLeases() {
+        leasesSuspended = false;
+    }
+
+    public boolean areLeasesSuspended() {
+        return leasesSuspended;
     }
 
     /** Completes when the state has all that mounts have done under leases so far, except those that are silent or take seconds. */

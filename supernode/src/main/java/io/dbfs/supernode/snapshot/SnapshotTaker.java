@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
  * <p>Every group first logs a preparation and delays further changes. When all have done so, each logs a cut, which it refuses unless
  * it directly follows the preparation. All preparations precede all cuts and no group changes in between, so the snapshot is a state
  * that existed, whatever clocks and elections do.
+ *
+ * <p>Directory leases are suspended meanwhile. Otherwise a mount could commit a write while an earlier change is only in its journal.
  */
 final class SnapshotTaker {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
@@ -78,13 +80,26 @@ final class SnapshotTaker {
         if (earlier.isPresent()) {
             return CreateSnapshotReply.newBuilder().setSnapshot(earlier.get()).build();
         }
-        List<String> unflushed = describe(await(namespace.flushJournals()));
+        try {
+            return takeWithRetries(wanted, existing, keepSeconds);
+        } finally {
+            namespace.resumeLeases();
+        }
+    }
+
+    private CreateSnapshotReply takeWithRetries(Snapshot wanted, List<Snapshot> existing, long keepSeconds) {
+        List<String> unflushed = null;
         long deadline = time.monotonicNanos() + PATIENCE.toNanos();
         int holdMillis = HOLD_MILLIS_FIRST;
         while (true) {
             try {
                 List<RegisteredCluster> serving = clusters.serving();
                 long above = all(serving, clusters::check).stream().reduce(0L, Math::max);
+                // This follows the check, so that mounts keep their leases while a cluster is down.
+                if (unflushed == null) {
+                    unflushed = describe(await(namespace.suspendLeases()));
+                    deadline = time.monotonicNanos() + PATIENCE.toNanos();
+                }
                 Snapshot pending = await(namespace.changeSnapshots(SnapshotCommand.newBuilder()
                         .setBegin(SnapshotCommand.Begin.newBuilder()
                                 .setSnapshot(

@@ -115,6 +115,34 @@ final class SnapshotsIT {
     }
 
     @Test
+    void noSnapshotHasAWriteWithoutAnEarlierChangeUnderALease() throws Exception {
+        Path work = Files.createDirectory(mount.resolve("ordered"));
+        Shell.run(work, "mkdir objects; echo > log; sync log");
+        CompletableFuture<Shell.Result> writer =
+                CompletableFuture.supplyAsync(() -> Shell.tryRun(work, Duration.ofMinutes(8), """
+                n=0
+                until [ -e stop ]; do n=$((n + 1)); echo > objects/$n && echo $n >> log || exit 1; done
+                """));
+        try {
+            for (int round = 1; round <= 4; round++) {
+                long size = Files.size(work.resolve("log"));
+                Await.until(
+                        "more writes", PATIENCE, () -> writer.isDone() || Files.size(work.resolve("log")) > size + 100);
+                dbfs("snapshot", "create", "ordered" + round);
+            }
+        } finally {
+            Files.createFile(work.resolve("stop"));
+        }
+        assertEquals(0, writer.get().status(), writer.get().output());
+        for (int round = 1; round <= 4; round++) {
+            Path past = work.resolve(".snapshots/ordered" + round);
+            Path last = past.resolve("objects")
+                    .resolve(Shell.run(past, "tail -n 1 log").strip());
+            assertTrue(Files.isRegularFile(last), last + " is in the log, but does not exist");
+        }
+    }
+
+    @Test
     void sqliteAndGitPassTheirChecksInEveryRestoredSnapshot() throws Exception {
         Path work = Files.createDirectory(mount.resolve("work"));
         Shell.run(work, """

@@ -363,6 +363,10 @@ public final class LeaseHolder {
         received(reply);
         clock.asked(sentNanos, reply.getTimeNanos());
         if (reply.getRecalledCount() > 0) {
+            if (reply.getSuspended()) {
+                requested.replaceAll((lease, wanted) -> false);
+                List.copyOf(leases.keySet()).forEach(this::giveBack);
+            }
             // Recalls are repeated while the journal cannot be shipped, and must not fill it.
             Set<Long> returning = new HashSet<>();
             journal.pending().forEach(pending -> returning.add(pending.entry().getReturned()));
