@@ -47,11 +47,12 @@ final class LockEndings {
     }
 
     private void remove(InodeId inode, long number) {
+        // In this order, so that a refused request finds either the entry or the changed counter.
+        changes.incrementAndGet(stripe(inode));
         endings.computeIfPresent(inode, (key, existing) -> {
             existing.remove(number);
             return existing.isEmpty() ? null : existing;
         });
-        changes.incrementAndGet(stripe(inode));
     }
 
     /** A counter that changes when an owner goes and when its lock is released. */
