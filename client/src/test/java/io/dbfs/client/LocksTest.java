@@ -148,6 +148,30 @@ final class LocksTest {
     }
 
     @Test
+    void writesAreCommittedBeforeTheCloseOfAReadOnlyDescriptorReleasesTheirLock() {
+        take(one, first, lock(true, 0, ALL));
+        Fd readOnly = one.open("file", 0);
+        one.write(first, 0, "written under a lock");
+        Runnable releaseLocks = one.fileSystem.closingOwner(owner(readOnly, 1));
+        one.fileSystem.flush(readOnly.inode(), readOnly.handle());
+        releaseLocks.run();
+        take(two, second, lock(true, 0, ALL));
+        assertTrue(two.text(second).startsWith("written under a lock"));
+    }
+
+    /** The kernel does not wait for the FLUSH of a killed process before it sends the RELEASE. */
+    @Test
+    void theLocksOfAnOwnerAreReleasedIfItsHandleWasReleasedFirst() {
+        take(one, first, lock(true, 0, ALL));
+        one.write(first, 0, "written under a lock");
+        Runnable releaseLocks = one.fileSystem.closingOwner(owner(first, 1));
+        one.fileSystem.release(first.inode(), first.handle());
+        releaseLocks.run();
+        take(two, second, lock(true, 0, ALL));
+        assertTrue(two.text(second).startsWith("written under a lock"));
+    }
+
+    @Test
     void theLastCloseOfAnOpenFileLetsGoOfItsLocks() {
         take(one, first, new Lock(true, true, 0, ALL, 1));
         one.close(first);

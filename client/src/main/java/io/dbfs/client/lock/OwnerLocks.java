@@ -180,18 +180,25 @@ final class OwnerLocks {
         List<FsException> failures = new ArrayList<>();
         for (Identity identity : closed) {
             try {
-                if (identity.file().locks().ledger().isLost(identity.owner())) {
-                    // Once the owner is notified, data written under the lost locks could be committed: let it fail
-                    // first.
-                    identity.file().commit();
-                }
-                releaseOwner(identity);
+                commitAndRelease(identity);
             } catch (FsException e) {
                 failures.add(e);
             }
         }
         if (!failures.isEmpty()) {
             throw failures.get(0);
+        }
+    }
+
+    /**
+     * The close itself commits nothing if its descriptor is read-only, or if the process was killed and its handle is already
+     * released. If the locks were lost, the commit fails; after the owner has been notified, it would succeed.
+     */
+    private static void commitAndRelease(Identity identity) {
+        try {
+            identity.file().commit();
+        } finally {
+            releaseOwner(identity);
         }
     }
 
