@@ -99,15 +99,10 @@ public final class UsageIndex implements InodeIndex {
                     orphan.ifPresent(record -> orphans.put(id, record));
                     long parent = orphan.map(record -> survivor(reader, record.getDirectory()))
                             .orElse(inode.get().getParent());
-                    // An open file may outlive its directory. It then stays where it was charged.
-                    files.add(inode.get().toBuilder()
-                            .setParent(
-                                    writeDirectories(reader, parent, batch, written)
-                                            ? parent
-                                            : batch.get(id)
-                                                    .map(UsageRecord::getParent)
-                                                    .orElse(0L))
-                            .build());
+                    if (!writeDirectories(reader, parent, batch, written)) {
+                        parent = fallbackParent(inode.get(), batch);
+                    }
+                    files.add(inode.get().toBuilder().setParent(parent).build());
                 }
             }
         }
@@ -125,6 +120,17 @@ public final class UsageIndex implements InodeIndex {
         }
         batch.finish();
         commit(changes);
+    }
+
+    /**
+     * Returns the directory to charge for a file that has none, or 0. An open file that has outlived its directory stays where it was
+     * charged. An incomplete upload has a link, and is charged only to its owners.
+     */
+    private static long fallbackParent(Inode file, UsageBatch batch) {
+        if (file.getLinkCount() > 0) {
+            return 0;
+        }
+        return batch.get(file.getId()).map(UsageRecord::getParent).orElse(0L);
     }
 
     /** Returns the nearest directory at or above this one that was not removed, as far as the removed ones are still known. */

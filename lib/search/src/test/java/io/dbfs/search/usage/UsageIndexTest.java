@@ -167,6 +167,25 @@ final class UsageIndexTest {
     }
 
     @Test
+    void aFileAmongTheTransfersIsChargedToItsOwnerButNotToItsEarlierDirectory() {
+        ByteString name = ByteString.copyFromUtf8("f");
+        long file = create(1, "f", InodeType.REGULAR).getInode().getId();
+        sizes.put(file, 100L);
+        index.index(List.of(file));
+        assertEquals(100, usedBytes());
+
+        run(NameOperation.newBuilder()
+                .setRename(RenameOperation.newBuilder()
+                        .setParent(1)
+                        .setName(name)
+                        .setNewParent(InodeId.TRANSFERS.value())
+                        .setNewName(name)));
+        index.index(List.of(file));
+        assertEquals(0, usedBytes());
+        assertEquals(100, QuotaTable.usedBytes(index.read(usage -> usage.of(QuotaTable.user(0)))));
+    }
+
+    @Test
     void aVeryDeepTreeIsCounted() {
         long parent = 1;
         for (int level = 0; level < 20_000; level++) {
