@@ -107,7 +107,7 @@ final class MountConnection implements AutoCloseable {
         if (leases != null) {
             leases.start(parts.caches());
         }
-        parts.stats.atimes().start(threads.timer(), threads.workers());
+        parts.stats.atimes().start(threads.timer(), threads.workers(), config.commitDelay());
     }
 
     private ChunkTransport transport(MountConfig config, ClusterId cluster) {

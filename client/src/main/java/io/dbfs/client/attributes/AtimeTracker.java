@@ -40,7 +40,7 @@ public final class AtimeTracker {
     private static final Logger LOG = LoggerFactory.getLogger(AtimeTracker.class);
     /** As relatime in Linux (fs/inode.c): an older atime is updated. */
     private static final long OLD_NANOS = Duration.ofDays(1).toNanos();
-    /** Flush interval. */
+    /** The shortest flush interval. */
     private static final Duration DELAY = Duration.ofSeconds(10);
     /** Inodes per request. */
     private static final int INODES_PER_OPERATION = 1_000;
@@ -72,11 +72,12 @@ public final class AtimeTracker {
         this.stats = stats;
     }
 
-    /** Starts periodic flushes, which run on {@code workers}. */
-    public void start(ScheduledExecutorService timer, ExecutorService workers) {
+    /** Starts periodic flushes, which run on {@code workers}. They are no more frequent than the commits of written data. */
+    public void start(ScheduledExecutorService timer, ExecutorService workers, Duration commitDelay) {
         if (files == AccessTimes.NEVER) {
             return;
         }
+        long intervalMillis = Math.max(DELAY.toMillis(), commitDelay.toMillis());
         ScheduledFuture<?> unused = timer.scheduleWithFixedDelay(
                 () -> {
                     try {
@@ -85,8 +86,8 @@ public final class AtimeTracker {
                         LOG.debug("mount is closing: access times are flushed at its end");
                     }
                 },
-                DELAY.toMillis(),
-                DELAY.toMillis(),
+                intervalMillis,
+                intervalMillis,
                 TimeUnit.MILLISECONDS);
     }
 
