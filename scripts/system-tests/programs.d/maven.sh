@@ -10,7 +10,8 @@ done
 cd tree
 # The code of the other protocols would keep javac busy for minutes.
 rm -r proto/src/main/proto/dbfs
-build() { mvn -o -q -B -f build.xml -Dmaven.test.skip=true -Djacoco.skip=true -Dspotless.check.skip=true "$@"; }
+# Maven may have to download the clean plugin and the compiler plugins, which the build of the product does not use.
+build() { mvn -q -B -f build.xml -Dmaven.test.skip=true -Djacoco.skip=true -Dspotless.check.skip=true "$@"; }
 check_jars() {
   local module
   for module in proto lib/native; do unzip -tq "$module"/target/dbfs-*[0-9].jar; done
