@@ -1,5 +1,6 @@
 package io.dbfs.client;
 
+import io.dbfs.proto.AbandonChunksRequest;
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.NameOperation;
 import io.grpc.CallOptions;
@@ -12,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Counts the requests a mount sends every 10 s on its own: atimes and released orphans. On a slow host they may fall into an
+ * Counts the requests that a mount sends from timers: atimes, released orphans and abandoned chunks. They may fall into an
  * operation whose requests a test counts. Thread-safe.
  */
 final class BackgroundCalls implements ClientInterceptor {
@@ -37,7 +38,8 @@ final class BackgroundCalls implements ClientInterceptor {
     }
 
     private static boolean isBackground(Object message) {
-        return (message instanceof NameOperation names && (names.hasTouch() || names.hasReleaseOrphans()))
+        return message instanceof AbandonChunksRequest
+                || (message instanceof NameOperation names && (names.hasTouch() || names.hasReleaseOrphans()))
                 || (message instanceof ContentsOperation contents && contents.hasTouch());
     }
 }
