@@ -35,6 +35,9 @@ public final class KernelNotices {
      */
     private static final Duration WAKE_UP = Duration.ofMillis(100);
 
+    /** How long {@link #changedPages} waits for a read after a larger size was reported. */
+    private static final Duration UNREAD_MAX = Duration.ofSeconds(1);
+
     private static final long POLL_NANOS = 200_000;
 
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
@@ -48,6 +51,7 @@ public final class KernelNotices {
     private final ConcurrentMap<InodeId, Integer> sending = new ConcurrentHashMap<>();
 
     private final AtomicLong pauses = new AtomicLong();
+    private final UnreadGrowth unread;
     private final Executor thread;
     private final Executor urgent;
     private volatile @Nullable KernelCache kernel;
@@ -57,6 +61,14 @@ public final class KernelNotices {
      * overloaded.
      */
     public KernelNotices(Executor thread, Executor urgent) {
+        this(
+                thread,
+                urgent,
+                CompletableFuture.delayedExecutor(UNREAD_MAX.toNanos(), TimeUnit.NANOSECONDS, Runnable::run));
+    }
+
+    KernelNotices(Executor thread, Executor urgent, Executor growthExpiry) {
+        this.unread = new UnreadGrowth(growthExpiry);
         this.thread = thread;
         this.urgent = urgent;
     }
@@ -146,17 +158,23 @@ public final class KernelNotices {
     /**
      * Called before a larger size is reported. The kernel may ignore this reply because of an earlier notice, and then asks again
      * before the next read. To make sure that it accepts that second reply, this waits for notices in progress, and delays others until the file is read, for {@link
-     * #WAKE_UP} at most.
+     * #WAKE_UP} at most. Those of {@link #changedPages} wait longer.
      */
-    public void reportingGrowth(InodeId inode) {
+    public void reportingGrowth(InodeId inode, long size) {
         if (!isAttached()) {
             return;
         }
+        unread.reported(inode, size);
         CompletableFuture<Void> end = growing.compute(
                 inode, (key, running) -> running == null || running.isDone() ? new CompletableFuture<>() : running);
         CompletableFuture<Void> unused = end.completeOnTimeout(null, WAKE_UP.toNanos(), TimeUnit.NANOSECONDS)
                 .whenComplete((done, failure) -> growing.remove(inode, end));
         awaitSent(inode);
+    }
+
+    /** Called when the kernel requests pages of the file up to {@code wanted}. */
+    public void reading(InodeId inode, long wanted) {
+        unread.requested(inode, wanted);
     }
 
     /** Called by the thread that has replied to a read of the file. */
@@ -235,6 +253,37 @@ public final class KernelNotices {
     /** Drops all pages of a file soon. */
     public void pages(InodeId inode) {
         drop(thread, inode, Span.ALL);
+    }
+
+    /**
+     * Drops all pages of a file that another mount is writing. Mainly memory mappings need this: before a read, the kernel fetches
+     * the attributes of such a file, and drops its pages if they have changed. So this notice can wait until the kernel has accepted
+     * a larger size, even if the program is slow to read.
+     */
+    public void changedPages(InodeId inode) {
+        KernelCache cache = kernel;
+        if (cache == null) {
+            return;
+        }
+        CompletableFuture<Void> unused = free(inode)
+                .thenCompose(freed -> send(thread, () -> {
+                    if (!trySend(inode, () -> dropUnlessUnread(cache, inode))) {
+                        changedPages(inode);
+                    }
+                    return DONE;
+                }));
+    }
+
+    private void dropUnlessUnread(KernelCache cache, InodeId inode) {
+        boolean isDeferred = unread.defer(inode, end -> {
+            switch (end) {
+                case READ -> changedPages(inode);
+                case EXPIRED -> pages(inode);
+            }
+        });
+        if (!isDeferred) {
+            cache.invalidateInode(inode, Span.ALL.offset(), Span.ALL.length());
+        }
     }
 
     /** Drops valid pages that are no longer needed. */

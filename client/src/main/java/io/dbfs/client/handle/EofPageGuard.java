@@ -128,10 +128,9 @@ public final class EofPageGuard {
         });
         if (change.isFirst()) {
             CompletableFuture<Void> unused =
-                    kernel.contents(inode).whenComplete((done, failure) -> first.complete(null));
-        } else {
-            kernel.pages(inode);
+                    kernel.identity(inode).whenComplete((done, failure) -> first.complete(null));
         }
+        kernel.changedPages(inode);
         return change.invalidated();
     }
 
@@ -140,7 +139,7 @@ public final class EofPageGuard {
         dropBefore(file, size);
         long reportable = file.eofPages().reportableSize(size);
         if (file.eofPages().show(reportable) && isContested(file.inode())) {
-            kernel.reportingGrowth(file.inode());
+            kernel.reportingGrowth(file.inode(), reportable);
         }
         return reportable;
     }

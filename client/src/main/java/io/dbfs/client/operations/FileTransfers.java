@@ -57,6 +57,7 @@ public final class FileTransfers {
         OpenFile file = handle.file();
         int start = target.position();
         long wanted = offset + target.remaining();
+        kernel.notices().reading(file.inode(), wanted);
         int changesBefore = file.remoteChanges();
         int changes;
         long end = offset;

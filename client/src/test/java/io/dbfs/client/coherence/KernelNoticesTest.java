@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.RecordingKernel;
 import io.dbfs.common.InodeId;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -20,7 +21,8 @@ final class KernelNoticesTest {
 
     private final RecordingKernel kernel = new RecordingKernel();
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
-    private final KernelNotices notices = new KernelNotices(waiting::add, Runnable::run);
+    private final Queue<Runnable> expiries = new ConcurrentLinkedQueue<>();
+    private final KernelNotices notices = new KernelNotices(waiting::add, Runnable::run, expiries::add);
 
     KernelNoticesTest() {
         notices.attach(kernel);
@@ -30,6 +32,61 @@ final class KernelNoticesTest {
         for (Runnable next = waiting.poll(); next != null; next = waiting.poll()) {
             next.run();
         }
+    }
+
+    /** Reports a size, and then completes a read that the kernel had sent before. */
+    private void growBeforeALateRead(long size) {
+        notices.reportingGrowth(FILE, size);
+        notices.reading(FILE, 4096);
+        notices.answered(FILE);
+    }
+
+    private List<String> sent() {
+        runWaiting();
+        return kernel.notices;
+    }
+
+    @Test
+    void remoteCommitsCauseOneNoticeAfterTheKernelHasReadUpToTheReportedSize() {
+        notices.changedPages(FILE);
+        growBeforeALateRead(5000);
+        notices.changedPages(FILE);
+        assertEquals(List.of(), sent());
+
+        notices.reading(FILE, 8192);
+        assertEquals(List.of(FILE + "@0"), sent());
+    }
+
+    @Test
+    void aDeferredNoticeAlsoWaitsForTheNextGrowthDespiteTheTimerOfTheFirst() {
+        growBeforeALateRead(5000);
+        notices.changedPages(FILE);
+        runWaiting();
+        notices.reading(FILE, 8192);
+        growBeforeALateRead(10_000);
+        expiries.remove().run();
+        assertEquals(List.of(), sent());
+
+        notices.reading(FILE, 12_288);
+        assertEquals(List.of(FILE + "@0"), sent());
+    }
+
+    @Test
+    void thePagesOfAFileThatKeepsGrowingAreDroppedEvenIfItIsNeverRead() {
+        growBeforeALateRead(5000);
+        notices.changedPages(FILE);
+        growBeforeALateRead(10_000);
+        assertEquals(List.of(), sent());
+
+        expiries.remove().run();
+        growBeforeALateRead(15_000);
+        assertEquals(List.of(FILE + "@0"), sent());
+    }
+
+    @Test
+    void unreadGrowthDoesNotDelayANoticeAboutPermissions() {
+        growBeforeALateRead(5000);
+        assertTrue(notices.identity(FILE).isDone());
     }
 
     @Test
