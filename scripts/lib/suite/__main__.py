@@ -3,6 +3,7 @@
 With --check, it only validates the arguments.
 """
 
+import os
 import signal
 import sys
 from pathlib import Path
@@ -27,7 +28,13 @@ def main(words: list[str]) -> int:
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
         check(arguments)
-        return 0 if only_checks else command(Checkout(Path.cwd()), arguments)
+        status = 0 if only_checks else command(Checkout(Path.cwd()), arguments)
+        sys.stdout.flush()
+        return status
+    except BrokenPipeError:
+        # The reader has exited, as head does. Python would try to flush the output again when it exits.
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        return 128 + signal.SIGPIPE
     except options.UsageError as error:
         print(f"dbfs: {name}: {error} (see: scripts/{name} --help)", file=sys.stderr)
         return 2

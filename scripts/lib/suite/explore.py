@@ -114,10 +114,12 @@ def has_passed(deadline: float) -> Callable[[], bool]:
 
 def parse(arguments: list[str]) -> argparse.Namespace:
     parser = Parser(add_help=False, allow_abbrev=False)
-    parser.add_argument("--minutes", type=minutes_number, required=True)
+    parser.add_argument("--minutes", type=minutes_number)
     parser.add_argument("--seed", type=seed_number, default=fresh_seed())
     parser.add_argument("parts", nargs="*")
     options = parser.parse_intermixed_args(arguments)
+    if options.minutes is None:
+        raise UsageError("--minutes is required; for example: scripts/explore --minutes 30")
     for name in options.parts:
         if name not in PARTS:
             raise UsageError(f"{name}: no such part; expected one of: {' '.join(PARTS)}")

@@ -31,17 +31,23 @@ Without --all, it runs the gate, which every change must pass. docs/testing.md d
   --minutes N   stop after this time; classes that have not finished by then do not count as failed
   -DNAME=VALUE  set a system property of the tests
 
-Other options are passed to Maven. A run with a selection, a seed, a random order, a time limit or a system property is
-not recorded.
+Other options are passed to Maven. A run is not recorded if it has a selection, a nonzero seed, a random order, a time
+limit, a system property, or a Maven option that can leave a module unbuilt, such as -pl.
 
 Example: scripts/test --seed 7 --only NamesModelTest
 
-Exit status: 0 no test failed, 1 the build or a test failed, 2 wrong usage. With --status, 1 also means that a
-suite has not run.
+Exit status: 0 no test failed, 1 the build or a test failed, 2 wrong usage. With --status, 0 means that --all and
+scripts/verify are complete, and that nothing has failed on this tree.
 """
 
 # scripts/verify and scripts/explore run these.
 TAGS_OUTSIDE_ALL = ["long", "aging", "browser"]
+
+SEED_VARIABLE = "DBFS_TEST_SEED"
+# After a build with one of these Maven options, the tests can run on the classes of an earlier tree.
+PARTIAL_BUILD = re.compile(r"-(pl|rf|N|fn).*|-f|--(projects|resume-from|non-recursive|fail-never|file)(=.*)?")
+# Maven's options are less similar than this to those of scripts/test.
+MISTYPED_SIMILARITY = 0.8
 
 
 class UsageError(Exception):
@@ -71,7 +77,20 @@ class Options:
 
     def is_standard(self) -> bool:
         """Returns whether this run is the gate or the complete suite as they are defined."""
-        return self == Options(all=self.all, restart=self.restart, failed=self.failed, maven=self.maven)
+        return not self.deviations()
+
+    def deviations(self) -> list[str]:
+        """Returns the options that make this run differ from the gate or the complete suite."""
+        used = {
+            "--only": self.only,
+            "--tag": self.tag,
+            SEED_VARIABLE if os.environ.get(SEED_VARIABLE) == str(self.seed) else "--seed": self.seed,
+            "--shuffle": self.shuffle,
+            "--no-systems": self.no_systems,
+            "--minutes": self.minutes,
+        }
+        partial = [option for option in self.maven if PARTIAL_BUILD.fullmatch(option)]
+        return [*self.properties, *(name for name, value in used.items() if value), *partial]
 
     def tag_expression(self) -> str:
         if self.excluded_tags is not None:
@@ -103,6 +122,8 @@ class Options:
         methods: dict[str, str] = {}
         for selection in self.only.split(","):
             pattern, _, method = selection.replace("/", ".").partition("#")
+            if not pattern:
+                raise UsageError(f"--only {self.only}: a class name is missing; expected CLASS[#METHOD][,...]")
             found = {test.name for test in classes if fnmatch.fnmatchcase("." + test.name, "*." + pattern)}
             if not found:
                 similar = difflib.get_close_matches(pattern, [test.name.rpartition(".")[2] for test in classes], 1)
@@ -131,8 +152,27 @@ def seed_number(text: str) -> int:
 
 def minutes_number(text: str) -> float:
     if not re.fullmatch(r"[0-9]{1,6}(\.[0-9]+)?", text) or float(text) == 0:
-        raise argparse.ArgumentTypeError(f"{text} is not a positive number")
+        raise argparse.ArgumentTypeError(f"{text} is not a positive number below 1000000")
     return float(text)
+
+
+def default_seed() -> int:
+    try:
+        return seed_number(os.environ.get(SEED_VARIABLE) or "0")
+    except argparse.ArgumentTypeError as error:
+        raise UsageError(f"{SEED_VARIABLE}: {error}") from None
+
+
+def check_maven_options(options: Options, own_options: list[str]) -> None:
+    """Rejects the words that were meant for scripts/test, which Maven would only report after a slow start."""
+    for number, word in enumerate(options.maven):
+        if PARTIAL_BUILD.fullmatch(word) or not (number == 0 or word.startswith("--")):
+            continue
+        if similar := difflib.get_close_matches(word.lstrip("-"), own_options, 1, MISTYPED_SIMILARITY):
+            raise UsageError(f"{word}: not an option; use --{similar[0]}")
+        if not word.startswith("-"):
+            classes = ",".join(filter(None, [options.only, word]))
+            raise UsageError(f"{word}: not an option; to run a class, use --only {classes}")
 
 
 def parse(arguments: list[str]) -> Options:
@@ -141,9 +181,10 @@ def parse(arguments: list[str]) -> Options:
         parser.add_argument(flag, action="store_true")
     parser.add_argument("--only", default="")
     parser.add_argument("--tag", default="")
-    parser.add_argument("--seed", type=seed_number, default=os.environ.get("DBFS_TEST_SEED") or "0")
+    parser.add_argument("--seed", type=seed_number)
     parser.add_argument("--minutes", type=minutes_number)
     known, others = parser.parse_known_args(arguments)
+    known.seed = default_seed() if known.seed is None else known.seed
     properties = tuple(other for other in others if other.startswith("-D"))
     # Surefire's properties that select tests have the same meaning here.
     surefire = split_properties(properties)
@@ -155,7 +196,6 @@ def parse(arguments: list[str]) -> Options:
     if options.status and len(arguments) > 1:
         raise UsageError("--status takes no other option")
     if options.failed and not options.is_standard():
-        raise UsageError("--failed repeats a recorded run, and cannot be combined with a selection or a seed")
-    if maven and not maven[0].startswith("-"):
-        raise UsageError(f"{maven[0]}: not an option; to run a class, use --only {maven[0]}")
+        raise UsageError(f"--failed repeats a recorded run, and cannot be combined with {options.deviations()[0]}")
+    check_maven_options(options, [name.replace("_", "-") for name in vars(known)])
     return options

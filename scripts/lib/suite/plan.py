@@ -32,7 +32,7 @@ class Job:
 
 @dataclass(frozen=True)
 class Plan:
-    # These run before all others.
+    # These run before the modules, beside the first systems.
     architecture: list[Job]
     # These start systems of several processes, and run one at a time.
     systems: list[Job]

@@ -10,6 +10,7 @@ from pathlib import Path
 
 from .processes import isolation, kill_group
 from .record import Result
+from .summary import NOTHING_FINISHED
 
 POLL_SECONDS = 0.5
 SKIPPED_STATUS = 77
@@ -55,7 +56,9 @@ def judge(result: Result, status: int | None, command: str, log: str) -> Result:
     # scripts/test and the scripts that have several parts report failures in such lines.
     failed = list(dict.fromkeys(line for line in lines if re.match(r"FAILED \w|\S+ +FAILED", line)))
     last_message = next((line for line in reversed(lines[-5:]) if line.startswith("dbfs: ")), lines[-1])
-    if status == 0:
+    if status == 0 and any(line.startswith(NOTHING_FINISHED) for line in lines):
+        result.skipped = [OUT_OF_TIME]
+    elif status == 0:
         result.passed = 1
     elif status == SKIPPED_STATUS:
         result.skipped = [f"skipped ({last_message.removeprefix('dbfs: ')})"]

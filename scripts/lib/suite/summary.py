@@ -8,6 +8,8 @@ SLOWEST_CLASSES = 10
 # With the verdict and the advice that follow, the failures fit into the last 20 lines.
 FAILURE_LINES_MAX = 16
 UNSTABLE = "passed, but has also failed on this tree"
+# The verdict of scripts/test if its time limit left no result.
+NOTHING_FINISHED = "no class finished"
 
 
 def short(name: str) -> str:

@@ -47,8 +47,11 @@ def main(checkout: Checkout, arguments: list[str]) -> int:
 def print_status(tree: str) -> int:
     gate, complete = Record(tree, GATE), Record(tree, ALL)
     print(f"Results for tree {tree}:")
-    # The complete suite includes the gate.
-    passed = [summary.print_suite_status("scripts/test", gate) or (not gate.results and bool(complete.results))]
+    passed = []
+    if complete.results and not gate.results:
+        print(f"{'scripts/test':<19} included in --all")
+    else:
+        passed.append(summary.print_suite_status("scripts/test", gate))
     passed.append(summary.print_suite_status("scripts/test --all", complete))
     passed.append(summary.print_steps_status(list(verify.STEPS), Record(tree, verify.SUITE)))
     return 0 if all(passed) else 1
@@ -145,7 +148,7 @@ class Run:
             if not unfinished and not any(result.skipped for result in results):
                 selection = " with the tag ".join(filter(None, [self.options.only, self.options.tag]))
                 print(f"no test matches {selection}; check the spelling of the methods and tags")
-            status, verdict = (0, "no class finished") if unfinished else (1, "FAILED (no test ran)")
+            status, verdict = (0, summary.NOTHING_FINISHED) if unfinished else (1, "FAILED (no test ran)")
         elif any(result.skipped for result in results):
             verdict = "no test failed, but some were skipped"
         print(f"{verdict}, after {self.seconds():.0f} s\n{summary.counts(results)}")

@@ -72,7 +72,8 @@ usage: scripts/verify [--restart | --failed | STEP...]
 
 Tests the installation of DBFS and its use by third-party programs. Without an argument, it runs the following steps,
 two at a time, and continues an interrupted run on the same tree. The output of each step goes to
-target/verify/STEP.log, and scripts/test --status shows the results. It installs missing packages first.
+target/verify/STEP.log, and scripts/test --status shows the results. Most steps need root. It installs missing Debian
+packages first, but not micromamba.
 
 """ + "".join(f"  {name:<11}{step.description}\n" for name, step in STEPS.items()) + f"""
   --restart  do not continue an interrupted run

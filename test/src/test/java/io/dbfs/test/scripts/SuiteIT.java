@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,9 +91,18 @@ final class SuiteIT {
     @Test
     void anOptionThatMavenDoesNotKnowIsWrongUsage() throws IOException {
         Files.writeString(
-                home.resolve("build-error"), "Unable to parse command line options: Unrecognized option: --al\n");
+                home.resolve("build-error"), "Unable to parse command line options: Unrecognized option: --bogus\n");
 
-        assertEnd(2, checkout.run("$suite test --al"), "--al: not an option");
+        assertEnd(2, checkout.run("$suite test --bogus"), "--bogus: not an option of scripts/test or of Maven");
+    }
+
+    @Test
+    void aRunThatBuildsOnlySomeModulesIsNotRecorded() {
+        assertEnd(0, checkout.run("$suite test --all -pl sample"), "\n1 passed, 0 failed");
+        assertEnd(1, checkout.run("$suite test --status"), "scripts/test --all  not run\n");
+
+        assertEnd(0, checkout.run("$suite test --all --offline"), "\n1 passed, 0 failed");
+        assertEnd(1, checkout.run("$suite test --status"), " included in --all\n", "--all  passed: 1 passed");
     }
 
     @Test
@@ -212,6 +222,43 @@ final class SuiteIT {
         assertEnd(
                 1, checkout.run("$suite explore --minutes 0.3 --seed 5 soak"), "status 1: dbfs: differs with seed 5\n");
         assertEnd(0, checkout.run("$suite explore --minutes 0.01 fuzz"), "time limit reached");
+    }
+
+    @Test
+    void aPartInWhichNoClassFinishedHasNotPassed() throws IOException {
+        checkout.addClass("EndlessTest", "@Test void waits() throws Exception { Thread.currentThread().join(); }");
+        checkout.addScript("scripts/test", "exec python3 -B -m suite test --only EndlessTest --minutes 0.01");
+
+        assertEnd(
+                0,
+                checkout.run("$suite explore --minutes 2 long"),
+                "time limit reached",
+                "\n0 passed, 0 failed, 1 unfinished");
+    }
+
+    @Test
+    void aClosedOutputEndsTheCommandWithoutATraceback() {
+        String closedPipe = "mkfifo ../pipe && exec 3<>../pipe 4>../pipe 3<&-";
+
+        Output output = checkout.run(closedPipe + "; $suite test --status >&4");
+
+        assertEquals(new Output(141, ""), output);
+    }
+
+    @Test
+    void theCheckOfTheArgumentsNamesTheCauseAndTheRemedy() {
+        Map.of(
+                        "$suite --check test all", "all: not an option; use --all",
+                        "$suite --check test --stauts", "--stauts: not an option; use --status",
+                        "$suite --check test --only GoodTest BadTest", "use --only GoodTest,BadTest",
+                        "$suite --check test --only GoodTest,", "GoodTest,: a class name is missing",
+                        "$suite --check test --failed --shuffle", "cannot be combined with --shuffle",
+                        "DBFS_TEST_SEED=5 $suite --check test --failed", "cannot be combined with DBFS_TEST_SEED",
+                        "DBFS_TEST_SEED=x $suite --check test", "DBFS_TEST_SEED: x is not an integer",
+                        "$suite --check test --minutes 1000000", "not a positive number below 1000000",
+                        "$suite --check explore 10", "for example: scripts/explore --minutes 30")
+                .forEach((command, message) -> assertEnd(2, checkout.run(command), message));
+        assertEnd(0, checkout.run("$suite --check test --failed --offline --fail-fast --settings settings.xml"));
     }
 
     @Test
