@@ -388,15 +388,12 @@ public final class DbfsFileSystem implements FileSystem {
     @Override
     public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
         parts.directories.fsync(handle);
-        if (directory.equals(root())) {
-            // Most kernels do not forward syncfs(2), so this is how a mount is prepared for its unmount.
-            parts.files.syncClosed();
-        }
+        parts.trees.syncClosed(directory);
     }
 
     @Override
     public void sync(Caller caller) {
-        parts.files.syncAll();
+        parts.trees.syncAll();
     }
 
     @Override
@@ -461,6 +458,7 @@ public final class DbfsFileSystem implements FileSystem {
 
     @Override
     public void close() {
+        parts.operations.setHard(false);
         // First: during an outage, each of the other steps can take all the time that the process has left.
         connection.drainJournal();
         parts.close();

@@ -15,7 +15,8 @@ import java.util.List;
  * @param attributeValidity attribute cache timeout while no invalidation stream covers the inode; 0 disables the cache, with or
  *     without a stream
  * @param entryValidity the same for names
- * @param operationTimeout an operation fails after this
+ * @param operationTimeout an operation fails after waiting this long without progress
+ * @param hard whether the operations of programs continue to wait after that timeout
  * @param commitDelay written data is committed after this at the latest
  * @param writeBufferBytes limit of written data that no node has stored yet
  * @param readAheadBytes limit of prefetched data
@@ -35,6 +36,7 @@ public record MountConfig(
         Duration attributeValidity,
         Duration entryValidity,
         Duration operationTimeout,
+        boolean hard,
         Duration commitDelay,
         long writeBufferBytes,
         long readAheadBytes,
@@ -81,6 +83,7 @@ public record MountConfig(
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(30),
+                false,
                 Duration.ofSeconds(1),
                 48L << 20,
                 32L << 20,
@@ -111,6 +114,7 @@ public record MountConfig(
                 attributeValidity,
                 entryValidity,
                 operationTimeout,
+                hard,
                 commitDelay,
                 writeBufferBytes,
                 readAheadBytes,

@@ -11,6 +11,7 @@ import io.dbfs.client.connection.NamesClient;
 import io.dbfs.client.connection.Session;
 import io.dbfs.client.connection.Watches;
 import io.dbfs.client.file.FileServices;
+import io.dbfs.client.file.UnseenErrors;
 import io.dbfs.client.handle.EofPageGuard;
 import io.dbfs.client.handle.FileFactory;
 import io.dbfs.client.handle.FileTable;
@@ -20,6 +21,7 @@ import io.dbfs.client.inflight.OperationsInFlight;
 import io.dbfs.client.kept.HandleRecords;
 import io.dbfs.client.lease.MountCaches;
 import io.dbfs.client.lock.FileLocks;
+import io.dbfs.client.lock.LockTimeouts;
 import io.dbfs.client.namespace.Directories;
 import io.dbfs.client.namespace.NameCaches;
 import io.dbfs.client.namespace.NameOperations;
@@ -33,6 +35,7 @@ import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.client.operations.RangeCopies;
 import io.dbfs.client.operations.RemoteInvalidations;
 import io.dbfs.client.operations.StatfsCache;
+import io.dbfs.client.operations.TreeSync;
 import io.dbfs.client.operations.XattrOperations;
 import io.dbfs.client.quota.FileQuotas;
 import io.dbfs.client.quota.NameQuotas;
@@ -68,6 +71,8 @@ final class MountParts {
     final FileOperations files;
     final FileTransfers transfers;
     final RangeCopies copies;
+    final TreeSync trees;
+    final UnseenErrors errors;
     final AttributeChanges changes;
     final FlagOperations flags;
     final OwnedNames owned;
@@ -111,9 +116,11 @@ final class MountParts {
         this.validity = new CacheValidity(
                 nanoTime, config.attributeValidity(), config.entryValidity(), watches.names(), watches::contents);
         this.inodes = new InodeCache(validity);
+        this.errors = new UnseenErrors(services.store());
         this.buffers = MountBuffers.of(config, services.store());
         KernelPages kernelPages = new KernelPages();
-        this.flusher = new Flusher(threads.workers(), threads.timer(), nanoTime, config.commitDelay());
+        this.flusher =
+                new Flusher(threads.workers(), threads.retries(), threads.timer(), nanoTime, config.commitDelay());
         this.notices = new KernelNotices(threads.notices(), threads.urgentNotices());
         this.nameNotices = new NameNotices(threads.notices(), threads.urgentNotices(), nanoTime);
         EofPageGuard eofPages = new EofPageGuard(notices, nanoTime);
@@ -125,15 +132,8 @@ final class MountParts {
                 eofPages,
                 services.time().wallClock(),
                 tree.readOnly() ? AtimePolicy.NEVER : new AtimePolicy(config.accessTimes(), config.directoryTimes()));
-        this.locks = new FileLocks(
-                session.lockHolder(),
-                nanoTime,
-                threads.workers(),
-                DaemonThreads.factory("dbfs-locks"),
-                stats,
-                kernelPages,
-                eofPages,
-                services.store());
+        this.locks = fileLocks(services, config, stats, kernelPages, eofPages);
+        operations.setHard(config.hard());
         operations.reportAlso(locks::slow);
         this.statistics = new StatfsCache(supernode, nanoTime);
         this.homes = homeClusters(services);
@@ -153,6 +153,7 @@ final class MountParts {
         HandleRecords handles = HandleRecords.live(services.store());
         FileTable table = new FileTable(open, factory, services.budget(), handles, session::releaseOrphan);
         this.files = new FileOperations(names, stats, table, kernel, statistics, locks, xattrs, quotas);
+        this.trees = new TreeSync(table, errors, stats, supernode, tree.root());
         this.transfers = new FileTransfers(files, stats, kernel, locks, quotas);
         this.copies = new RangeCopies(files, kernel, quotas);
         this.changes = new AttributeChanges(names, files, stats, services.time().wallClock());
@@ -163,6 +164,26 @@ final class MountParts {
         this.snapshots = snapshotServices(services, factory);
         this.owned = new OwnedNames(supernode, stats);
         this.remoteInvalidations = new RemoteInvalidations(open, notices, nameNotices, eofPages, nameCaches, tree);
+    }
+
+    private static FileLocks fileLocks(
+            MountServices services,
+            MountConfig config,
+            AttributeService stats,
+            KernelPages pages,
+            EofPageGuard eofPages) {
+        return new FileLocks(
+                services.connection().session().lockHolder(),
+                new LockTimeouts(
+                        config.operationTimeout(),
+                        config.hard(),
+                        services.time().monotonic()),
+                services.threads().workers(),
+                DaemonThreads.factory("dbfs-locks"),
+                stats,
+                pages,
+                eofPages,
+                services.store());
     }
 
     private HomeClusters homeClusters(MountServices services) {
@@ -197,7 +218,8 @@ final class MountParts {
                 kernelPages,
                 inodes,
                 services.time(),
-                services.store());
+                services.store(),
+                errors);
     }
 
     private ReadServices readServices(MountConfig config) {
@@ -249,7 +271,7 @@ final class MountParts {
         stats.atimes().flush();
         locks.close();
         try {
-            files.syncClosed();
+            trees.close();
         } catch (FsException e) {
             LOG.warn("some closed files are on fewer disks than min_replicas requires: {}", e.getMessage());
         }

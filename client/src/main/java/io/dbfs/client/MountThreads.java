@@ -41,6 +41,8 @@ final class MountThreads {
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("dbfs-watch"));
     private final ExecutorService connectors = Executors.newCachedThreadPool(DaemonThreads.factory("dbfs-connect"));
 
+    /** It runs at most one task for each cluster. */
+    private final ExecutorService retries = Executors.newCachedThreadPool(DaemonThreads.factory("dbfs-retry"));
     /** Its user bounds the number of tasks. */
     private final ExecutorService listings = Executors.newCachedThreadPool(DaemonThreads.factory("dbfs-list"));
 
@@ -57,6 +59,11 @@ final class MountThreads {
     /** Runs background commits, which may block. */
     ExecutorService workers() {
         return workers;
+    }
+
+    /** Repeats commits that have timed out. */
+    Executor retries() {
+        return retries;
     }
 
     /** Runs timeouts and other short tasks. Must not block, because it also frees memory and ends waits. */
@@ -98,6 +105,7 @@ final class MountThreads {
     void closeRequests() {
         sessionTimer.shutdownNow();
         listings.shutdownNow();
+        retries.shutdownNow();
         notices.shutdownNow();
         urgentNotices.shutdownNow();
         end(workers);

@@ -50,7 +50,7 @@ final class Takeover {
         this.store = services.store();
     }
 
-    /** Waits for the supernode for as long as it takes, because nothing can be served without the journal and the handles. */
+    /** Waits for the servers for as long as it takes, because nothing can be served without the journal, the handles and the writes. */
     void run() {
         List<InheritedBatch> batches = InheritedBatch.claim(store);
         List<HandleRecords.Inherited> handles = HandleRecords.live(store).claim();
@@ -125,7 +125,7 @@ final class Takeover {
                 handle.record().release();
             }
         }
-        errors.values().forEach(KeptRecord::release);
+        errors.values().forEach(parts.errors::restore);
         return files;
     }
 

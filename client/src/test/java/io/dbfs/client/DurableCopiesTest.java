@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
+import io.dbfs.common.Caller;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.Name;
 import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -79,6 +83,21 @@ final class DurableCopiesTest {
         Fd fd = mount.open("file", 0);
         mount.fsync(fd);
         mount.close(fd);
+        assertDurableWithout(victim, "file", bytes);
+    }
+
+    @Test
+    void theSyncOfADirectoryMakesTheFilesBelowItDurable() {
+        byte[] bytes = random(1 << 20);
+        TestMount inner = mount.in("top").in("inner");
+        Fd fd = inner.create("file");
+        inner.write(fd, 0, bytes);
+        // The kernel releases a handle asynchronously, so the sync can arrive first.
+        silent.halfSynced(() -> mount.fileSystem.flush(fd.inode(), fd.handle()));
+        int victim = holder();
+        system.cluster().kill(victim);
+        assertTrue(mount.calls(mount.in("top")::syncDirectory).containsKey("ChunkControl/SyncChunks"));
+        mount.fileSystem.link(Caller.ROOT, fd.inode(), InodeId.ROOT, Name.of("file"));
         assertDurableWithout(victim, "file", bytes);
     }
 
@@ -157,7 +176,13 @@ final class DurableCopiesTest {
         silent.silenceAll();
         mount.write(fd, 0, new byte[synced.length]);
 
-        TestMount.assertErrno(Errno.EIO, () -> mount.fileSystem.flush(fd.inode(), fd.handle()));
-        assertArrayEquals(synced, system.patientMount().get("file"));
+        TestMount.assertErrno(Errno.ETIMEDOUT, () -> mount.fileSystem.flush(fd.inode(), fd.handle()));
+        TestMount other = system.watchfulMount();
+        assertArrayEquals(synced, other.get("file"));
+        silent.silence(0);
+        Await.until(
+                "the data is committed",
+                Duration.ofMinutes(1),
+                () -> Arrays.equals(new byte[synced.length], other.get("file")));
     }
 }

@@ -1,7 +1,9 @@
 package io.dbfs.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.Errno;
@@ -12,6 +14,7 @@ import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +27,7 @@ final class LostLeaseTest {
     private static final Lock EXCLUSIVE = new Lock(false, true, 0, Long.MAX_VALUE, 42);
 
     private final CutOff network = new CutOff();
+    private final InstantTimeouts renewals = new InstantTimeouts();
     private TestSystem system;
     private TestMount cutOff;
     private TestMount other;
@@ -33,7 +37,7 @@ final class LostLeaseTest {
     @BeforeEach
     void start() throws IOException {
         system = new TestSystem(Duration.ofSeconds(3));
-        cutOff = system.patientMount(network);
+        cutOff = system.patientMount(network, renewals);
         other = system.patientMount();
         other.put("file", "as it was".getBytes(StandardCharsets.UTF_8));
         first = cutOff.open("file", TestMount.READ_WRITE);
@@ -42,6 +46,7 @@ final class LostLeaseTest {
 
     @AfterEach
     void stop() {
+        renewals.end();
         network.mend();
         system.close();
     }
@@ -99,6 +104,37 @@ final class LostLeaseTest {
         assertEquals("as it was", other.text(other.open("file", 0)));
         cutOff.fileSystem.release(first.inode(), first.handle());
         assertEquals("as it was", other.text(other.open("file", 0)));
+    }
+
+    @Test
+    void aLockThatWasClosedDuringAnOutageIsReleasedAfterwards() {
+        assertTrue(take(cutOff, first));
+        expireOnTheMount();
+        cutOff.fileSystem.release(first.inode(), first.handle());
+        renewals.end();
+        assertTrue(take(cutOff, cutOff.create("another")));
+        Await.until("the lock is free", () -> take(other, second));
+    }
+
+    @Test
+    void aLockAndItsDataSurviveIfTheClusterHasKeptTheLease() {
+        assertTrue(take(cutOff, first));
+        cutOff.write(first, 0, "so");
+        expireOnTheMount();
+        renewals.end();
+        cutOff.fsync(first);
+        assertEquals("so it was", other.text(other.open("file", 0)));
+        assertFalse(take(other, second));
+    }
+
+    /** The cluster continues a lease that has expired on the mount, as it does after its own restart. */
+    private void expireOnTheMount() {
+        Fd waiting = cutOff.open("file", TestMount.READ_WRITE);
+        CompletableFuture<Void> wait = cutOff.fileSystem
+                .lock(new LockOwner(waiting.inode(), waiting.handle(), 2), EXCLUSIVE, true)
+                .ask();
+        renewals.loseReplies("Locks/KeepLocks");
+        Await.until("the lease has expired on the mount", wait::isCompletedExceptionally);
     }
 
     private static boolean fails(Errno errno, Runnable call) {

@@ -29,11 +29,12 @@ final class MortalMount implements AutoCloseable {
 
     private final TestSystem system;
     private final Duration shipDelay;
+    final InstantTimeouts outage = new InstantTimeouts();
     private MemoryImage memory = new MemoryImage(MEMORY_BYTES);
     private KeptStore store = KeptStore.open(memory);
     private Network network = new Network();
-    private Channels channels = new Channels(network);
-    private TestMount daemon;
+    private Channels channels = new Channels(network, outage);
+    private volatile TestMount daemon;
 
     /** Closing the channels is not enough, because they connect again. */
     private static final class Network implements ClientInterceptor {
@@ -120,7 +121,7 @@ final class MortalMount implements AutoCloseable {
 
     private void takeOver() {
         network = new Network();
-        channels = new Channels(network);
+        channels = new Channels(network, outage);
         daemon = connect();
         daemon.fileSystem.takeOver();
         store.settle();

@@ -7,16 +7,22 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.MethodDescriptor;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntPredicate;
 
 /** A node that does not reply to syncs, as if its disk hung. Thread-safe. */
 final class SilentNode implements ClientInterceptor {
+    private final Queue<ClientCall<?, ?>> unanswered = new ConcurrentLinkedQueue<>();
     private volatile IntPredicate silent = node -> false;
 
-    /** The node that does not reply from now on; 0: none. */
+    /** The node that does not reply from now on; 0: none. Requests that were not answered so far fail. */
     void silence(int node) {
         silent = asked -> asked == node;
+        for (ClientCall<?, ?> call = unanswered.poll(); call != null; call = unanswered.poll()) {
+            call.cancel("the connection was reset", null);
+        }
     }
 
     /** Runs an action that commits one chunk, of which only one replica is confirmed. */
@@ -49,6 +55,8 @@ final class SilentNode implements ClientInterceptor {
             public void halfClose() {
                 if (!dropped) {
                     super.halfClose();
+                } else {
+                    unanswered.add(this);
                 }
             }
         };

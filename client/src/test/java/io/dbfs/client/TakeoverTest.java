@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.testing.Await;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -184,5 +187,44 @@ final class TakeoverTest {
 
         TestMount.assertErrno(Errno.EIO, () -> here().write(fd, 4, "more"));
         TestMount.assertErrno(Errno.EIO, () -> here().fsync(fd));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSuccessorKeepsTheDataOfAClosedFileThroughAnOutage(boolean applied) throws Exception {
+        start(false);
+        here().close(here().create("log"));
+        Fd fd = here().open("log", TestMount.READ_WRITE | TestMount.APPEND);
+        here().write(fd, 0, "once");
+        InstantTimeouts outage = mount().outage;
+        if (applied) {
+            outage.loseReplies("Contents/Execute");
+        } else {
+            outage.loseRequests("Contents/Execute");
+        }
+        TestMount.assertErrno(Errno.ETIMEDOUT, () -> here().close(fd));
+        TestMount first = mount().daemon();
+        FutureTask<Boolean> takeover = new FutureTask<>(mount()::crash, true);
+        DaemonThreads.start("takeover", takeover);
+        Await.until("the successor has connected", () -> !mount().daemon().equals(first));
+        outage.awaitRetries();
+        outage.awaitRetries();
+        outage.end();
+        assertTrue(takeover.get());
+        assertEquals("once", stored("log"));
+    }
+
+    @Test
+    void theUnreportedLossOfAClosedFileSurvives() {
+        start(false);
+        Fd fd = here().create("file");
+        Objects.requireNonNull(here().fileSystem.parts().open.get(fd.inode()))
+                .errors()
+                .add(new FsException(Errno.ENOSPC));
+        TestMount.assertErrno(Errno.ENOSPC, () -> here().close(fd));
+        mount().crash();
+        TestMount.assertErrno(Errno.ENOSPC, () -> here().fsync(here().open("file", 0)));
+        mount().crash();
+        here().fsync(here().open("file", 0));
     }
 }

@@ -136,6 +136,15 @@ public final class TestMount {
         fileSystem.fsync(fd.inode(), fd.handle(), false);
     }
 
+    void syncDirectory() {
+        HandleId handle = fileSystem.openDirectory(Caller.ROOT, directory);
+        try {
+            fileSystem.fsyncDirectory(directory, handle, false);
+        } finally {
+            fileSystem.releaseDirectory(directory, handle);
+        }
+    }
+
     public void put(String name, byte[] bytes) {
         Fd fd = create(name);
         write(fd, 0, bytes);

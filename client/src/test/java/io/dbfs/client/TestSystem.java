@@ -60,6 +60,7 @@ public final class TestSystem implements AutoCloseable {
     private final SupernodeServer supernode;
     private final LeaderSettings settings;
     private MemoryCluster cluster;
+    private boolean hard;
     private HeapBudget budget = HeapBudget.forHeap(160L << 20);
     private final List<DbfsFileSystem> mounts = new ArrayList<>();
 
@@ -374,6 +375,7 @@ public final class TestSystem implements AutoCloseable {
                 validity,
                 validity,
                 operationTimeout,
+                hard,
                 commitDelay,
                 writeBufferBytes,
                 16 << 20,
@@ -383,6 +385,11 @@ public final class TestSystem implements AutoCloseable {
                 AccessTimes.RELATIVE,
                 AccessTimes.RELATIVE,
                 shipDelay);
+    }
+
+    /** Makes the mounts that are started from now on hard mounts. */
+    void useHardMounts() {
+        hard = true;
     }
 
     /** Sets the budget of the mounts that are started from now on. */

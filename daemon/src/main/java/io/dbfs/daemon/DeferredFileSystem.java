@@ -1,29 +1,29 @@
 package io.dbfs.daemon;
 
+import io.dbfs.client.MountConfig;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
+import io.dbfs.common.concurrent.CallDeadline;
 import io.dbfs.common.fs.DirectorySink;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.ForwardingFileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.KernelCache;
 import io.dbfs.common.fs.RequestOrder;
-import java.time.Duration;
+import io.dbfs.common.log.CurrentOperation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * A filesystem that can be mounted before its servers are reachable. Calls wait for {@link #connect}, and fail with ETIMEDOUT after the
@@ -48,29 +48,32 @@ final class DeferredFileSystem extends ForwardingFileSystem {
     private final ThreadLocal<Boolean> returnedPlaceholder = ThreadLocal.withInitial(() -> false);
 
     /** @param inUse whether an earlier daemon has served the mount, so that not even calls on the root can be answered at once */
-    DeferredFileSystem(MountTraits traits, boolean inUse, Duration timeout) {
-        this(traits, inUse, timeout, new CompletableFuture<>());
+    DeferredFileSystem(MountTraits traits, boolean inUse, MountConfig config) {
+        this(traits, inUse, config, new CompletableFuture<>());
     }
 
     private DeferredFileSystem(
-            MountTraits traits, boolean inUse, Duration timeout, CompletableFuture<FileSystem> target) {
-        super(() -> await(target, timeout));
+            MountTraits traits, boolean inUse, MountConfig config, CompletableFuture<FileSystem> target) {
+        super(() -> await(target, config));
         this.traits = traits;
         this.inUse = inUse;
         this.target = target;
     }
 
-    private static FileSystem await(CompletableFuture<FileSystem> target, Duration timeout) {
-        try {
-            return target.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            throw new FsException(Errno.ETIMEDOUT, "the mount is still waiting for its servers", e);
-        } catch (ExecutionException e) {
-            throw new FsException(Errno.EIO, "the mount ended before it reached its servers", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new FsException(Errno.EINTR, "interrupted while waiting for the servers", e);
+    private static FileSystem await(CompletableFuture<FileSystem> target, MountConfig config) {
+        if (!target.isDone()) {
+            LongSupplier nanoTime = System::nanoTime;
+            new CallDeadline(
+                            nanoTime.getAsLong(),
+                            config.operationTimeout(),
+                            nanoTime,
+                            () -> config.hard() && !CurrentOperation.isAbandoned())
+                    .awaitDone("the mount to reach its servers", target);
         }
+        if (target.isCompletedExceptionally()) {
+            throw new FsException(Errno.EIO, "the mount ended before it reached its servers");
+        }
+        return target.join();
     }
 
     /** Passes all waiting and later calls to a filesystem with the same traits. Must be called after the mount. */

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The configuration of a mount.
@@ -35,6 +36,11 @@ public record MountPlan(
         LogFormat logs,
         Optional<Name> snapshotDirectory) {
     private static final String ORIGIN = "-o";
+
+    /** The mount option that stands for an operation timeout of {@link #NEVER}. */
+    private static final String HARD = "hard";
+
+    private static final String NEVER = "never";
     private static final List<String> KEYS =
             MountSettings.SCHEMA.settings().stream().map(Setting::key).toList();
 
@@ -52,10 +58,12 @@ public record MountPlan(
         supernodes.ifPresent(list -> given.put(MountSettings.SUPERNODES.key(), String.join(",", list)));
         directory.ifPresent(path -> given.put(
                 MountSettings.MOUNT_POINT.key(), MountPoints.locate(path).toString()));
-        Settings settings = file.isPresent()
-                ? MountSettings.SCHEMA.read(file.get(), ORIGIN, given)
-                : MountSettings.SCHEMA.of(ORIGIN, given);
+        Settings settings = read(file, given);
         String inFile = settings.get(MountSettings.OPTIONS);
+        if (split(inFile).contains(HARD)) {
+            given.putIfAbsent(MountSettings.OPERATION_TIMEOUT.key(), NEVER);
+            settings = read(file, given);
+        }
         Path mountPoint = MountPoints.locate(settings.get(MountSettings.MOUNT_POINT));
         MountOptions parsed = parse(inFile + "," + words.theirs());
         MountConfig config = MountSettings.config(settings, mountPoint, parsed);
@@ -94,6 +102,16 @@ public record MountPlan(
         return MountPoints.locate(MountSettings.SCHEMA.read(file).get(MountSettings.MOUNT_POINT));
     }
 
+    private static Settings read(Optional<Path> file, Map<String, String> given) {
+        return file.isPresent()
+                ? MountSettings.SCHEMA.read(file.get(), ORIGIN, given)
+                : MountSettings.SCHEMA.of(ORIGIN, given);
+    }
+
+    private static List<String> split(String options) {
+        return Stream.of(options.split(",", -1)).map(String::strip).toList();
+    }
+
     private static MountOptions parse(String text) {
         try {
             return MountOptions.parse(text, KEYS);
@@ -112,6 +130,8 @@ public record MountPlan(
                 String key = equals < 0 ? "" : word.substring(0, equals);
                 if (KEYS.contains(key)) {
                     ours.put(key, word.substring(equals + 1));
+                } else if (word.strip().equals(HARD)) {
+                    ours.put(MountSettings.OPERATION_TIMEOUT.key(), NEVER);
                 } else if (!word.isEmpty()) {
                     theirs.append(word).append(',');
                 }

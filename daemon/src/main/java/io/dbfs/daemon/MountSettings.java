@@ -53,11 +53,12 @@ public final class MountSettings {
             SettingType.duration("0s", "1h"),
             Quantities.text(DEFAULTS.entryValidity()),
             "The directory entry cache timeout, used while the mount receives no invalidations from the" + " servers.");
-    static final Setting<Duration> OPERATION_TIMEOUT = Setting.of(
+    static final Setting<Optional<Duration>> OPERATION_TIMEOUT = Setting.of(
             "operation_timeout",
-            SettingType.duration("1s", "1h"),
+            SettingType.durationOrNever("1s", "1h"),
             Quantities.text(DEFAULTS.operationTimeout()),
-            "An operation fails with ETIMEDOUT or EIO if no server is available for this long.");
+            "An operation fails with ETIMEDOUT or EIO if no server is available for this long. Written data is kept."
+                    + " With `never`, or the mount option `hard`, operations wait until the servers return.");
     static final Setting<Duration> COMMIT_DELAY = Setting.of(
             "commit_delay",
             SettingType.duration("10ms", "1m"),
@@ -135,7 +136,8 @@ public final class MountSettings {
                 Version.current(),
                 settings.get(ATTRIBUTE_VALIDITY),
                 settings.get(ENTRY_VALIDITY),
-                settings.get(OPERATION_TIMEOUT),
+                settings.get(OPERATION_TIMEOUT).orElse(DEFAULTS.operationTimeout()),
+                settings.get(OPERATION_TIMEOUT).isEmpty(),
                 settings.get(COMMIT_DELAY),
                 settings.get(WRITE_BUFFER),
                 settings.get(READ_AHEAD),

@@ -96,8 +96,7 @@ public final class WaitingMount implements AutoCloseable {
         KeptStore store = keeper.store();
         MountTraits traits = MountTraits.inherit(store);
         boolean inUse = store.newest(RecordKind.SESSION).isPresent();
-        DeferredFileSystem fileSystem =
-                new DeferredFileSystem(traits, inUse, plan.config().operationTimeout());
+        DeferredFileSystem fileSystem = new DeferredFileSystem(traits, inUse, plan.config());
         KernelMount mount =
                 KernelMounter.adopt(descriptor, store, fileSystem, plan.mountPoint(), plan.options(), operations);
         synchronized (this) {
@@ -135,8 +134,7 @@ public final class WaitingMount implements AutoCloseable {
     }
 
     private Mounted mount(MountTraits traits) {
-        DeferredFileSystem fileSystem =
-                new DeferredFileSystem(traits, false, plan.config().operationTimeout());
+        DeferredFileSystem fileSystem = new DeferredFileSystem(traits, false, plan.config());
         MountOptions options = traits.readOnly() ? plan.options().asReadOnly() : plan.options();
         Mount mount = Mounts.mountPersistently(fileSystem, plan.mountPoint(), options, operations, keeper.store());
         keeper.keep(mount, plan.mountPoint(), traits);

@@ -2,11 +2,15 @@ package io.dbfs.daemon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class MountPlanTest {
     @TempDir
@@ -20,5 +24,25 @@ final class MountPlanTest {
                 Optional.of(directory),
                 List.of("ro,read_ahead=96MiB"));
         assertEquals("a:7400,b:7400", plan.options().source());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'' | '' | false",
+                "'' | ro,hard | true",
+                "'' | operation_timeout=never | true",
+                "'' | hard,operation_timeout=5s | false",
+                "operation_timeout: never | '' | true",
+                "options: noatime,hard | '' | true",
+                "options: hard | operation_timeout=5s | false",
+                "operation_timeout: 5s | hard | true"
+            })
+    void hardMeansThatOperationsNeverTimeOut(String line, String options, boolean hard) throws IOException {
+        Path file = Files.writeString(directory.resolve("mount.yaml"), "role: mount\n" + line + "\n");
+        MountPlan plan = MountPlan.of(
+                Optional.of(file), Optional.of(List.of("a:7400")), Optional.of(directory), List.of(options));
+        assertEquals(hard, plan.config().hard());
     }
 }

@@ -21,7 +21,7 @@ final class OptionText {
     private static final String KNOWN =
             "ro, rw, [no]atime, relatime, strictatime, [no]diratime, [no]dev, [no]suid, [no]exec, [a]sync, dirsync,"
                     + " [no]allow_other, [no]default_permissions, fuse=kernel|jnr, attr_timeout=SECONDS, entry_timeout=SECONDS,"
-                    + " max_background=N, x-*, comment=TEXT, "
+                    + " max_background=N, hard, x-*, comment=TEXT, "
                     + NOT_OURS.stream().sorted().collect(Collectors.joining(", "));
 
     private static final BigDecimal NANOS_IN_SECOND = BigDecimal.valueOf(1_000_000_000);
@@ -108,6 +108,9 @@ final class OptionText {
             }
             case "atime", "relatime" -> takeAccessTimes(AccessTimes.RELATIVE);
             case "strictatime" -> takeAccessTimes(AccessTimes.STRICT);
+            case "hard" -> {
+                // The daemon applies this option.
+            }
             case "diratime" -> directoryTimes = true;
             case "nodiratime" -> directoryTimes = false;
             case "default_permissions" -> defaultPermissions = true;

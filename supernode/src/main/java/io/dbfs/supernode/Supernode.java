@@ -2,6 +2,7 @@ package io.dbfs.supernode;
 
 import io.dbfs.common.Caller;
 import io.dbfs.common.TimeSource;
+import io.dbfs.common.concurrent.RunningClock;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.machine.FeatureLevel;
@@ -147,7 +148,7 @@ final class Supernode implements AutoCloseable {
                 random,
                 () -> namespace.readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs())));
         mirrors = new MirrorPairs(namespace, registry, patience.cluster(), nanoTime);
-        leases = new SessionLeases(patience.session(), nanoTime);
+        leases = new SessionLeases(patience.session(), new RunningClock(nanoTime));
         profiles = new MountProfiles(nanoTime);
         peers = new SupernodePeers(() -> others(self.get()), memberQuery, InstantSource.system());
         usage = countUsage.apply(this::addresses);

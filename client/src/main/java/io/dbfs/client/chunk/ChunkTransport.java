@@ -2,6 +2,7 @@ package io.dbfs.client.chunk;
 
 import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.client.model.ChunkReplica;
+import io.dbfs.common.FsException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;
@@ -61,4 +62,12 @@ public interface ChunkTransport extends AutoCloseable {
     /** Cancels pending transfers. */
     @Override
     void close();
+
+    /** Returns whether a read or sync has failed because a node is down or starting, so that it may succeed later. */
+    static boolean isUnreachable(FsException failure) {
+        return switch (failure.errno()) {
+            case ETIMEDOUT, ENOTCONN, EAGAIN, ESTALE -> true;
+            default -> failure.getCause() instanceof FsException cause && isUnreachable(cause);
+        };
+    }
 }

@@ -8,6 +8,7 @@ import io.dbfs.rpc.bulk.ChunkRead;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class ReplicatedRead {
     private final CompletableFuture<Void> result = new ChunkFetch<>(this::nodes);
     private final Object lock = new Object();
     private final List<Attempt> running = new ArrayList<>();
+    /** The failure of an unreachable node takes precedence, because that node may have an intact replica. */
     private @Nullable FsException lastFailure;
     /** Data read by the attempt with its own buffer, until the target is free. */
     private @Nullable ByteBuffer beside;
@@ -141,7 +143,11 @@ final class ReplicatedRead {
             if (attempt.intoTarget()) {
                 targetInUse = false;
             }
-            lastFailure = failure;
+            if (lastFailure == null
+                    || ChunkTransport.isUnreachable(failure)
+                    || !ChunkTransport.isUnreachable(lastFailure)) {
+                lastFailure = failure;
+            }
             damageFound |= failure.errno() == Errno.EIO;
         }
         if (isOver()) {
@@ -202,17 +208,17 @@ final class ReplicatedRead {
 
     /** A hedged request can start at any time, so the check for running attempts and the decision share one lock. */
     private void failIfIdle() {
-        Errno errno;
-        String reason;
+        FsException cause;
         synchronized (lock) {
             if (over || !running.isEmpty()) {
                 return;
             }
             over = true;
-            errno = lastFailure != null && lastFailure.errno() == Errno.ETIMEDOUT ? Errno.ETIMEDOUT : Errno.EIO;
-            reason = lastFailure == null ? "none was asked" : String.valueOf(lastFailure.getMessage());
+            cause = Objects.requireNonNull(lastFailure);
         }
-        result.completeExceptionally(
-                new FsException(errno, "chunk " + chunk.chunk() + ": no replica could be read; last: " + reason));
+        result.completeExceptionally(new FsException(
+                cause.errno() == Errno.ETIMEDOUT ? Errno.ETIMEDOUT : Errno.EIO,
+                "chunk " + chunk.chunk() + ": no replica could be read; last: " + cause.getMessage(),
+                cause));
     }
 }

@@ -11,6 +11,7 @@ import io.dbfs.client.model.lock.LockFence;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
 import io.dbfs.proto.AbandonChunksRequest;
+import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.AllocateRequest;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ContentsOperation;
@@ -127,6 +128,14 @@ public final class ContentsCalls {
         storageClass(replicas).ifPresent(request::setStorageClass);
         avoid.forEach(node -> request.addAvoidNodes(node.value()));
         return RemoteCall.of(ContentsGrpc.getAllocateMethod(), request.build()).map(PlacementCodec::offer);
+    }
+
+    public static RemoteCall<Boolean> areNodesLost(
+            long session, ChunkPlacement chunk, List<SignedCapability> capabilities) {
+        AllocateRequest.Builder request =
+                AllocateRequest.newBuilder().setClient(session).setCapability(CapabilityCalls.one(capabilities));
+        chunk.replicas().forEach(replica -> request.addEarlierChain(PlacementCodec.toProto(replica)));
+        return RemoteCall.of(ContentsGrpc.getAllocateMethod(), request.build()).map(AllocateReply::getEarlierChainLost);
     }
 
     public static RemoteCall<?> rewrite(RewrittenChunks chunks, int replicas, List<SignedCapability> capabilities) {

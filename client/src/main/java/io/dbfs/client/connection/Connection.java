@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 
 /** A mount's connections to the supernode and all clusters. Thread-safe. */
 public final class Connection implements AutoCloseable {
-    private final RetryPolicy policy;
+
     private final SystemGroups groups;
     private final Session session;
     private final SupernodeAddresses addresses;
@@ -37,7 +37,7 @@ public final class Connection implements AutoCloseable {
 
     private Connection(
             Channels channels, List<String> supernodes, MountIdentity identity, RetryPolicy policy, KeptStore store) {
-        this.policy = policy;
+
         this.host = identity.host();
         this.addresses = new SupernodeAddresses(supernodes);
         this.groups = new SystemGroups(addresses, channels::calls, policy, ThreadOperation::current);
@@ -146,8 +146,7 @@ public final class Connection implements AutoCloseable {
     }
 
     private OpStamps stamps(long group, InvalidationTable cache) {
-        return new OpStamps(
-                session::id, policy.operationTimeout().toNanos(), operations, group, cache::everythingChanged);
+        return new OpStamps(session::id, groups.supernode()::deadline, operations, group, cache::everythingChanged);
     }
 
     /** Closes the streams and the session. */

@@ -14,6 +14,7 @@ import io.dbfs.common.NodeId;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,15 @@ public interface ContentsClient {
 
     /** Applies a command with data that was written under a lock; {@code fence} is null when there is none. */
     ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence);
+
+    /**
+     * Prepares the commit of written data, which a timeout must not abandon. The result sends it. After an {@linkplain
+     * io.dbfs.common.FsException#isUnanswered unanswered} attempt it must be called again, and the command is still applied once.
+     */
+    Supplier<ContentsOutcome> prepare(ContentsCommand command, @Nullable LockFence fence);
+
+    /** Returns whether none of the chunk's nodes belongs to the cluster any more, after their removal or a mirror failover. */
+    boolean hasLostNodesOf(ChunkPlacement chunk);
 
     /** Applies a command that may be repeated; ETIMEDOUT after this time, or the operation timeout if that is shorter. */
     ContentsOutcome initialize(ContentsCommand.Initialize files, Duration timeout);

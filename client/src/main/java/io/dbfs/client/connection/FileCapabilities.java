@@ -9,6 +9,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.rpc.capability.CapabilityKeys;
 import io.dbfs.rpc.capability.SignedCapability;
 import io.dbfs.rpc.leader.GroupCalls;
+import io.dbfs.rpc.leader.RemoteCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -125,10 +126,12 @@ final class FileCapabilities {
     /** Open files can be used for a while without a supernode. */
     private void renew(GroupCalls calls, long epoch, List<InodeId> due, Map<InodeId, SignedCapability> known) {
         boolean valid = known.keySet().containsAll(due);
-        long deadline = valid ? calls.deadlineNanos(RENEWAL_PATIENCE) : calls.deadlineNanos();
+        long patientUntil = calls.deadlineNanos(RENEWAL_PATIENCE);
+        Function<RemoteCall<CapabilityCalls.Granted>, CapabilityCalls.Granted> sender =
+                request -> valid ? calls.call(request, patientUntil) : calls.call(request);
         try {
             for (int from = 0; from < due.size(); from += REQUEST_MAX) {
-                fetch(calls, epoch, due.subList(from, Math.min(due.size(), from + REQUEST_MAX)), deadline, known);
+                fetch(sender, epoch, due.subList(from, Math.min(due.size(), from + REQUEST_MAX)), known);
             }
         } catch (FsException e) {
             if (!valid || e.errno() != Errno.ETIMEDOUT) {
@@ -139,13 +142,12 @@ final class FileCapabilities {
     }
 
     private void fetch(
-            GroupCalls calls,
+            Function<RemoteCall<CapabilityCalls.Granted>, CapabilityCalls.Granted> sender,
             long epoch,
             List<InodeId> files,
-            long deadlineNanos,
             Map<InodeId, SignedCapability> known) {
         long now = nanoTime.getAsLong();
-        CapabilityCalls.Granted granted = calls.call(CapabilityCalls.get(epoch, files), deadlineNanos);
+        CapabilityCalls.Granted granted = sender.apply(CapabilityCalls.get(epoch, files));
         for (int i = 0; i < files.size(); i++) {
             SignedCapability capability = granted.capabilities().get(i);
             known.put(files.get(i), capability);

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +93,23 @@ final class GrpcContentsClient implements ContentsClient {
 
     private ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence, List<SignedCapability> rights) {
         return stamps.once(cluster, ContentsCalls.execute(command, replicas, fence, rights));
+    }
+
+    @Override
+    public Supplier<ContentsOutcome> prepare(ContentsCommand command, @Nullable LockFence fence) {
+        return new ResumableCommand<>(
+                stamps,
+                cluster,
+                sender -> capabilities.with(
+                        command::files,
+                        rights -> sender.apply(ContentsCalls.execute(command, replicas, fence, rights))));
+    }
+
+    @Override
+    public boolean hasLostNodesOf(ChunkPlacement chunk) {
+        return capabilities.with(
+                () -> List.of(CapabilitySubject.NEW_CHUNKS),
+                rights -> cluster.call(ContentsCalls.areNodesLost(session.getAsLong(), chunk, rights)));
     }
 
     @Override

@@ -6,7 +6,9 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.kept.KeptRecord;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -33,6 +35,9 @@ final class OpSequencer {
 
     /** The numbers of an earlier daemon that may be sent again. They hold the window only until it is needed, since some never are. */
     private final Set<Long> inherited = new HashSet<>();
+
+    /** The operations that have timed out and will be sent again, each with the action that does so. */
+    private final Map<Long, Runnable> suspended = new HashMap<>();
 
     OpSequencer(long client, OperationRecords.Sequence sequence) {
         this.client = client;
@@ -63,6 +68,11 @@ final class OpSequencer {
                     finish(lowest);
                     continue;
                 }
+                Runnable resume = suspended.remove(lowest);
+                if (resume != null) {
+                    runUnlocked(resume);
+                    continue;
+                }
                 if (left <= 0) {
                     throw new FsException(
                             Errno.ETIMEDOUT, "operation " + lowest + " of client " + client + " has no reply yet");
@@ -74,6 +84,30 @@ final class OpSequencer {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FsException(Errno.EINTR, "interrupted while waiting for operation " + lowest);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void runUnlocked(Runnable action) {
+        lock.unlock();
+        try {
+            action.run();
+        } finally {
+            lock.lock();
+        }
+    }
+
+    /**
+     * Keeps an operation unacknowledged after a timeout, so that the group remembers its outcome.
+     *
+     * @param resume runs if the operation blocks the window; the operation is then either answered or suspended again
+     */
+    void suspend(OperationId op, Runnable resume) {
+        lock.lock();
+        try {
+            suspended.put(op.sequence(), resume);
+            advanced.signalAll();
         } finally {
             lock.unlock();
         }
@@ -102,6 +136,7 @@ final class OpSequencer {
     }
 
     private void finish(long number) {
+        suspended.remove(number);
         answered.set(slot(number));
         while (lowest < next && answered.get(slot(lowest))) {
             answered.clear(slot(lowest));

@@ -6,6 +6,7 @@ import io.dbfs.client.kept.OperationRecords;
 import io.dbfs.client.model.OperationId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.CallDeadline;
 import io.dbfs.common.kept.Intent;
 import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.common.kept.RecordKind;
@@ -14,13 +15,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Assigns ids to operations at one group, under the mount's current session. Thread-safe. */
 final class OpStamps {
     private static final Set<Errno> UNKNOWN_OUTCOME = Set.of(Errno.ETIMEDOUT, Errno.EIO, Errno.EINTR);
 
     private final LongSupplier session;
-    private final long timeoutNanos;
+    private final Supplier<CallDeadline> deadline;
     private final OperationRecords records;
     private final long group;
     private final Runnable invalidateCache;
@@ -30,9 +33,14 @@ final class OpStamps {
      * @param group as in {@link OperationRecords}
      * @param invalidateCache runs before an outcome of an earlier daemon is returned, which is too old to be cached
      */
-    OpStamps(LongSupplier session, long timeoutNanos, OperationRecords records, long group, Runnable invalidateCache) {
+    OpStamps(
+            LongSupplier session,
+            Supplier<CallDeadline> deadline,
+            OperationRecords records,
+            long group,
+            Runnable invalidateCache) {
         this.session = session;
-        this.timeoutNanos = timeoutNanos;
+        this.deadline = deadline;
         this.records = records;
         this.group = group;
         this.invalidateCache = invalidateCache;
@@ -45,66 +53,117 @@ final class OpStamps {
 
     /** Executes a command exactly once for the current {@link Intent}, even if an earlier daemon has sent it. */
     <R> R once(GroupCalls calls, CommandCall<?, R> command) {
-        if (!Intent.current().isKept()) {
-            return with(id -> calls.call(command.with(id)));
-        }
-        return earlier(calls, command)
-                .orElseGet(() -> with(id -> {
-                    KeptRecord operation =
-                            records.sending(group, command.fingerprint().getAsLong(), id);
-                    try {
-                        return send(calls, command, id, operation);
-                    } finally {
-                        operation.release();
-                    }
-                }));
+        return stamp(command).sendAndEnd(calls, command);
     }
 
     /** Returns the outcome of the next such command that an earlier daemon has sent for the current {@link Intent}. */
-    <M extends MessageLite, R> Optional<R> earlier(GroupCalls calls, CommandCall<M, R> command) {
+    <R> Optional<R> earlier(GroupCalls calls, CommandCall<?, R> command) {
+        return inheritedStamp(command).map(stamp -> stamp.sendAndEnd(calls, command));
+    }
+
+    /** Returns the id that an earlier daemon has given this command of the current {@link Intent}, or else a new one. */
+    Stamp stamp(CommandCall<?, ?> command) {
+        return inheritedStamp(command).orElseGet(() -> {
+            OpSequencer numbers = current();
+            OperationId id = next(numbers);
+            try {
+                KeptRecord record = Intent.current().isKept()
+                        ? records.sending(group, command.fingerprint().getAsLong(), id)
+                        : KeptRecord.NONE;
+                return new Stamp(id, record, numbers);
+            } catch (RuntimeException e) {
+                numbers.answered(id);
+                throw e;
+            }
+        });
+    }
+
+    private Optional<Stamp> inheritedStamp(CommandCall<?, ?> command) {
         Intent intent = Intent.current();
         if (!intent.hasEarlierEffects()) {
             return Optional.empty();
         }
         return intent.takeEarlier(RecordKind.OPERATION, command.fingerprint().getAsLong())
-                .map(operation -> {
-                    OperationId id = OperationRecords.idOf(operation);
-                    try {
-                        return intent.takeEarlier(RecordKind.OUTCOME, operation.order())
-                                .map(reply -> command.translation().apply(reply.parse(command.parser())))
-                                .orElseGet(() -> send(calls, command, id, operation));
-                    } finally {
-                        sequencer.repeated(id);
-                        invalidateCache.run();
-                    }
-                });
+                .map(record -> new Stamp(OperationRecords.idOf(record), record, null));
     }
 
-    private <M extends MessageLite, R> R send(
-            GroupCalls calls, CommandCall<M, R> command, OperationId id, KeptRecord operation) {
-        try {
-            return calls.call(command.request().apply(id).map(reply -> {
-                records.received(operation, reply);
-                return command.translation().apply(reply);
-            }));
-        } catch (FsException e) {
-            if (!UNKNOWN_OUTCOME.contains(e.errno())) {
-                // A refused command has had no effect, so a successor may try it afresh.
-                operation.erase();
+    /** The id of one command, which can be sent any number of times until {@link #end}. Used under one {@link Intent}. */
+    final class Stamp {
+        private final OperationId id;
+        private final KeptRecord record;
+        /** The source of the id; null if an earlier daemon has issued it. */
+        private final @Nullable OpSequencer numbers;
+
+        private Stamp(OperationId id, KeptRecord record, @Nullable OpSequencer numbers) {
+            this.id = id;
+            this.record = record;
+            this.numbers = numbers;
+        }
+
+        <M extends MessageLite, R> R send(GroupCalls calls, CommandCall<M, R> command) {
+            Intent intent = Intent.current();
+            if (!intent.isKept()) {
+                return calls.call(command.with(id));
             }
-            throw e;
+            return intent.takeEarlier(RecordKind.OUTCOME, record.order())
+                    .map(reply -> command.translation().apply(reply.parse(command.parser())))
+                    .orElseGet(() -> calls.call(command.request().apply(id).map(reply -> {
+                        records.received(record, reply);
+                        return command.translation().apply(reply);
+                    })));
+        }
+
+        private <R> R sendAndEnd(GroupCalls calls, CommandCall<?, R> command) {
+            try {
+                return send(calls, command);
+            } catch (FsException e) {
+                failed(e);
+                throw e;
+            } finally {
+                end();
+            }
+        }
+
+        /** Records the final failure of the command. */
+        void failed(FsException failure) {
+            if (!UNKNOWN_OUTCOME.contains(failure.errno())) {
+                // A refused command has had no effect, so a successor may try it afresh.
+                record.erase();
+            }
+        }
+
+        /** See {@link OpSequencer#suspend}. */
+        void suspend(Runnable resume) {
+            if (numbers != null) {
+                numbers.suspend(id, resume);
+            }
+        }
+
+        /** Lets the group forget the outcome. */
+        void end() {
+            if (numbers == null) {
+                sequencer.repeated(id);
+                invalidateCache.run();
+            } else {
+                record.release();
+                numbers.answered(id);
+            }
         }
     }
 
     /** Runs {@code operation} with a new id, which stays the same for all its retries. */
     <A> A with(Function<OperationId, A> operation) {
         OpSequencer numbers = current();
-        OperationId op = numbers.next(timeoutNanos);
+        OperationId op = next(numbers);
         try {
             return operation.apply(op);
         } finally {
             numbers.answered(op);
         }
+    }
+
+    private OperationId next(OpSequencer numbers) {
+        return deadline.get().call("the servers", left -> numbers.next(left.toNanos()));
     }
 
     private OpSequencer current() {

@@ -14,7 +14,9 @@ import io.dbfs.common.kept.KeptStore;
  * @param kernelPages versions of the kernel's cached pages
  * @param contents cached attributes, updated together with an open file's state
  * @param store keeps uncommitted writes for the next daemon
+ * @param errors losses that outlive the last close of their files
  */
+// Not grouped: each is a service of the mount that all files share.
 public record FileServices(
         BufferPool pool,
         HeapBudget budget,
@@ -22,4 +24,5 @@ public record FileServices(
         KernelPages kernelPages,
         ContentsCache contents,
         TimeSource time,
-        KeptStore store) {}
+        KeptStore store,
+        UnseenErrors errors) {}

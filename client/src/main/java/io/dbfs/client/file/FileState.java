@@ -33,7 +33,7 @@ public final class FileState {
 
     public FileState(InodeId inode, UploadContext sender, FileServices services) {
         this.budget = services.budget();
-        this.errors = new WriteErrors(services.store(), inode);
+        this.errors = services.errors().of(inode);
         ExtentCache extents = new ExtentCache(budget.evictable(this::forgetExtents));
         this.contents = new FileContents(ContentsAttributes.none(inode), extents, errors);
         this.writes = new LocalWrites(lock, contents, errors, inode, sender, services);

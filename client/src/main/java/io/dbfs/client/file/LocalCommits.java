@@ -7,8 +7,10 @@ import io.dbfs.client.model.Extent;
 import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +76,18 @@ public final class LocalCommits {
         }
     }
 
+    /** Returns a copy of a frozen buffer's bytes, unless its memory has been freed. */
+    public Optional<ByteBuffer> copyOf(ChunkBuffer buffer) {
+        synchronized (lock) {
+            if (buffer.isReleased()) {
+                return Optional.empty();
+            }
+            ByteBuffer copy = ByteBuffer.allocateDirect(buffer.length());
+            buffer.copyOut(0, copy);
+            return Optional.of(copy.flip());
+        }
+    }
+
     /** The batch as a commit. {@code inline}: with the bytes themselves; otherwise every buffer must be stored. */
     public BatchCommit toCommit(WriteBatch batch, boolean inline) {
         synchronized (lock) {
@@ -128,7 +142,7 @@ public final class LocalCommits {
         }
     }
 
-    /** Drops a batch whose commit failed or has an unknown outcome, and records the error. Returns its buffers. */
+    /** Drops a batch whose commit was refused, and records the error. Returns its buffers. */
     public List<ChunkBuffer> drop(WriteBatch batch, FsException error) {
         synchronized (lock) {
             errors.add(error);

@@ -12,6 +12,7 @@ import io.dbfs.common.FileSize;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -153,6 +154,13 @@ public final class LocalWrites {
             }
             last.setTimes(atimeNanos, mtimeNanos, services.time().epochNanos());
             return true;
+        }
+    }
+
+    /** Returns the uncommitted batches, oldest first. */
+    public List<WriteBatch> batches() {
+        synchronized (lock) {
+            return List.copyOf(contents.batches());
         }
     }
 

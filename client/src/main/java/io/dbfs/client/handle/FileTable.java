@@ -8,8 +8,10 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.buffer.HeapBudget;
-import java.util.List;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -25,8 +27,11 @@ public final class FileTable {
     /** Covers the state of the file too, because most files have one handle. */
     private static final HeapBudget.Use HANDLE = new HeapBudget.Use("open file", 2 << 10, Errno.ENFILE);
 
-    /** Closed files with chunks that a slow or failed node has not confirmed. */
+    /** Closed files that are stalled, or have chunks that a slow or failed node has not confirmed. */
     private final Map<InodeId, Identity> unsynced = new ConcurrentHashMap<>();
+
+    /** Stalled files that count as open until their data is committed. The write buffer bounds their number. */
+    private final Set<OpenFile> retained = ConcurrentHashMap.newKeySet();
 
     private final OpenFiles open;
     private final FileFactory factory;
@@ -72,25 +77,37 @@ public final class FileTable {
                 new DropBehind());
     }
 
-    /** Removes a user. Blocks until written data is committed. */
+    /** Removes a user. Blocks until written data is committed; after a timeout, the file stays registered until then. */
     public void close(OpenFile file) {
-        commitAtClose(file);
-        if (!file.isOrphan() && !file.writer().isDurable()) {
-            rememberUnsynced(file);
-        }
-        if (!open.release(file)) {
-            return;
-        }
-        file.forgetExtents();
-        file.errors().close();
-        if (file.isOrphan()) {
-            unsynced.remove(file.inode());
-            orphanClosed.accept(file.inode());
+        file.writer().flushOrDefer();
+        rememberIfUnsynced(file);
+        releaseAfterBacklog(file);
+    }
+
+    private void releaseAfterBacklog(OpenFile file) {
+        if (file.writer().isStalled() && retained.add(file)) {
+            CompletableFuture<Void> unused = file.writer().backlog().thenRun(() -> {
+                retained.remove(file);
+                releaseAfterBacklog(file);
+            });
+        } else if (open.release(file)) {
+            file.forgetExtents();
+            if (file.isOrphan()) {
+                file.errors().markSeen();
+                unsynced.remove(file.inode());
+                orphanClosed.accept(file.inode());
+            }
+            file.errors().close();
         }
     }
 
-    private void rememberUnsynced(OpenFile file) {
-        if (unsynced.size() < UNSYNCED_MAX) {
+    /** Leaves a file that is being closed to the sync of a directory, unless it is durable. */
+    public void rememberIfUnsynced(OpenFile file) {
+        boolean stalled = file.writer().isStalled();
+        if (file.isOrphan() || (!stalled && file.writer().isDurable())) {
+            return;
+        }
+        if (stalled || unsynced.size() < UNSYNCED_MAX) {
             unsynced.put(file.inode(), file.identity());
             return;
         }
@@ -101,37 +118,30 @@ public final class FileTable {
         }
     }
 
-    /** Opens each file that was not durable when it was closed. It is visited again later unless the visitor has synced it. */
-    public void forEachUnsyncedClosed(Consumer<OpenFile> visitor) {
-        for (InodeId inode : List.copyOf(unsynced.keySet())) {
-            Identity identity = unsynced.get(inode);
-            if (identity == null) {
-                continue;
-            }
-            OpenFile file = open(identity);
-            try {
-                // The chunks that were pending are forgotten, so the sync must ask the cluster for them.
-                file.contentsChangedRemotely();
-                long errors = file.errors().count();
-                visitor.accept(file);
-                if (file.errors().count() == errors) {
-                    unsynced.remove(inode, identity);
-                }
-            } finally {
-                close(file);
-            }
-        }
+    /** Returns a view of the files that were not durable when they were closed. */
+    public Set<InodeId> unsynced() {
+        return Collections.unmodifiableSet(unsynced.keySet());
     }
 
-    /** Commits written data when no handle is left to report an error to. */
-    public void commitAtClose(OpenFile file) {
+    /** Removes a deleted file from the {@link #unsynced} ones. */
+    public void forgetUnsynced(InodeId inode) {
+        unsynced.remove(inode);
+    }
+
+    /** Makes one of the {@link #unsynced} files durable. After a failure, it remains one of them. */
+    public void syncClosed(InodeId inode) {
+        Identity identity = unsynced.get(inode);
+        if (identity == null) {
+            return;
+        }
+        OpenFile file = open(identity);
         try {
-            file.writer().flush(false);
-        } catch (FsException e) {
-            LOG.error(
-                    "data written to {} is lost because the commit at the last close failed: {}",
-                    file.inode(),
-                    e.getMessage());
+            // The chunks that were pending are forgotten, so the sync must ask the cluster for them.
+            file.contentsChangedRemotely();
+            file.writer().flush(true);
+            unsynced.remove(inode, identity);
+        } finally {
+            close(file);
         }
     }
 

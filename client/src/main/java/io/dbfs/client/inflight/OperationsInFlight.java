@@ -5,6 +5,7 @@ import io.dbfs.client.model.SessionRenewal.ProfileOrder;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.log.CurrentOperation;
 import io.dbfs.rpc.process.OperationSample;
 import io.dbfs.rpc.process.OperationsReport;
 import io.dbfs.rpc.process.ProfileResult;
@@ -36,6 +37,7 @@ public final class OperationsInFlight {
     /** Counts the calls of {@link #recent}. */
     private volatile int period;
 
+    private volatile boolean hard;
     private volatile @Nullable OperationProfile profile;
     private volatile Supplier<List<SlowWait>> others = List::of;
 
@@ -62,6 +64,16 @@ public final class OperationsInFlight {
         ThreadOperation current = ThreadOperation.current();
         current.begin(this, operation, inode.value(), user);
         return current;
+    }
+
+    /** Sets whether operations wait for the servers without a limit. */
+    public void setHard(boolean unlimited) {
+        hard = unlimited;
+    }
+
+    /** Returns whether the calling thread's operation continues after a timeout. */
+    boolean keepsWaiting() {
+        return hard && !CurrentOperation.isAbandoned();
     }
 
     FileOpeners openers() {

@@ -1,11 +1,13 @@
 package io.dbfs.client.inflight;
 
+import io.dbfs.common.concurrent.CallDeadline;
 import io.dbfs.rpc.leader.WaitObserver;
 import io.dbfs.rpc.process.RecentOperations;
 import io.dbfs.rpc.process.SlowWait;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ public final class ThreadOperation implements WaitObserver {
     private long user;
     private long bytes;
     private final OperationSampler sampler = new OperationSampler();
+    private @Nullable CallDeadline deadline;
     private @Nullable Object peer;
     private @Nullable String address;
     /** Makes the other fields visible, without a memory fence that every operation would wait for. */
@@ -59,6 +62,7 @@ public final class ThreadOperation implements WaitObserver {
         operation = name;
         inode = about;
         waitingSinceNanos = 0;
+        deadline = null;
         peer = null;
         user = who;
         bytes = 0;
@@ -127,6 +131,26 @@ public final class ThreadOperation implements WaitObserver {
             waits.end(by.nanoTime());
         }
         peer = null;
+    }
+
+    @Override
+    public CallDeadline deadline(Duration timeout, LongSupplier nanoTime) {
+        OperationsInFlight by = owner;
+        if (!active.getPlain() || by == null) {
+            return CallDeadline.after(timeout, nanoTime);
+        }
+        if (deadline == null) {
+            long start = waitingSinceNanos == 0 ? by.nanoTime() : waitingSinceNanos;
+            deadline = new CallDeadline(start, timeout, by::nanoTime, by::keepsWaiting);
+        }
+        return deadline;
+    }
+
+    /** Restarts the operation's timeout, because the servers have completed a part of its work. */
+    public void progressed() {
+        if (deadline != null) {
+            deadline.restart();
+        }
     }
 
     boolean isAlive() {

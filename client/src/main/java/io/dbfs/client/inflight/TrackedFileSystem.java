@@ -3,16 +3,21 @@ package io.dbfs.client.inflight;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
+import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.DirectorySink;
 import io.dbfs.common.fs.FileSystem;
+import io.dbfs.common.fs.FileSystem.Lock;
+import io.dbfs.common.fs.FileSystem.LockOwner;
+import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.ForwardingFileSystem;
 import io.dbfs.common.fs.HandleId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 
 /** Notes the operations that may wait, while they run. As thread-safe as the filesystem behind it. */
 public final class TrackedFileSystem extends ForwardingFileSystem {
@@ -353,6 +358,84 @@ public final class TrackedFileSystem extends ForwardingFileSystem {
             super.removeXattr(caller, inode, name);
         } finally {
             operation.end();
+        }
+    }
+
+    @Override
+    public InodeFlags getFlags(InodeId inode) {
+        ThreadOperation operation = operations.begin("ioctl", inode, FileOpeners.NONE);
+        try {
+            return super.getFlags(inode);
+        } finally {
+            operation.end();
+        }
+    }
+
+    @Override
+    public void setFlags(Caller caller, InodeId inode, InodeFlags flags) {
+        ThreadOperation operation = operations.begin("ioctl", inode, caller);
+        try {
+            super.setFlags(caller, inode, flags);
+        } finally {
+            operation.end();
+        }
+    }
+
+    @Override
+    public void sync(Caller caller) {
+        ThreadOperation operation = operations.begin("syncfs", root(), caller);
+        try {
+            super.sync(caller);
+        } finally {
+            operation.end();
+        }
+    }
+
+    @Override
+    public Optional<Lock> testLock(LockOwner owner, Lock lock) {
+        ThreadOperation operation = operations.begin("getlk", owner.inode(), owner.handle());
+        try {
+            return super.testLock(owner, lock);
+        } finally {
+            operation.end();
+        }
+    }
+
+    @Override
+    public void unlock(LockOwner owner, Lock lock) {
+        ThreadOperation operation = operations.begin("unlock", owner.inode(), owner.handle());
+        try {
+            super.unlock(owner, lock);
+        } finally {
+            operation.end();
+        }
+    }
+
+    @Override
+    public PendingLock lock(LockOwner owner, Lock lock, boolean waits) {
+        return new TrackedLock(super.lock(owner, lock, waits), owner, operations);
+    }
+
+    private record TrackedLock(PendingLock target, LockOwner owner, OperationsInFlight operations)
+            implements PendingLock {
+        @Override
+        public CompletableFuture<Void> ask() {
+            ThreadOperation operation = operations.begin("lock", owner.inode(), owner.handle());
+            try {
+                return target.ask();
+            } finally {
+                operation.end();
+            }
+        }
+
+        @Override
+        public void interrupt() {
+            target.interrupt();
+        }
+
+        @Override
+        public void abandon() {
+            target.abandon();
         }
     }
 }

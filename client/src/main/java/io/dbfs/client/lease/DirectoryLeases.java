@@ -51,10 +51,10 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
     public DirectoryLeases(Connection connection, LeaseOptions options, KeptStore store) {
         this.time = options.time();
         this.connection = connection;
-        files = new NewFiles(connection::cluster, options.timeout(), store);
+        files = new NewFiles(connection::cluster, options, store);
         lost = new LostChanges(connection.names(), store);
         held = new HeldLeases(files, lost, options, store);
-        shipper = new JournalShipper(held, files, connection, options.timeout());
+        shipper = new JournalShipper(held, files, connection, options);
         LeaseRequests requests = new LeaseRequests(held, shipper, connection, options.time());
         LeasedChanges changes = new LeasedChanges(
                 connection.names(), held, shipper, requests, new LeaseDemand(options), new TreeRemoval(options));

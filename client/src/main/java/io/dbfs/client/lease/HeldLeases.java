@@ -7,6 +7,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
+import io.dbfs.common.concurrent.CallDeadline;
 import io.dbfs.common.kept.KeptStore;
 import io.dbfs.names.lease.LeaseHolder;
 import io.dbfs.names.lease.LeaseJournal;
@@ -39,7 +40,7 @@ final class HeldLeases {
     private final LostChanges lost;
     private final LongSupplier nanoTime;
     private final long delayNanos;
-    private final long timeoutNanos;
+    private final LeaseOptions options;
     private @Nullable MountCaches caches;
     private @Nullable LeaseHolder holder;
     private final KeptStore store;
@@ -54,7 +55,7 @@ final class HeldLeases {
         this.lost = lost;
         nanoTime = options.nanoTime();
         delayNanos = options.shipDelay().toNanos();
-        timeoutNanos = options.timeout().toNanos();
+        this.options = options;
     }
 
     synchronized void attach(MountCaches ofMount) {
@@ -130,10 +131,10 @@ final class HeldLeases {
      * @throws NotLeasedException if it needs a further lease
      */
     synchronized Optional<NameOutcome> decide(InodeId inode, NameOperation operation) {
-        long start = nanoTime.getAsLong();
+        CallDeadline deadline = options.deadline();
         LeaseHolder valid = awaitValid(inode);
         while (valid != null && valid.isExhausted()) {
-            await("the journal of directory leases", start);
+            await("the journal of directory leases", deadline);
             valid = awaitValid(inode);
         }
         if (valid == null || !valid.canDecide(operation)) {
@@ -152,21 +153,21 @@ final class HeldLeases {
 
     /** The holder if it covers the inode. One that lacks a renewal blocks, since the supernode may or may not have revoked it. */
     private @Nullable LeaseHolder awaitValid(InodeId inode) {
-        long start = nanoTime.getAsLong();
+        CallDeadline deadline = options.deadline();
         while (holder != null && holder.covers(inode.value())) {
             if (holder.validNanos() > 0) {
                 return holder;
             }
-            await("a renewal of directory leases", start);
+            await("a renewal of directory leases", deadline);
         }
         return null;
     }
 
     /** Waits until a holder is known either to have its leases or to be revoked, or is not the current one. */
     synchronized void awaitRenewal(LeaseHolder of) {
-        long start = nanoTime.getAsLong();
+        CallDeadline deadline = options.deadline();
         while (of.equals(holder) && !of.isRevoked() && of.isActive() && of.validNanos() <= 0) {
-            await("a renewal of directory leases", start);
+            await("a renewal of directory leases", deadline);
         }
     }
 
@@ -181,15 +182,14 @@ final class HeldLeases {
         return !of.isRevoked() && of.request(lease);
     }
 
-    private void await(String what, long startNanos) {
-        long left = startNanos + timeoutNanos - nanoTime.getAsLong();
-        if (left <= 0) {
+    private void await(String what, CallDeadline deadline) {
+        if (deadline.hasPassed()) {
             throw new FsException(Errno.ETIMEDOUT, "timed out waiting for " + what);
         }
         ThreadOperation operation = ThreadOperation.current();
         operation.waitFor(what, null);
         try {
-            TimeUnit.NANOSECONDS.timedWait(this, left);
+            TimeUnit.NANOSECONDS.timedWait(this, deadline.remaining().toNanos());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FsException(Errno.EINTR, "interrupted while waiting for " + what);

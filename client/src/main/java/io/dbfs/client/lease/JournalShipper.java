@@ -2,9 +2,11 @@ package io.dbfs.client.lease;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.client.connection.Connection;
+import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.CallDeadline;
 import io.dbfs.names.lease.LeaseHolder;
 import io.dbfs.names.lease.LeaseJournal;
 import io.dbfs.names.state.LeaseTable;
@@ -18,7 +20,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -38,16 +39,16 @@ final class JournalShipper {
     private final HeldLeases held;
     private final NewFiles files;
     private final Connection connection;
-    private final Duration timeout;
+    private final LeaseOptions options;
 
     /** Fair, so that a thread whose entries were shipped by another returns before the next batch. */
     private final ReentrantLock order = new ReentrantLock(true);
 
-    JournalShipper(HeldLeases held, NewFiles files, Connection connection, Duration timeout) {
+    JournalShipper(HeldLeases held, NewFiles files, Connection connection, LeaseOptions options) {
         this.held = held;
         this.files = files;
         this.connection = connection;
-        this.timeout = timeout;
+        this.options = options;
     }
 
     /** Ships all entries so far; false if they were lost. If it fails like a request, they stay in the journal. */
@@ -63,12 +64,7 @@ final class JournalShipper {
     }
 
     private boolean flush(HeldLeases.@Nullable Mark all) {
-        try {
-            return all == null || ship(all);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new FsException(Errno.EINTR, "interrupted while flushing the journal");
-        }
+        return all == null || options.deadline().call("the journal of directory leases", left -> ship(all));
     }
 
     /** Waits until entries are due, and ships them. */
@@ -77,10 +73,8 @@ final class JournalShipper {
     }
 
     @CanIgnoreReturnValue
-    private boolean ship(HeldLeases.Mark mark) throws InterruptedException {
-        if (!order.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-            throw new FsException(Errno.ETIMEDOUT, "earlier changes under directory leases are not committed yet");
-        }
+    private boolean ship(HeldLeases.Mark mark) {
+        options.deadline().await("earlier changes under directory leases", order::tryLock);
         try {
             LeaseHolder holder = mark.holder();
             while (holder.equals(held.current())) {
@@ -105,6 +99,7 @@ final class JournalShipper {
             if (holder.equals(held.current())) {
                 JournalReply reply = connection.supernode().call(request(batch.toBuilder()));
                 held.update(() -> holder.received(reply));
+                ThreadOperation.current().progressed();
             }
         } catch (FsException e) {
             held.failed(holder, e);
@@ -169,11 +164,12 @@ final class JournalShipper {
     }
 
     private void storeContents(LeaseHolder holder, long newestFile) {
+        CallDeadline deadline = options.deadline();
         Duration waited = Duration.ZERO;
         while (true) {
             // Nothing would collect contents that are stored after the journal was discarded.
             held.awaitRenewal(holder);
-            Duration patience = Collections.min(List.of(CLUSTER_PATIENCE.plus(waited), timeout.minus(waited)));
+            Duration patience = Collections.min(List.of(CLUSTER_PATIENCE.plus(waited), deadline.remaining()));
             Map<ClusterId, FsException> failures = files.storeUpTo(newestFile, patience);
             if (failures.isEmpty()) {
                 return;
@@ -185,7 +181,7 @@ final class JournalShipper {
                     .collect(Collectors.toSet());
             failures.keySet().forEach(cluster -> held.leaveHome(holder, cluster, homes));
             waited = waited.plus(patience);
-            if (waited.compareTo(timeout) >= 0) {
+            if (deadline.hasPassed() || waited.compareTo(options.timeout()) >= 0) {
                 FsException first = failures.values().iterator().next();
                 throw new FsException(
                         first.errno(), "new files are waiting for their cluster: " + first.getMessage(), first);

@@ -1,6 +1,8 @@
 package io.dbfs.client.lease;
 
+import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.common.TimeSource;
+import io.dbfs.common.concurrent.CallDeadline;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -16,5 +18,10 @@ public record LeaseOptions(Duration shipDelay, Duration timeout, TimeSource time
 
     LongSupplier nanoTime() {
         return time.monotonic();
+    }
+
+    /** Returns the deadline of the calling thread's operation. */
+    CallDeadline deadline() {
+        return ThreadOperation.current().deadline(timeout, nanoTime());
     }
 }

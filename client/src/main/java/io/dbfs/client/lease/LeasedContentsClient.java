@@ -26,17 +26,37 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
         implements ContentsClient {
     @Override
     public ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence) {
+        return deferOrAdmit(command, fence).orElseGet(() -> files.observed(id, cluster.execute(command, fence)));
+    }
+
+    @Override
+    public Supplier<ContentsOutcome> prepare(ContentsCommand command, @Nullable LockFence fence) {
+        Optional<ContentsOutcome> deferred = deferOrAdmit(command, fence);
+        if (deferred.isPresent()) {
+            return deferred::get;
+        }
+        Supplier<ContentsOutcome> request = cluster.prepare(command, fence);
+        return () -> files.observed(id, request.get());
+    }
+
+    /** Returns the outcome if the command can wait for the journal. Otherwise stores the contents that must precede it. */
+    private Optional<ContentsOutcome> deferOrAdmit(ContentsCommand command, @Nullable LockFence fence) {
         List<InodeId> inodes = command.files();
         Optional<ContentsOutcome> deferred =
                 fence == null && inodes.size() == 1 ? files.defer(inodes.get(0), command, replicas) : Optional.empty();
-        return deferred.orElseGet(() -> {
+        if (deferred.isEmpty()) {
             files.store(inodes);
             files.requireHome(id, inodes);
             if (!(command instanceof ContentsCommand.Touch)) {
                 inodes.forEach(lost::requireExisting);
             }
-            return files.observed(id, cluster.execute(command, fence));
-        });
+        }
+        return deferred;
+    }
+
+    @Override
+    public boolean hasLostNodesOf(ChunkPlacement chunk) {
+        return cluster.hasLostNodesOf(chunk);
     }
 
     @Override

@@ -50,7 +50,7 @@ final class NewFiles {
     private static final int MOVED_MAX = 16_384;
 
     private final Clusters clusters;
-    private final Duration timeout;
+    private final LeaseOptions options;
     private final KeptStore store;
 
     /** Those whose last outcome said that they accept deferred contents. */
@@ -82,10 +82,10 @@ final class NewFiles {
         }
     }
 
-    NewFiles(Clusters clusters, Duration timeout, KeptStore store) {
+    NewFiles(Clusters clusters, LeaseOptions options, KeptStore store) {
         this.store = store;
         this.clusters = clusters;
-        this.timeout = timeout;
+        this.options = options;
     }
 
     synchronized void created(long file, ClusterId home) {
@@ -184,7 +184,11 @@ final class NewFiles {
 
     /** Returns when their clusters have the deferred contents of these files; nothing more is deferred for them. Fails like a request. */
     void store(List<InodeId> inodes) {
-        seal(inodes).forEach((home, contents) -> send(home, contents, timeout));
+        seal(inodes)
+                .forEach((home, contents) -> options.deadline().call("the cluster of a new file", left -> {
+                    send(home, contents, left);
+                    return home;
+                }));
     }
 
     /** The same for all files up to an id. Returns the clusters that failed or did not answer in this time, whose files still wait. */

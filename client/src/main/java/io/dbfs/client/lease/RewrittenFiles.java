@@ -32,8 +32,8 @@ final class RewrittenFiles {
     private RewrittenFiles() {}
 
     /**
-     * Returns the files that the first {@code count} entries delete, and that were written after the revocation or cannot be
-     * checked.
+     * Returns the files that the first {@code count} entries delete, and that were written after the revocation or that their
+     * cluster refuses to check. After a timeout, the replay is repeated.
      */
     static List<Long> of(List<LeaseJournal.Pending> entries, int count, long revokedNanos, Clusters clusters) {
         Set<Long> created = entries.stream().map(LeaseJournal.Pending::newFile).collect(Collectors.toSet());
@@ -63,6 +63,9 @@ final class RewrittenFiles {
                     .map(ContentsAttributes::inode)
                     .toList();
         } catch (FsException e) {
+            if (e.isUnanswered()) {
+                throw e;
+            }
             LOG.warn(
                     "{} files are not deleted, because cluster {} cannot tell whether they were written: {}",
                     files.size(),

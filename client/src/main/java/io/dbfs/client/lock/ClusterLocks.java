@@ -1,8 +1,9 @@
 package io.dbfs.client.lock;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.client.connection.LocksClient;
+import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.client.kept.LockRecords;
-import io.dbfs.client.lock.LockLedger.Deferred;
 import io.dbfs.client.lock.LockOwners.Owner;
 import io.dbfs.client.model.lock.LockCommand;
 import io.dbfs.client.model.lock.LockOutcome;
@@ -14,10 +15,16 @@ import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.rpc.process.SlowWait;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +37,11 @@ final class ClusterLocks {
     /** Attempts to start a lease while the cluster is still ending the previous one. */
     private static final int BEGIN_ATTEMPTS = 12;
 
+    private static final String RENEWAL = "a renewal of file locks";
+    private static final Future<?> NO_BACKLOG = CompletableFuture.completedFuture(null);
+
     private final LocksClient client;
+    private final LockTimeouts timeouts;
 
     private final long holder;
     private final LongSupplier nanoTime;
@@ -40,13 +51,16 @@ final class ClusterLocks {
     private final LockKeeper keeper;
     private final LockRecords records;
     private final SlowLockWaits slowWaits;
+    private final DeferredReleases deferred;
+    /** The owners that hold locks and have also given up a request, which the cluster may have granted or queued. */
+    private final Set<Owner> uncertain = ConcurrentHashMap.newKeySet();
 
     /** {@code settle} waits until closed locks of a file are released. */
     ClusterLocks(
             LocksClient client,
             Consumer<InodeId> settle,
             long holder,
-            LongSupplier nanoTime,
+            LockTimeouts timeouts,
             Executor workers,
             ThreadFactory threads,
             LockRecords records) {
@@ -54,10 +68,12 @@ final class ClusterLocks {
         this.client = client;
 
         this.holder = holder;
-        this.nanoTime = nanoTime;
+        this.timeouts = timeouts;
+        this.nanoTime = timeouts.nanoTime();
+        this.deferred = new DeferredReleases(timeouts);
         this.workers = workers;
         this.ledger = new LockLedger(holder, workers, this::keep, records);
-        this.renewals = new LockRenewals(ledger, client, this::sendDeferred, settle, nanoTime, workers);
+        this.renewals = new LockRenewals(ledger, client, deferred, this::failWaits, settle, nanoTime, workers);
         this.keeper = new LockKeeper(renewals, threads);
         this.slowWaits = new SlowLockWaits(ledger, client, nanoTime, workers);
     }
@@ -85,17 +101,34 @@ final class ClusterLocks {
     void releaseInherited(Owner owner) {
         try {
             if (ledger.grants(owner) > 0 || ledger.isLost(owner)) {
-                releaseOwner(owner);
+                releaseOwner(owner, NO_BACKLOG);
             } else {
                 LockCommand release = new LockCommand.ReleaseOwner(owner.inode(), owner.id(), true);
-                LockOutcome unused = client.execute(new LockRequest(holder, ledger.leaseNumber(), release));
+                sendOrDefer(owner, () -> sendRelease(release));
             }
         } catch (FsException e) {
-            LOG.info(
-                    "locks of a closed owner of {} were not released; they end with their lease: {}",
-                    owner.inode(),
-                    e.getMessage());
+            LOG.info("a closed owner of {} had lost its locks: {}", owner.inode(), e.getMessage());
         }
+    }
+
+    /**
+     * Fails with EIO if locks on this file were lost. If their lease has expired here, it first waits for the cluster, which continues
+     * the lease if the outage was its own.
+     */
+    void requireKept(InodeId inode) {
+        if (ledger.isInDoubt(inode, nanoTime)) {
+            ThreadOperation operation = ThreadOperation.current();
+            operation.waitFor(RENEWAL, null);
+            try {
+                timeouts.deadline()
+                        .await(RENEWAL, (time, unit) -> ledger.awaitRenewal(inode, nanoTime, unit.toNanos(time)));
+            } catch (FsException e) {
+                throw new FsException(Errno.EIO, "the locks of " + inode + " may be lost: " + e.getMessage(), e);
+            } finally {
+                operation.proceed();
+            }
+        }
+        ledger.requireKept(inode);
     }
 
     /** See {@link SlowLockWaits#slow}. */
@@ -109,6 +142,7 @@ final class ClusterLocks {
      * @return a wait, which is already complete if the lock was free
      */
     LockWait acquire(Owner owner, LockCommand.Acquire request) {
+        deferred.sendFor(owner.inode());
         ledger.requireKept(owner);
         ledger.begin(owner);
         LockOutcome reply;
@@ -119,8 +153,11 @@ final class ClusterLocks {
                 reply = send(request);
             }
         } catch (FsException e) {
-            // Without a reply, the lock may have been granted.
-            ledger.end(owner, e.errno() == Errno.ETIMEDOUT || e.errno() == Errno.EIO || e.errno() == Errno.EINTR);
+            if (e.isUnanswered() || e.errno() == Errno.EIO) {
+                undoRequest(owner);
+            } else {
+                ledger.end(owner, false);
+            }
             throw e;
         }
         if (reply.result() == LockOutcome.Result.BUSY) {
@@ -138,58 +175,115 @@ final class ClusterLocks {
         return wait;
     }
 
-    /** Releases a byte range. EIO if the locks were lost before. */
-    void release(Owner owner, LockCommand request) {
-        ledger.requireNotLost(owner);
-        long grants = ledger.grants(owner);
-        if (grants < 0) {
+    /** Ends a request that may have been granted without a reply. If the owner has other locks, it is undone together with them. */
+    private void undoRequest(Owner owner) {
+        ledger.endUnanswered(owner)
+                .ifPresentOrElse(
+                        hold -> defer(owner, NO_BACKLOG, () -> {
+                            if (ledger.grants(owner) < 0) {
+                                sendRelease(new LockCommand.ReleaseOwner(owner.inode(), owner.id(), true));
+                            } else {
+                                uncertain.add(owner);
+                            }
+                            hold.release();
+                        }),
+                        () -> uncertain.add(owner));
+    }
+
+    /** Releases a byte range after the file's backlog. EIO if the locks were lost before. After a timeout, it is completed later. */
+    void release(Owner owner, LockCommand request, Future<?> backlog) {
+        Runnable later = () -> releaseRange(owner, () -> sendRelease(request));
+        if (!backlog.isDone()) {
+            defer(owner, backlog, later);
             return;
         }
-        if (!send(request).ownerHolds()) {
+        ledger.requireNotLost(owner);
+        try {
+            releaseRange(owner, () -> Optional.of(send(request)));
+        } catch (FsException e) {
+            if (e.isUnanswered()) {
+                defer(owner, backlog, later);
+            }
+            throw e;
+        }
+    }
+
+    private void releaseRange(Owner owner, Supplier<Optional<LockOutcome>> request) {
+        long grants = ledger.grants(owner);
+        if (grants < 0 || request.get().map(LockOutcome::ownerHolds).orElse(true)) {
+            return;
+        }
+        if (uncertain.contains(owner) && !ledger.hasPending(owner) && ledger.grants(owner) == grants) {
+            releaseAll(owner);
+        } else {
             ledger.forget(owner, grants);
         }
     }
 
     /** Releases a granted lock that its requester abandoned. Retried later on failure. */
     void giveBack(Owner owner, LockCommand request) {
-        long grants = ledger.grants(owner);
-        if (grants < 0) {
-            return;
-        }
-        try {
-            if (!send(request).ownerHolds()) {
-                ledger.forget(owner, grants);
-            }
-        } catch (FsException e) {
-            ledger.defer(new Deferred(request, reply -> {}), e);
+        sendOrDefer(owner, () -> releaseRange(owner, () -> sendRelease(request)));
+    }
+
+    /** Releases all locks of an owner after the file's backlog; retried later on failure. EIO if they were lost before. */
+    void releaseOwner(Owner owner, Future<?> backlog) {
+        if (backlog.isDone()) {
+            releaseAll(owner);
+            ledger.requireNotLost(owner);
+        } else {
+            defer(owner, backlog, () -> {
+                releaseAll(owner);
+                if (ledger.takeLost(owner)) {
+                    LOG.warn("a closed owner of {} had lost its locks", owner.inode());
+                }
+            });
         }
     }
 
-    /** Releases all locks of an owner; retried later on failure. EIO if they were lost before. */
-    void releaseOwner(Owner owner) {
-        ledger.requireNotLost(owner);
+    private void releaseAll(Owner owner) {
+        uncertain.remove(owner);
         long grants = ledger.grants(owner);
         if (grants < 0) {
             return;
         }
         LockCommand release = new LockCommand.ReleaseOwner(owner.inode(), owner.id(), !ledger.hasPending(owner));
-        try {
-            send(release);
-        } catch (FsException e) {
-            KeptRecord hold = ledger.retainHold(owner);
-            ledger.defer(new Deferred(release, reply -> hold.release()), e);
-        }
+        KeptRecord hold = ledger.retainHold(owner);
+        sendOrDefer(owner, () -> {
+            sendRelease(release);
+            hold.release();
+        });
         ledger.forget(owner, grants);
     }
 
-    /**
-     * Cancels a queued request on another thread. The wait ends only with the cluster's reply, because the lock may have been
-     * granted meanwhile and must then be released.
-     */
+    /** Cancels a queued request on another thread. The wait ends with the cluster's reply, because the lock may have been granted. */
     private void cancel(LockWait wait) {
-        LockCommand request = new LockCommand.CancelWait(wait.owner().inode(), wait.ticket());
-        Deferred cancel = new Deferred(request, reply -> ledger.cancelled(wait, reply));
-        workers.execute(() -> sendOrDefer(cancel));
+        workers.execute(() -> {
+            try {
+                ledger.cancelled(wait, send(cancellationOf(wait)));
+            } catch (FsException e) {
+                giveUp(wait, new FsException(Errno.EINTR, "the cluster has not confirmed the cancellation", e));
+            }
+        });
+    }
+
+    private static LockCommand cancellationOf(LockWait wait) {
+        return new LockCommand.CancelWait(wait.owner().inode(), wait.ticket());
+    }
+
+    /** Called while the lease has expired here and cannot be renewed. */
+    private void failWaits() {
+        if (!timeouts.hard()) {
+            ledger.waiting()
+                    .forEach(wait -> giveUp(wait, new FsException(Errno.ENOLCK, "the lock lease cannot be renewed")));
+        }
+    }
+
+    private void giveUp(LockWait wait, FsException failure) {
+        if (ledger.remove(wait)) {
+            defer(wait.owner(), NO_BACKLOG, () -> sendRelease(cancellationOf(wait)));
+            undoRequest(wait.owner());
+            workers.execute(() -> wait.granted().completeExceptionally(failure));
+        }
     }
 
     private LockOutcome send(LockCommand command) {
@@ -198,13 +292,20 @@ final class ClusterLocks {
             long used = ledger.leaseNumber();
             try {
                 LockOutcome reply = client.execute(new LockRequest(holder, used, command));
+                if (used == 0 && ledger.hasLost(reply.lease().number())) {
+                    // A new leader continues a lease that its predecessor had declared expired but not yet dropped.
+                    drop(reply.lease().number());
+                    throw new FsException(Errno.ESTALE, "the lease had locks that this mount has given up");
+                }
                 ledger.update(sent, reply);
                 return reply;
             } catch (FsException e) {
                 if (e.errno() != Errno.ESTALE) {
                     throw e;
                 }
-                boolean again = used == 0 ? attempt < BEGIN_ATTEMPTS : ledger.ended(used);
+                boolean again = used == 0
+                        ? command instanceof LockCommand.Acquire && attempt < BEGIN_ATTEMPTS
+                        : ledger.ended(used);
                 if (!again) {
                     throw new FsException(Errno.ENOLCK, "lock lease " + used + " ended", e);
                 }
@@ -213,16 +314,37 @@ final class ClusterLocks {
         }
     }
 
-    /** Sends the requests that failed before. */
-    private void sendDeferred() {
-        ledger.takeDeferred().forEach(this::sendOrDefer);
+    /** Sends a command that gives something up. Returns empty if the lease has ended, and all its locks with it. */
+    @CanIgnoreReturnValue
+    private Optional<LockOutcome> sendRelease(LockCommand command) {
+        try {
+            return Optional.of(send(command));
+        } catch (FsException e) {
+            if (e.errno() != Errno.ENOLCK) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
-    private void sendOrDefer(Deferred request) {
+    private void sendOrDefer(Owner owner, Runnable request) {
         try {
-            request.then().accept(send(request.command()));
+            request.run();
         } catch (FsException e) {
-            ledger.defer(request, e);
+            LOG.warn("releasing a lock of {} failed and will be retried: {}", owner.inode(), e.getMessage());
+            defer(owner, NO_BACKLOG, request);
+        }
+    }
+
+    private void defer(Owner owner, Future<?> backlog, Runnable request) {
+        deferred.add(owner.inode(), backlog, request);
+        keep();
+    }
+
+    private void drop(long lease) {
+        LockRequest request = new LockRequest(holder, lease, new LockCommand.DropHolder());
+        while (client.execute(request).more()) {
+            LOG.debug("more locks to drop");
         }
     }
 
@@ -233,11 +355,8 @@ final class ClusterLocks {
         if (ending == 0) {
             return;
         }
-        LockRequest drop = new LockRequest(holder, ending, new LockCommand.DropHolder());
         try {
-            while (client.execute(drop).more()) {
-                LOG.debug("more locks to drop");
-            }
+            drop(ending);
         } catch (FsException e) {
             LOG.warn("releasing locks failed; they will expire with their lease: {}", e.getMessage());
         }

@@ -31,9 +31,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileLocks {
     private final long holder;
-    private final LongSupplier nanoTime;
+    private final LockTimeouts timeouts;
     private final Executor workers;
     private final ThreadFactory keepers;
     private final AttributeService stats;
@@ -59,7 +59,7 @@ public final class FileLocks {
     // Not grouped: each is a service of the mount that other operations share.
     public FileLocks(
             long holder,
-            LongSupplier nanoTime,
+            LockTimeouts timeouts,
             Executor workers,
             ThreadFactory keepers,
             AttributeService stats,
@@ -68,7 +68,7 @@ public final class FileLocks {
             KeptStore store) {
         this.store = store;
         this.holder = holder;
-        this.nanoTime = nanoTime;
+        this.timeouts = timeouts;
         this.workers = workers;
         this.keepers = keepers;
         this.stats = stats;
@@ -94,7 +94,7 @@ public final class FileLocks {
                         home.contents().locks(),
                         owners::settle,
                         holder,
-                        nanoTime,
+                        timeouts,
                         workers,
                         keepers,
                         new LockRecords(store, id)));
@@ -141,7 +141,7 @@ public final class FileLocks {
     public void requireKept(OpenFile file) {
         ClusterLocks locks = clusters.get(file.identity().home());
         if (locks != null) {
-            locks.ledger().requireKept(file.inode());
+            locks.requireKept(file.inode());
         }
     }
 
@@ -166,8 +166,11 @@ public final class FileLocks {
     }
 
     public void unlock(OpenFile file, LockOwner owner, Lock lock) {
-        file.writer().flush(false);
-        owners.unlock(owner, lock);
+        try {
+            file.writer().flush(false);
+        } finally {
+            owners.unlock(owner, lock);
+        }
     }
 
     /** See {@link OwnerLocks#closingOwner}. */
@@ -209,7 +212,19 @@ public final class FileLocks {
 
         @Override
         public void commit() {
+            // The cluster grants a lock with the file's attributes, so it must have what was deferred under a lease.
+            home.contents().storeDeferred(file.inode());
             file.writer().flush(false);
+        }
+
+        @Override
+        public void commitOrDefer() {
+            file.writer().flushOrDefer();
+        }
+
+        @Override
+        public Future<?> backlog() {
+            return file.writer().backlog();
         }
 
         @Override

@@ -3,7 +3,6 @@ package io.dbfs.client.lock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.client.kept.LockRecords;
 import io.dbfs.client.lock.LockOwners.Owner;
-import io.dbfs.client.model.lock.LockCommand;
 import io.dbfs.client.model.lock.LockFence;
 import io.dbfs.client.model.lock.LockNews;
 import io.dbfs.client.model.lock.LockOutcome;
@@ -13,21 +12,20 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.kept.KeptRecord;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This mount's record of its lease, locks and pending requests at one cluster. It sends no requests and never blocks.
+ * This mount's record of its lease, locks and pending requests at one cluster. It sends no requests.
  * Thread-safe.
  */
 final class LockLedger {
@@ -50,12 +48,9 @@ final class LockLedger {
     @GuardedBy("this")
     private final LockHolds holds;
 
-    /** Requests that failed and must be sent again. */
+    /** The last lease that has ended at the cluster. */
     @GuardedBy("this")
-    private final Deque<Deferred> deferred = new ArrayDeque<>();
-
-    /** A command and the handler of its outcome. */
-    record Deferred(LockCommand command, Consumer<LockOutcome> then) {}
+    private long lostLease = -1;
 
     /** A renewal to send, and the end of the lease. */
     record Due(LockRenewal request, long validUntilNanos) {}
@@ -103,6 +98,29 @@ final class LockLedger {
         }
     }
 
+    /** Returns whether the file is locked under a lease that has expired here. Only the cluster knows whether it still exists. */
+    synchronized boolean isInDoubt(InodeId inode, LongSupplier nanoTime) {
+        return isLocked(inode) && nanoTime.getAsLong() - lease.validUntilNanos() >= 0;
+    }
+
+    @GuardedBy("this")
+    private boolean isLocked(InodeId inode) {
+        return owners.hold(inode) && !lease.is(0);
+    }
+
+    /** Waits for a change of the lease. Returns whether the file's locks are now known to be either kept or lost. */
+    synchronized boolean awaitRenewal(InodeId inode, LongSupplier nanoTime, long timeoutNanos)
+            throws InterruptedException {
+        if (isInDoubt(inode, nanoTime)) {
+            TimeUnit.NANOSECONDS.timedWait(this, timeoutNanos);
+        }
+        return !isInDoubt(inode, nanoTime);
+    }
+
+    synchronized boolean hasLost(long leaseNumber) {
+        return leaseNumber == lostLease;
+    }
+
     synchronized void requireKept(Owner owner) {
         if (owners.isLost(owner)) {
             throw new FsException(Errno.ENOLCK, "the locks of " + owner + " were lost");
@@ -121,7 +139,7 @@ final class LockLedger {
      */
     synchronized Optional<LockFence> fence(InodeId inode) {
         requireKept(inode);
-        return owners.hold(inode) ? Optional.of(new LockFence(holder, lease.number())) : Optional.empty();
+        return isLocked(inode) ? Optional.of(new LockFence(holder, lease.number())) : Optional.empty();
     }
 
     synchronized List<LockWait> waiting() {
@@ -151,6 +169,20 @@ final class LockLedger {
         keep();
     }
 
+    /**
+     * Ends a request whose outcome is unknown. If the owner has no other lock or request, it is forgotten, and the result is the record
+     * that lets a successor release it.
+     */
+    synchronized Optional<KeptRecord> endUnanswered(Owner owner) {
+        end(owner, true);
+        if (owners.grants(owner) != 1 || owners.hasPending(owner)) {
+            return Optional.empty();
+        }
+        KeptRecord hold = holds.retain(owner);
+        forget(owner, 1);
+        return Optional.of(hold);
+    }
+
     synchronized long grants(Owner owner) {
         return owners.grants(owner);
     }
@@ -166,18 +198,23 @@ final class LockLedger {
     }
 
     synchronized void requireNotLost(Owner owner) {
-        if (owners.takeLost(owner)) {
-            holds.update(owner, owners, lease);
+        if (takeLost(owner)) {
             throw new FsException(Errno.EIO, "the locks of " + owner + " were lost");
         }
     }
 
-    synchronized void defer(Deferred request, FsException failure) {
-        if (!lease.is(0)) {
-            LOG.warn("{} failed and will be retried: {}", request.command(), failure.getMessage());
-            deferred.add(request);
-            keep();
+    /** See {@link LockOwners#takeLost}. */
+    synchronized boolean takeLost(Owner owner) {
+        boolean lost = owners.takeLost(owner);
+        if (lost) {
+            holds.update(owner, owners, lease);
         }
+        return lost;
+    }
+
+    /** Returns whether the wait was pending. The caller must then end its request and complete it. */
+    synchronized boolean remove(LockWait wait) {
+        return waits.remove(wait);
     }
 
     synchronized long leaseNumber() {
@@ -202,8 +239,9 @@ final class LockLedger {
 
     @GuardedBy("this")
     private void lose(String why) {
+        lostLease = lease.number();
         lease.end();
-        deferred.clear();
+        notifyAll();
         owners.loseAll();
         List<LockWait> waited = waits.removeAll();
         if (owners.lostCount() > 0 || !waited.isEmpty()) {
@@ -220,9 +258,9 @@ final class LockLedger {
         }
     }
 
-    /** Whether there are no locks, waits or unsent requests. */
+    /** Whether there are no locks or waits. */
     synchronized boolean isIdle() {
-        return owners.isEmpty() && waits.isEmpty() && deferred.isEmpty();
+        return owners.isEmpty() && waits.isEmpty();
     }
 
     /** Drops the lease if there are no locks. Returns whether there is no lease afterwards. */
@@ -243,16 +281,10 @@ final class LockLedger {
         return new Due(new LockRenewal(holder, lease.number(), waits.tickets(), holdFor), lease.validUntilNanos());
     }
 
-    /** The lease expired here before it was renewed. */
-    synchronized void expired(long which) {
-        if (lease.is(which)) {
-            lose("renewal timed out");
-        }
-    }
-
     /** The cluster renewed the lease in reply to a request sent at this time. */
     synchronized void renewed(long which, long sentNanos) {
         lease.renewed(which, sentNanos);
+        notifyAll();
     }
 
     /** Completes waits on other threads, because their handlers block and must not delay the next renewal. */
@@ -280,11 +312,7 @@ final class LockLedger {
         if (reply.result() == LockOutcome.Result.GRANTED_BEFORE) {
             return;
         }
-        boolean waited;
-        synchronized (this) {
-            waited = waits.remove(wait);
-        }
-        if (waited) {
+        if (remove(wait)) {
             fail(wait, new FsException(Errno.EINTR));
         }
     }
@@ -303,13 +331,6 @@ final class LockLedger {
     static Duration hold(Duration left) {
         Duration half = left.isNegative() ? Duration.ZERO : left.dividedBy(2);
         return half.compareTo(HOLD_MAX) < 0 ? half : HOLD_MAX;
-    }
-
-    /** Removes and returns the requests that must be sent again. */
-    synchronized List<Deferred> takeDeferred() {
-        List<Deferred> requests = List.copyOf(deferred);
-        deferred.clear();
-        return requests;
     }
 
     /** Drops the lease and returns its number, or 0 if there was none. */

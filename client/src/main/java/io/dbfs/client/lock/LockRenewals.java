@@ -23,7 +23,8 @@ final class LockRenewals implements LockKeeper.Work {
 
     private final LockLedger ledger;
     private final LocksClient client;
-    private final Runnable sendDeferred;
+    private final DeferredReleases deferred;
+    private final Runnable onExpired;
     private final Consumer<InodeId> settle;
     private final LongSupplier nanoTime;
     private final Executor workers;
@@ -31,12 +32,14 @@ final class LockRenewals implements LockKeeper.Work {
     LockRenewals(
             LockLedger ledger,
             LocksClient client,
-            Runnable sendDeferred,
+            DeferredReleases deferred,
+            Runnable onExpired,
             Consumer<InodeId> settle,
             LongSupplier nanoTime,
             Executor workers) {
         this.ledger = ledger;
-        this.sendDeferred = sendDeferred;
+        this.deferred = deferred;
+        this.onExpired = onExpired;
         this.settle = settle;
         this.client = client;
         this.nanoTime = nanoTime;
@@ -45,29 +48,28 @@ final class LockRenewals implements LockKeeper.Work {
 
     @Override
     public boolean isIdle() {
-        return ledger.isIdle();
+        return deferred.isEmpty() && ledger.isIdle();
     }
 
     @Override
     public boolean endIfIdle() {
-        return ledger.endIfIdle();
+        return deferred.isEmpty() && ledger.endIfIdle();
     }
 
     @Override
     public Round round() {
-        sendDeferred.run();
+        deferred.sendReady();
         long sent = nanoTime.getAsLong();
         LockLedger.Due renewal = ledger.renewal(sent);
         if (renewal == null) {
-            return Round.OVER;
+            return deferred.isEmpty() ? Round.OVER : Round.FAILED;
         }
-        LockRenewal request = renewal.request();
-        if (sent - renewal.validUntilNanos() >= 0) {
-            ledger.expired(request.lease());
-            return Round.OVER;
+        // Renewals continue after the lease has expired here, because only the cluster can end it.
+        Round round = ask(renewal.request(), sent, KEEP_PATIENCE);
+        if (round == Round.FAILED && nanoTime.getAsLong() - renewal.validUntilNanos() >= 0) {
+            onExpired.run();
         }
-        Duration left = Duration.ofNanos(renewal.validUntilNanos() - sent);
-        return ask(request, sent, left.compareTo(KEEP_PATIENCE) < 0 ? left : KEEP_PATIENCE);
+        return round;
     }
 
     /** Renews the lease without waiting for news, to learn whether it still exists. */
@@ -97,7 +99,7 @@ final class LockRenewals implements LockKeeper.Work {
                 // The mount is closing, and releases its locks.
                 return Round.FAILED;
             }
-            LOG.warn("renewing file locks failed; they are lost if this lasts for `lock_lease`: {}", e.getMessage());
+            LOG.warn("renewing file locks failed; they can be lost if this lasts for `lock_lease`: {}", e.getMessage());
             return Round.FAILED;
         }
     }

@@ -2,6 +2,7 @@ package io.dbfs.client.lock;
 
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.common.buffer.HeapBudget;
+import java.util.concurrent.Future;
 
 /** A locked file. */
 interface LockedFile {
@@ -11,8 +12,14 @@ interface LockedFile {
     /** Returns the account that pays for the memory of new owners. */
     HeapBudget.Account account();
 
-    /** Commits written data. */
+    /** Commits written data. Fails like a request. */
     void commit();
+
+    /** Commits written data, or adds it to the {@link #backlog}. */
+    void commitOrDefer();
+
+    /** Returns a future that is done when no data is left whose commit has timed out. Locks must be held until then. */
+    Future<?> backlog();
 
     /** Version stamp for the cluster's next reply. */
     long stamp();

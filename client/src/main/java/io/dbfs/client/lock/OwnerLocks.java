@@ -148,7 +148,12 @@ final class OwnerLocks {
     void unlock(LockOwner owner, Lock lock) {
         identities
                 .find(owner, lock.flock())
-                .ifPresent(identity -> identity.file().locks().release(identity.owner(), releaseOf(identity, lock)));
+                .ifPresent(identity -> identity.file()
+                        .locks()
+                        .release(
+                                identity.owner(),
+                                releaseOf(identity, lock),
+                                identity.file().backlog()));
     }
 
     private static LockCommand releaseOf(Identity identity, Lock lock) {
@@ -196,7 +201,7 @@ final class OwnerLocks {
      */
     private static void commitAndRelease(Identity identity) {
         try {
-            identity.file().commit();
+            identity.file().commitOrDefer();
         } finally {
             releaseOwner(identity);
         }
@@ -244,7 +249,7 @@ final class OwnerLocks {
     }
 
     private static void releaseOwner(Identity identity) {
-        identity.file().locks().releaseOwner(identity.owner());
+        identity.file().locks().releaseOwner(identity.owner(), identity.file().backlog());
     }
 
     /** Whether there are no owners and no locks being released. */

@@ -35,8 +35,6 @@ import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.HandleId;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -239,7 +237,7 @@ public final class FileOperations {
         return loaded(id).file().contents().version();
     }
 
-    /** Makes everything durable. Fails only with errors allowed for fsync(2), which excludes ETIMEDOUT. */
+    /** Makes a file and the earlier changes of names durable. */
     void sync(OpenFile file, WriteErrors.Cursor errors, Runnable namesSync) {
         try {
             // An open file cannot get another home, so its contents would block the journal if its cluster did not
@@ -250,10 +248,17 @@ public final class FileOperations {
             }
             file.writer().flush(true);
             namesSync.run();
-            file.errors().check(errors);
+            file.errors().reportToSync(errors);
         } catch (FsException e) {
-            throw e.errno() == Errno.ETIMEDOUT ? new FsException(Errno.EIO, String.valueOf(e.getMessage()), e) : e;
+            throw asSyncError(e);
         }
+    }
+
+    /** ETIMEDOUT is not among the errors of fsync(2). */
+    static FsException asSyncError(FsException failure) {
+        return failure.errno() == Errno.ETIMEDOUT
+                ? new FsException(Errno.EIO, String.valueOf(failure.getMessage()), failure)
+                : failure;
     }
 
     /** Clears the file's capabilities before a change, because they were granted to the old contents (capabilities(7)). */
@@ -270,8 +275,7 @@ public final class FileOperations {
 
     public PendingLock lock(LockOwner owner, Lock lock, boolean waits) {
         OpenFile file = handles.get(owner.handle()).file();
-        // The cluster grants a lock with the file's attributes, so it must have what was deferred under a lease.
-        files.home(file).contents().storeDeferred(file.inode());
+
         PendingLock pending = locks.lock(file, files.home(file), handles.account(owner.handle()), owner, lock, waits);
         if (!handles.isOpen(owner.handle())) {
             // Released between the calls above, because the program was killed.
@@ -288,7 +292,13 @@ public final class FileOperations {
     public void flush(HandleId id) {
         FileHandle handle = handles.get(id);
         if (handle.flags().writes()) {
-            commit(handle);
+            try {
+                handle.file().writer().flush(false);
+            } finally {
+                // The release of the handle is asynchronous, and can follow the sync of a directory.
+                files.rememberIfUnsynced(handle.file());
+            }
+            handle.file().errors().reportToClose(handle.errors());
         }
     }
 
@@ -296,40 +306,6 @@ public final class FileOperations {
         FileHandle handle = loaded(id);
         locks.requireKept(handle.file());
         sync(handle.file(), handle.errors(), handle.namesSync());
-    }
-
-    /**
-     * syncfs(2).
-     *
-     * @throws FsException the first failure, after all files were tried
-     */
-    public void syncAll() {
-        List<FsException> failures = new ArrayList<>();
-        files.forEach(file -> trySync(file, failures));
-        files.forEachUnsyncedClosed(file -> trySync(file, failures));
-        names.syncOf(InodeId.ROOT).run();
-        throwFirst(failures);
-    }
-
-    /** Makes the closed files durable that some of their nodes had not confirmed at the close. Fails as {@link #syncAll}. */
-    public void syncClosed() {
-        List<FsException> failures = new ArrayList<>();
-        files.forEachUnsyncedClosed(file -> trySync(file, failures));
-        throwFirst(failures);
-    }
-
-    private void trySync(OpenFile file, List<FsException> failures) {
-        try {
-            sync(file, file.errors().cursor(), () -> {});
-        } catch (FsException e) {
-            failures.add(e);
-        }
-    }
-
-    private static void throwFirst(List<FsException> failures) {
-        if (!failures.isEmpty()) {
-            throw failures.get(0);
-        }
     }
 
     public void closing(HandleId id) {
@@ -343,7 +319,7 @@ public final class FileOperations {
             if (handle.file().isOrphan()) {
                 quotas.closedOrphan();
             }
-            files.commitAtClose(handle.file());
+            handle.file().writer().flushOrDefer();
             locks.closeHandle(id);
             // Usually has nothing left to commit, except writes through mmap after the last close(2).
             files.close(handle.file());
@@ -401,6 +377,6 @@ public final class FileOperations {
     /** Commits written data and reports write-back errors. */
     static void commit(FileHandle handle) {
         handle.file().writer().flush(false);
-        handle.file().errors().check(handle.errors());
+        handle.file().errors().reportToWrite(handle.errors());
     }
 }

@@ -146,7 +146,7 @@ public final class FileTransfers {
 
     private void write(FileHandle handle, long offset, ByteBuffer source, WriteMode mode) {
         locks.requireKept(handle.file());
-        handle.file().errors().check(handle.errors());
+        handle.file().errors().reportToWrite(handle.errors());
         handle.file().writer().write(offset, source, mode);
     }
 }

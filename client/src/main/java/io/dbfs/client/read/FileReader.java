@@ -1,5 +1,6 @@
 package io.dbfs.client.read;
 
+import io.dbfs.client.chunk.ChunkTransport;
 import io.dbfs.client.extent.SeekPlan;
 import io.dbfs.client.file.FileState;
 import io.dbfs.client.file.ReadPlan;
@@ -8,6 +9,7 @@ import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.concurrent.CallDeadline;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +84,10 @@ public final class FileReader {
 
     /** Reads as much as one plan covers, which is usually everything. Returns whether the read must continue. */
     private boolean readPart(long offset, ByteBuffer target, ReadAhead readAhead) {
-        for (int attempt = 1; ; attempt++) {
+        CallDeadline deadline = null;
+        int attempt = 0;
+        int waits = 0;
+        while (true) {
             ByteBuffer part = target.duplicate();
             ReadPlan plan = plan(offset, part);
             try {
@@ -91,6 +96,13 @@ public final class FileReader {
                 target.position(target.position() + plan.length());
                 return part.limit() < target.limit() && plan.length() == part.remaining();
             } catch (FsException e) {
+                if (ChunkTransport.isUnreachable(e)) {
+                    deadline = deadline == null ? home.sender().deadline() : deadline;
+                    deadline.backOff(waits++, e);
+                    forgetPlacement();
+                    continue;
+                }
+                attempt++;
                 // Another mount may have overwritten the file, so that its old chunks are deleted: retry with the new
                 // version. The cluster may also have moved chunks, which does not change the version: retry once for
                 // that.

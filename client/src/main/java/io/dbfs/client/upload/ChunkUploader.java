@@ -9,15 +9,14 @@ import io.dbfs.client.model.StoredChunk;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
+import io.dbfs.common.concurrent.CallDeadline;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChunkUploader {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkUploader.class);
-    private static final int CHAINS_MAX = 6;
+
+    /** After this many failed chains, each further attempt follows a pause and may use all nodes again. */
+    private static final int EAGER_CHAINS_MAX = 6;
 
     private final ChunkBuffer log;
     private final UploadContext sender;
@@ -83,9 +84,13 @@ public final class ChunkUploader {
     /**
      * Sends the buffer's bytes up to {@code until}, which must be frozen.
      *
-     * @throws FsException when all attempts failed
+     * @throws FsException ETIMEDOUT, after which the upload can be continued; or a refusal of the cluster
      */
-    public synchronized void send(int until) {
+    public void send(int until) {
+        send(until, sender.deadline());
+    }
+
+    private synchronized void send(int until, CallDeadline deadline) {
         while (sealed == null && !cancelled) {
             try {
                 ChunkUpload open = open();
@@ -99,7 +104,7 @@ public final class ChunkUploader {
                 operation.proceed();
                 return;
             } catch (ChunkUploadException e) {
-                leave(e);
+                leave(e, deadline);
             }
         }
     }
@@ -153,7 +158,7 @@ public final class ChunkUploader {
                 && nanoTime.getAsLong() - fullSinceNanos.getAsLong() >= PlacementPool.RECLAIM_TIMEOUT.toNanos();
     }
 
-    private void leave(ChunkUploadException failure) {
+    private void leave(ChunkUploadException failure, CallDeadline deadline) {
         ChunkUpload left = upload;
         if (left != null) {
             left.cancel();
@@ -176,14 +181,19 @@ public final class ChunkUploader {
             }
         });
         broken++;
-        LOG.warn(
-                "writing chunk {} again to other nodes after attempt {} of {} failed: {}",
-                failure.chunk(),
-                broken,
-                CHAINS_MAX,
-                failure.getMessage());
-        if (broken >= CHAINS_MAX) {
-            throw new FsException(Errno.EIO, "storing a chunk failed on every chain; last: " + failure.getMessage());
+        if (broken <= EAGER_CHAINS_MAX) {
+            LOG.warn(
+                    "writing chunk {} again to other nodes after attempt {} failed: {}",
+                    failure.chunk(),
+                    broken,
+                    failure.getMessage());
+        }
+        if (broken >= EAGER_CHAINS_MAX || deadline.hasPassed()) {
+            avoid.clear();
+            deadline.backOff(
+                    Math.max(0, broken - EAGER_CHAINS_MAX),
+                    new FsException(
+                            Errno.ETIMEDOUT, "storing a chunk failed on every chain; last: " + failure.getMessage()));
         }
     }
 
@@ -204,13 +214,17 @@ public final class ChunkUploader {
      *
      * @return completes when the chunk is stored, or exceptionally when the chain failed
      */
-    public synchronized CompletableFuture<StoredChunk> seal(boolean sync) {
+    public CompletableFuture<StoredChunk> seal(boolean sync) {
+        return seal(sync, sender.deadline());
+    }
+
+    private synchronized CompletableFuture<StoredChunk> seal(boolean sync, CallDeadline deadline) {
         CompletableFuture<StoredChunk> result = sealed;
         while (result == null) {
             if (cancelled) {
                 return CompletableFuture.failedFuture(new FsException(Errno.ECANCELED));
             }
-            send(log.frozen());
+            send(log.frozen(), deadline);
             ChunkUpload open = upload;
             ChunkPlacement chain = placement;
             if (open != null && chain != null) {
@@ -243,33 +257,38 @@ public final class ChunkUploader {
     /**
      * Seals the chunk with a sync, unless it is sealed, and waits until it is stored, trying further chains after failures.
      *
-     * @throws FsException when all attempts failed, or after the timeout
+     * @throws FsException as {@link #send}
      */
     public ChunkPlacement await() {
         ThreadOperation operation = ThreadOperation.current();
+        CallDeadline deadline = sender.deadline();
         while (true) {
-            CompletableFuture<StoredChunk> result = seal(true);
+            CompletableFuture<StoredChunk> result = seal(true, deadline);
+            boolean wasDone = result.isDone();
             operation.waitFor(chain(), null);
             try {
-                result.get(sender.timeout().toNanos(), TimeUnit.NANOSECONDS);
+                deadline.awaitDone("the nodes to store a chunk", result);
+                result.join();
+                if (!wasDone) {
+                    operation.progressed();
+                }
+                synchronized (this) {
+                    storedBytes = null;
+                }
                 return Objects.requireNonNull(stored);
-            } catch (ExecutionException e) {
-                retry(result, e.getCause());
-            } catch (TimeoutException e) {
-                throw new FsException(Errno.ETIMEDOUT, "chunk was not stored within " + sender.timeout());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new FsException(Errno.EINTR, "interrupted while a chunk was stored");
+            } catch (CompletionException e) {
+                retry(result, e.getCause(), deadline);
             } finally {
                 operation.proceed();
             }
         }
     }
 
-    private synchronized void retry(CompletableFuture<StoredChunk> failed, @Nullable Throwable cause) {
+    private synchronized void retry(
+            CompletableFuture<StoredChunk> failed, @Nullable Throwable cause, CallDeadline deadline) {
         if (cause instanceof ChunkUploadException failure) {
             if (sealed == failed) {
-                leave(failure);
+                leave(failure, deadline);
             }
         } else if (cause instanceof FsException failure) {
             throw failure;
@@ -279,14 +298,12 @@ public final class ChunkUploader {
     }
 
     /**
-     * Stores a buffer that was stored before once more, durably, in another chunk: the cluster does not take the first one. Blocks.
+     * Stores a buffer once more, durably, in another chunk, because the cluster does not accept the first one. After a timeout,
+     * {@link #await} continues the upload.
      *
-     * @throws FsException if no node has the first chunk any more, and the memory is freed; or as {@link #await}
+     * @param bytes a copy of the buffer's contents, whose own memory may be freed
      */
-    public ChunkPlacement storeAgain() {
-        ChunkPlacement first = Objects.requireNonNull(stored);
-        // The memory of full buffers is freed once they are stored.
-        ByteBuffer bytes = log.isFull() ? readBack(first) : null;
+    public ChunkPlacement storeAgain(ByteBuffer bytes) {
         synchronized (this) {
             storedBytes = bytes;
             placement = null;
@@ -294,26 +311,7 @@ public final class ChunkUploader {
             sealed = null;
             sent = 0;
         }
-        try {
-            return await();
-        } finally {
-            synchronized (this) {
-                storedBytes = null;
-            }
-        }
-    }
-
-    private ByteBuffer readBack(ChunkPlacement chunk) {
-        ByteBuffer bytes = ByteBuffer.allocateDirect(log.frozen());
-        try {
-            sender.transport().read(chunk, 0, bytes).get(sender.timeout().toNanos(), TimeUnit.NANOSECONDS);
-            return bytes.rewind();
-        } catch (ExecutionException | TimeoutException e) {
-            throw new FsException(Errno.EIO, "chunk " + chunk.chunk() + " was not committed and is lost: " + e, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new FsException(Errno.EINTR, "interrupted while a chunk was read");
-        }
+        return await();
     }
 
     private ByteBuffer part(int until) {

@@ -2,12 +2,42 @@ package io.dbfs.client.upload;
 
 import io.dbfs.client.chunk.ChunkTransport;
 import io.dbfs.client.connection.ContentsClient;
+import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.common.ClusterId;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.CallDeadline;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletionException;
 
 /** The cluster that owns a file's contents, with the clients to read and write there. */
 public record HomeCluster(ClusterId id, ContentsClient contents, UploadContext sender) {
     /** Transport to its nodes. */
     public ChunkTransport transport() {
         return sender.transport();
+    }
+
+    /**
+     * Reads an uncommitted chunk whose buffer has been freed.
+     *
+     * @throws FsException ETIMEDOUT if its nodes may return; EIO if it is lost
+     */
+    public ByteBuffer readBack(ChunkPlacement chunk, int length) {
+        ByteBuffer bytes = ByteBuffer.allocateDirect(length);
+        CallDeadline deadline = sender.deadline();
+        for (int attempt = 0; ; attempt++) {
+            try {
+                transport().read(chunk, 0, bytes).join();
+                return bytes.rewind();
+            } catch (CompletionException e) {
+                if (!(e.getCause() instanceof FsException failure)
+                        || !ChunkTransport.isUnreachable(failure)
+                        || contents.hasLostNodesOf(chunk)) {
+                    throw new FsException(
+                            Errno.EIO, "chunk " + chunk.chunk() + " was not committed and is lost: " + e, e);
+                }
+                deadline.backOff(attempt, new FsException(Errno.ETIMEDOUT, failure.explanation(), failure));
+            }
+        }
     }
 }

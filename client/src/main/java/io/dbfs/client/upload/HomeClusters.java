@@ -77,7 +77,8 @@ public final class HomeClusters {
     }
 
     private PlacementPool placements(ContentsClient contents, AbandonedChunks abandoned) {
-        return new PlacementPool(contents, () -> abandoned.flush() || releasing.getAsBoolean(), time.monotonic());
+        return new PlacementPool(
+                contents, () -> abandoned.flush() || releasing.getAsBoolean(), timeout, time.monotonic());
     }
 
     private HomeCluster connect(ClusterId id) {

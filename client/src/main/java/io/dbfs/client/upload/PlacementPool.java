@@ -44,6 +44,7 @@ public final class PlacementPool {
 
     private final ContentsClient cluster;
     private final ReclaimableSpace reclaimable;
+    private final Duration timeout;
     private final LongSupplier nanoTime;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition passed = lock.newCondition();
@@ -53,13 +54,16 @@ public final class PlacementPool {
     private final Map<NodeId, String> addresses = new HashMap<>();
 
     private boolean refused;
+    private boolean allocating;
     private volatile int chunkSizeBytes;
     private volatile int minReplicas;
 
     /** A placement, the maximum length of its chunk, and its expiry. */
     private record Offer(ChunkPlacement placement, int bytesMax, long validUntilNanos) {}
 
-    public PlacementPool(ContentsClient cluster, ReclaimableSpace reclaimable, LongSupplier nanoTime) {
+    public PlacementPool(
+            ContentsClient cluster, ReclaimableSpace reclaimable, Duration timeout, LongSupplier nanoTime) {
+        this.timeout = timeout;
         this.cluster = cluster;
         this.reclaimable = reclaimable;
         this.nanoTime = nanoTime;
@@ -74,6 +78,7 @@ public final class PlacementPool {
     private int fetchChunkSize() {
         lock.lock();
         try {
+            awaitAllocation();
             if (chunkSizeBytes == 0) {
                 refill(0, Set.of());
             }
@@ -97,6 +102,7 @@ public final class PlacementPool {
                 refused = false;
                 pause(RETRY_AFTER_REFUSAL.toNanos());
             }
+            awaitAllocation();
             long deadline = nanoTime.getAsLong() + RECLAIM_TIMEOUT.toNanos();
             ChunkPlacement found = poll(bytes, avoid);
             while (found == null) {
@@ -108,6 +114,7 @@ public final class PlacementPool {
                                 Errno.ENOSPC, "the cluster has no space for a chunk of " + bytes + " bytes");
                     }
                     pause(retryNanos);
+                    awaitAllocation();
                 }
             }
             return found;
@@ -125,6 +132,8 @@ public final class PlacementPool {
             while (left > 0) {
                 left = passed.awaitNanos(left);
             }
+            // The wait for space has its own limit, and ends with ENOSPC.
+            operation.progressed();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FsException(Errno.EINTR, "interrupted while waiting for space");
@@ -196,7 +205,7 @@ public final class PlacementPool {
         avoided.addAll(avoidedUntil.keySet());
         PlacementOffer reply;
         try {
-            reply = cluster.allocate(BATCH, bytes, avoided);
+            reply = allocate(bytes, avoided);
         } catch (FsException full) {
             if (full.errno() == Errno.ENOSPC && reclaimable.release()) {
                 return RETRY_WHILE_RELEASING.toNanos();
@@ -222,6 +231,29 @@ public final class PlacementPool {
             reclaimable.release();
         }
         return reply.retryAfter().toNanos();
+    }
+
+    /** Releases the lock during the request, so that other threads wait no longer than their own deadlines allow. */
+    private PlacementOffer allocate(int bytes, Set<NodeId> avoided) {
+        allocating = true;
+        lock.unlock();
+        try {
+            return cluster.allocate(BATCH, bytes, avoided);
+        } finally {
+            lock.lock();
+            allocating = false;
+            passed.signalAll();
+        }
+    }
+
+    private void awaitAllocation() {
+        ThreadOperation.current().deadline(timeout, nanoTime).await("the placement of a chunk", (time, unit) -> {
+            long left = unit.toNanos(time);
+            while (allocating && left > 0) {
+                left = passed.awaitNanos(left);
+            }
+            return !allocating;
+        });
     }
 
     /** How much longer the worst node of the placement should be avoided, in nanoseconds. */

@@ -1,6 +1,8 @@
 package io.dbfs.client.upload;
 
 import io.dbfs.client.chunk.ChunkTransport;
+import io.dbfs.client.inflight.ThreadOperation;
+import io.dbfs.common.concurrent.CallDeadline;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -8,7 +10,7 @@ import java.util.function.LongSupplier;
  * What is needed to upload chunks to one cluster.
  *
  * @param stalls determines stall timeouts
- * @param timeout limit for storing a chunk after its last byte was sent
+ * @param timeout the operation timeout
  */
 public record UploadContext(
         ChunkTransport transport,
@@ -16,4 +18,9 @@ public record UploadContext(
         StallPolicy stalls,
         AbandonedChunks abandoned,
         Duration timeout,
-        LongSupplier nanoTime) {}
+        LongSupplier nanoTime) {
+    /** Returns the deadline of the calling thread's operation. */
+    public CallDeadline deadline() {
+        return ThreadOperation.current().deadline(timeout, nanoTime);
+    }
+}

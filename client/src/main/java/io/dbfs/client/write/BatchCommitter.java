@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.client.file.BatchCommit;
 import io.dbfs.client.file.FileState;
 import io.dbfs.client.file.WriteBatch;
+import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.client.kept.InheritedBatch;
 import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.client.model.ContentsAttributes;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -52,40 +52,40 @@ final class BatchCommitter {
     /** See {@link #isDurable}. Written under {@link #order}. */
     private volatile boolean durable = true;
 
+    /** The commit that was sent and has no outcome yet. It is repeated unchanged before anything else. Guarded by {@link #order}. */
+    private @Nullable Sent unanswered;
+
+    /** @param stamp was taken before the first attempt */
+    private record Sent(WriteBatch batch, BatchCommit commit, long stamp, Supplier<ContentsOutcome> request) {}
+
     BatchCommitter(InodeId inode, FileState file, HomeCluster home, WriteServices services) {
         this.inode = inode;
         this.file = file;
         this.home = home;
         this.services = services;
         this.durability = new FileDurability(
-                inode,
-                file,
-                home,
-                services.durable(),
-                services.limits().timeout(),
-                services.time().monotonic());
+                inode, file, home, services.durable(), services.time().monotonic());
     }
 
     /**
      * Commits all batches up to {@code last}, which takes writes until its turn comes: programs that sync at the same time share
-     * commits. Batches that fail are dropped and their error is recorded. After the timeout the rest is dropped as well, so that callers
-     * do not wait indefinitely.
+     * commits. A batch that is refused is dropped, and its error is recorded.
      *
      * @param last null: everything is committed
      * @param sync also makes all committed data durable, including that of other mounts
+     * @throws FsException after a timeout, which keeps the remaining batches; or if committed data cannot be made durable
      */
     void commit(@Nullable WriteBatch last, boolean sync) {
         if (last == null && !sync) {
             return;
         }
-        long deadline =
-                services.time().monotonicNanos() + services.limits().timeout().toNanos();
+
         inOrder(() -> {
             if (last != null) {
-                commitUpTo(last, sync, deadline);
+                commitUpTo(last, sync);
             }
             if (sync) {
-                syncStored();
+                durability.sync();
             }
         });
     }
@@ -95,7 +95,7 @@ final class BatchCommitter {
         return durable;
     }
 
-    private void commitUpTo(WriteBatch last, boolean sync, long deadline) {
+    private void commitUpTo(WriteBatch last, boolean sync) {
         file.writes().close(last);
         while (!last.done().isDone()) {
             WriteBatch next = file.commits().oldest();
@@ -103,25 +103,14 @@ final class BatchCommitter {
                 return;
             }
             try {
-                requireTime(deadline);
+
                 commitOrRenew(next, sync);
             } catch (FsException e) {
+                if (e.isUnanswered()) {
+                    throw e;
+                }
                 fail(next, e);
             }
-        }
-    }
-
-    private void syncStored() {
-        try {
-            durability.sync();
-        } catch (FsException e) {
-            file.errors().add(e);
-        }
-    }
-
-    private void requireTime(long deadline) {
-        if (services.time().monotonicNanos() - deadline >= 0) {
-            throw new FsException(Errno.ETIMEDOUT, "timed out after earlier batches");
         }
     }
 
@@ -134,15 +123,15 @@ final class BatchCommitter {
 
     @CanIgnoreReturnValue
     private <T> T inOrder(Supplier<T> action) {
+        WriteBatch oldest = file.commits().oldest();
+        home.sender().deadline().await("earlier commits of the file", order::tryLock);
         try {
-            if (!order.tryLock(services.limits().timeout().toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new FsException(Errno.ETIMEDOUT, "commits of " + inode + " are too slow");
+            if (oldest != null && oldest.done().isDone()) {
+                ThreadOperation.current().progressed();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new FsException(Errno.EINTR, "interrupted while committing " + inode);
-        }
-        try {
+            if (unanswered != null) {
+                commitUpTo(unanswered.batch(), false);
+            }
             return action.get();
         } finally {
             durable = durability.isComplete();
@@ -151,12 +140,12 @@ final class BatchCommitter {
         }
     }
 
-    /** After a fail-over, the other cluster does not have the chunks that were written to the first: they are written again. */
+    /** Writes the chunks again if the cluster does not accept them, after a mirror failover or because they have expired in an outage. */
     private void commitOrRenew(WriteBatch batch, boolean sync) {
         try {
             commitOne(batch, sync);
         } catch (FsException refused) {
-            if (refused.errno() != Errno.ESTALE) {
+            if (refused.errno() != Errno.ESTALE && refused.errno() != Errno.EACCES) {
                 throw refused;
             }
             LOG.info("data written to {} is being stored again: {}", inode, refused.getMessage());
@@ -165,7 +154,8 @@ final class BatchCommitter {
                 ChunkPlacement before = log.delivery.stored();
                 if (before != null) {
                     durability.forget(before.chunk());
-                    ChunkPlacement unused = log.delivery.storeAgain();
+                    ChunkPlacement unused = log.delivery.storeAgain(
+                            file.commits().copyOf(log).orElseGet(() -> home.readBack(before, log.length())));
                 }
             }
             commitOne(batch, sync);
@@ -173,8 +163,12 @@ final class BatchCommitter {
     }
 
     private void commitOne(WriteBatch batch, boolean sync) {
+        if (unanswered != null) {
+            send(unanswered);
+            return;
+        }
         if (durability.isFull()) {
-            durability.sync();
+            syncEarly(durability::sync);
         }
         boolean inline = file.commits().isInline(batch);
         if (!inline) {
@@ -182,7 +176,7 @@ final class BatchCommitter {
         }
         if (sync) {
             // Chunks that could not be synced now are synced after the commit, when the cluster knows them.
-            durability.trySync();
+            syncEarly(durability::trySync);
         }
         BatchCommit commit = file.commits().toCommit(batch, inline);
         if (commit.isEmpty()) {
@@ -190,10 +184,38 @@ final class BatchCommitter {
             return;
         }
         durability.awaitOneReplica(commit.newChunks());
-        long stamp = stamp();
-        ContentsOutcome outcome = batch.commitIntent().call(() -> execute(commit.toCommand(inode, durability.state())));
+        ContentsCommand command = commit.toCommand(inode, durability.state());
+        send(new Sent(batch, commit, stamp(), batch.commitIntent().call(() -> prepare(command))));
+    }
+
+    /** A failure to sync older chunks must not drop the new data. The next fsync repeats the attempt and reports the failure. */
+    private void syncEarly(Runnable sync) {
+        try {
+            sync.run();
+        } catch (FsException e) {
+            if (e.isUnanswered()) {
+                throw e;
+            }
+            LOG.warn("syncing committed data of {} failed: {}", inode, e.getMessage());
+        }
+    }
+
+    private void send(Sent sent) {
+        ContentsOutcome outcome;
+        unanswered = sent;
+        try {
+            outcome = sent.request().get();
+        } catch (FsException e) {
+            if (!e.isUnanswered()) {
+                unanswered = null;
+            }
+            throw e;
+        }
+        unanswered = null;
+        ThreadOperation.current().progressed();
+        BatchCommit commit = sent.commit();
         durability.committed(commit.before(), outcome.attributes());
-        end(batch, file.commits().committed(batch, commit, outcome, stamp), commit.stored());
+        end(sent.batch(), file.commits().committed(sent.batch(), commit, outcome, sent.stamp()), commit.stored());
     }
 
     private void store(WriteBatch batch) {
@@ -274,32 +296,12 @@ final class BatchCommitter {
         end(batch, lost, Set.of());
     }
 
-    /** Commits the batches that an earlier daemon has left, oldest first. If one fails, the rest is dropped and the error is recorded. */
+    /** See {@link BatchRecovery#commitAll}. */
     void recover(List<InheritedBatch> batches) {
-        inOrder(() -> {
-            int done = 0;
-            try {
-                for (InheritedBatch batch : batches) {
-                    new BatchRecovery(batch, home.sender(), durability, services.limits()).commit(this::execute);
-                    batch.end();
-                    done++;
-                }
-            } catch (FsException e) {
-                LOG.error(
-                        "data written to {} before the restart is lost; fsync and close report it: {}",
-                        inode,
-                        e.getMessage());
-                file.errors()
-                        .add(
-                                e.errno() == Errno.ENOSPC
-                                        ? e
-                                        : new FsException(Errno.EIO, String.valueOf(e.getMessage()), e));
-                // Newest first, so that a further crash does not commit a batch without those before it.
-                for (int last = batches.size() - 1; last >= done; last--) {
-                    batches.get(last).end();
-                }
-            }
-        });
+        inOrder(() -> BatchRecovery.commitAll(
+                batches,
+                batch -> new BatchRecovery(batch, home.sender(), durability, services.limits(), this::prepare),
+                file.errors()));
     }
 
     /** Changes size, times or flags in order with the commits. A truncation also applies to uncommitted data. */
@@ -317,6 +319,7 @@ final class BatchCommitter {
             long size = change.sizeBytes().getAsLong();
             if (size == 0) {
                 durability.emptied();
+                file.errors().markSeen();
             }
             file.commits().truncated(size, now, after, stamp);
         });
@@ -374,5 +377,11 @@ final class BatchCommitter {
     private ContentsOutcome execute(ContentsCommand command) {
         return home.contents()
                 .execute(command, services.fences().of(home.id(), inode).orElse(null));
+    }
+
+    /** As {@link #execute}, for a command that is repeated after a timeout. */
+    private Supplier<ContentsOutcome> prepare(ContentsCommand command) {
+        return home.contents()
+                .prepare(command, services.fences().of(home.id(), inode).orElse(null));
     }
 }

@@ -2,6 +2,7 @@ package io.dbfs.client.write;
 
 import io.dbfs.client.extent.Buffered;
 import io.dbfs.client.extent.RangeMap;
+import io.dbfs.client.file.WriteErrors;
 import io.dbfs.client.file.WriteLimits;
 import io.dbfs.client.kept.InheritedBatch;
 import io.dbfs.client.kept.KeptBatch;
@@ -29,13 +30,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Commits one batch of an earlier daemon. Chunks that it had stored are used as they are, and the bytes that are still in shared memory
  * are stored now. If it had sent the commit, the new one has the same operation id, so the cluster applies only one of them. Blocks.
  */
 final class BatchRecovery {
+    private static final Logger LOG = LoggerFactory.getLogger(BatchRecovery.class);
+
     private final InheritedBatch batch;
+    private final Function<ContentsCommand, Supplier<ContentsOutcome>> cluster;
     private final UploadContext sender;
     private final FileDurability durability;
     private final WriteLimits limits;
@@ -56,15 +63,64 @@ final class BatchRecovery {
         }
     }
 
-    BatchRecovery(InheritedBatch batch, UploadContext sender, FileDurability durability, WriteLimits limits) {
+    BatchRecovery(
+            InheritedBatch batch,
+            UploadContext sender,
+            FileDurability durability,
+            WriteLimits limits,
+            Function<ContentsCommand, Supplier<ContentsOutcome>> cluster) {
+        this.cluster = cluster;
         this.batch = batch;
         this.sender = sender;
         this.durability = durability;
         this.limits = limits;
     }
 
-    /** @throws FsException if the data is incomplete, or cannot be stored or committed */
-    void commit(Function<ContentsCommand, ContentsOutcome> cluster) {
+    /**
+     * Commits the batches of one file, oldest first, and waits for their cluster for as long as it takes. If one is refused, the rest is
+     * dropped and the error is recorded.
+     */
+    static void commitAll(
+            List<InheritedBatch> batches, Function<InheritedBatch, BatchRecovery> recovery, WriteErrors errors) {
+        int done = 0;
+        try {
+            for (InheritedBatch batch : batches) {
+                recovery.apply(batch).commit();
+                batch.end();
+                done++;
+            }
+        } catch (FsException e) {
+            if (e.isUnanswered()) {
+                throw e;
+            }
+            LOG.error(
+                    "data written to {} before the restart is lost; fsync and close report it: {}",
+                    batches.get(0).inode(),
+                    e.getMessage());
+            errors.add(e.errno() == Errno.ENOSPC ? e : new FsException(Errno.EIO, String.valueOf(e.getMessage()), e));
+            // Newest first, so that a further crash does not commit a batch without those before it.
+            for (int last = batches.size() - 1; last >= done; last--) {
+                batches.get(last).end();
+            }
+        }
+    }
+
+    private <T> T untilAnswered(Supplier<T> step) {
+        for (int attempt = 0; ; attempt++) {
+            try {
+                return step.get();
+            } catch (FsException e) {
+                if (e.errno() != Errno.ETIMEDOUT) {
+                    throw e;
+                }
+                LOG.warn("the takeover is waiting for the cluster of {}: {}", batch.inode(), e.getMessage());
+                sender.deadline().backOff(attempt, e);
+            }
+        }
+    }
+
+    /** @throws FsException if the data is incomplete or is refused */
+    private void commit() {
         if (batch.writes().isEmpty()
                 || batch.commit().takeEarlier(RecordKind.DEFERRED_CONTENTS, 0).isPresent()) {
             // Deferred contents have reached the cluster with the journal.
@@ -81,12 +137,13 @@ final class BatchRecovery {
         extents.addAll(
                 inMemory.stream().mapToLong(Extent::length).sum() <= limits.inlineBytes() ? inMemory : store(inMemory));
         extents.sort(Comparator.comparingLong(Extent::offset));
-        ContentsCommand.NewData data =
-                new ContentsCommand.NewData(chunksOf(extents), extents, batch.timeNanos(), sync(stored));
+        ContentsCommand.NewData data = new ContentsCommand.NewData(
+                chunksOf(extents), extents, batch.timeNanos(), untilAnswered(() -> sync(stored)));
         ContentsCommand command = batch.isAppended()
                 ? new ContentsCommand.Append(batch.inode(), data)
                 : new ContentsCommand.Commit(batch.inode(), data, 0, batch.atimeNanos(), batch.mtimeNanos());
-        ContentsOutcome unused = batch.commit().call(() -> cluster.apply(command));
+        Supplier<ContentsOutcome> request = untilAnswered(() -> batch.commit().call(() -> cluster.apply(command)));
+        ContentsOutcome unused = untilAnswered(request);
     }
 
     /** Returns the file's new extents, each in one segment or stored chunk. Those of an appended batch begin at offset 0. */
@@ -119,12 +176,12 @@ final class BatchRecovery {
         List<Extent> stored = new ArrayList<>();
         Deque<Extent> rest = new ArrayDeque<>(inMemory);
         while (!rest.isEmpty()) {
-            int capacity = sender.placements().chunkSizeBytes();
+            int capacity = untilAnswered(sender.placements()::chunkSizeBytes);
             KeptBatch.Chunk unkept = new KeptBatch(KeptStore.NONE, batch.inode(), false).addChunk(capacity);
             ChunkBuffer buffer = new ChunkBuffer(capacity, ChunkBuffer.LARGE_SEGMENT_BYTES, sender, unkept);
             RangeMap pieces = fill(buffer, rest);
             buffer.freeze();
-            ChunkPlacement chunk = buffer.delivery.await();
+            ChunkPlacement chunk = untilAnswered(buffer.delivery::await);
             for (Extent piece : pieces.select(any -> true)) {
                 int from = ((Buffered) piece.source()).from();
                 stored.add(new Extent(

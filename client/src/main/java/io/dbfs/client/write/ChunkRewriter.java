@@ -75,7 +75,8 @@ final class ChunkRewriter {
             try {
                 stored.put(
                         upload.getKey(),
-                        upload.getValue().get(home.sender().timeout().toNanos(), TimeUnit.NANOSECONDS));
+                        upload.getValue()
+                                .get(home.sender().deadline().remaining().toNanos(), TimeUnit.NANOSECONDS));
             } catch (ExecutionException | TimeoutException e) {
                 failed(upload.getKey(), e.getCause() == null ? e : e.getCause());
             }
@@ -101,7 +102,7 @@ final class ChunkRewriter {
         }
         for (Map.Entry<ChunkId, CompletableFuture<Void>> read : reads.entrySet()) {
             try {
-                read.getValue().get(home.sender().timeout().toNanos(), TimeUnit.NANOSECONDS);
+                read.getValue().get(home.sender().deadline().remaining().toNanos(), TimeUnit.NANOSECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 LOG.warn("reading chunk {} to store it again failed: {}", read.getKey(), e.getMessage());
                 buffers.remove(read.getKey());

@@ -2,7 +2,9 @@ package io.dbfs.client.write;
 
 import io.dbfs.client.extent.ReferencedChunks;
 import io.dbfs.client.file.FileState;
+import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.client.model.ChunkPlacement;
+import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.upload.HomeCluster;
@@ -12,7 +14,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
-import java.time.Duration;
+import io.dbfs.common.concurrent.CallDeadline;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +44,7 @@ public final class FileDurability {
     private final FileState file;
     private final HomeCluster home;
     private final DurableVersions versions;
-    private final Duration timeout;
+
     private final LongSupplier nanoTime;
     private final Map<ChunkId, ChunkPlacement> pending = new LinkedHashMap<>();
     /** Everything up to this version is durable. */
@@ -56,19 +58,13 @@ public final class FileDurability {
     /** How long a node may take to reply before it counts as unresponsive. */
     private long stallNanos;
 
-    /** {@code timeout}: a sync fails after this long without progress. */
-    FileDurability(
-            InodeId inode,
-            FileState file,
-            HomeCluster home,
-            DurableVersions versions,
-            Duration timeout,
-            LongSupplier nanoTime) {
+    FileDurability(InodeId inode, FileState file, HomeCluster home, DurableVersions versions, LongSupplier nanoTime) {
+
         this.inode = inode;
         this.file = file;
         this.home = home;
         this.versions = versions;
-        this.timeout = timeout;
+
         this.nanoTime = nanoTime;
         this.durable = versions.of(inode);
         this.accounted = durable;
@@ -129,21 +125,38 @@ public final class FileDurability {
      * Waits until each of these chunks is on a disk, usually on those of all its replicas. Must precede their commit: the Raft log is synced, so
      * after a loss of power the file would refer to chunks that no node has, also in place of data that was synced (data=ordered of ext4).
      *
-     * @throws FsException EIO if no node confirms one of them; they are not pending any more then
+     * @throws FsException ETIMEDOUT; or EIO if one of them is lost, after which none of them is pending
      */
     void awaitOneReplica(List<ChunkId> chunks) {
-        long deadline = nanoTime.getAsLong() + timeout.toNanos();
+        CallDeadline deadline = home.sender().deadline();
         for (int attempt = 0; chunks.stream().anyMatch(this::isOnNoDisk); attempt++) {
-            if (nanoTime.getAsLong() - deadline >= 0) {
-                chunks.forEach(this::forget);
-                throw new FsException(
-                        Errno.EIO, "no node has confirmed that a new chunk of " + inode + " is on its disk");
-            }
             if (attempt > 0) {
-                pause(Objects.requireNonNull(requests), attempt - 1);
+                SyncRequests syncs = Objects.requireNonNull(requests);
+                if (chunks.stream().anyMatch(chunk -> isLost(chunk, syncs))) {
+                    chunks.forEach(this::forget);
+                    throw new FsException(Errno.EIO, "a new chunk of " + inode + " was lost before it reached a disk");
+                }
+                if (deadline.hasPassed()) {
+                    throw new FsException(
+                            Errno.ETIMEDOUT, "no node has confirmed that a new chunk of " + inode + " is on its disk");
+                }
+                pause(syncs, attempt - 1);
             }
             confirm();
         }
+    }
+
+    /** Returns whether each node has either refused the chunk, or is unreachable and no longer belongs to the cluster. */
+    private boolean isLost(ChunkId id, SyncRequests syncs) {
+        ChunkPlacement chunk = pending.get(id);
+        if (chunk == null || syncs.isOnADisk(id)) {
+            return false;
+        }
+        List<ChunkReplica> holders = syncs.possibleHolders(chunk);
+        Set<NodeId> unreachable = syncs.unresponsiveFor(Long.MAX_VALUE);
+        return holders.isEmpty()
+                || (holders.stream().map(ChunkReplica::node).allMatch(unreachable::contains)
+                        && home.contents().hasLostNodesOf(chunk.on(holders)));
     }
 
     private boolean isOnNoDisk(ChunkId chunk) {
@@ -154,7 +167,7 @@ public final class FileDurability {
      * Makes everything durable. All pending chunks must be committed. Chunks that too few nodes confirm are rewritten to other
      * nodes.
      *
-     * @throws FsException EIO if a chunk has too few durable replicas; it stays pending
+     * @throws FsException ETIMEDOUT if a chunk has too few durable replicas, or EIO if it has none; it stays pending
      */
     void sync() {
         ContentsAttributes now = account();
@@ -198,6 +211,7 @@ public final class FileDurability {
             return;
         }
         SyncRequests syncs = requests == null ? new SyncRequests(home.transport(), nanoTime) : requests;
+        long confirmedBefore = syncs.confirmations();
         syncs.require(Math.max(minReplicas, home.sender().placements().minReplicas()));
         syncs.ask(pending.values());
         try {
@@ -205,6 +219,9 @@ public final class FileDurability {
             syncs.await(stallNanos);
         } catch (InterruptedException e) {
             throw interrupted();
+        }
+        if (syncs.confirmations() > confirmedBefore) {
+            ThreadOperation.current().progressed();
         }
         removeConfirmed(syncs);
         requests = pending.isEmpty() ? null : syncs;
@@ -229,7 +246,7 @@ public final class FileDurability {
         SyncRequests syncs = Objects.requireNonNull(requests);
         requests = null;
         ChunkRewriter rewriter = new ChunkRewriter(inode, home);
-        long deadline = nanoTime.getAsLong() + timeout.toNanos();
+        CallDeadline deadline = home.sender().deadline();
         String lastError = "nodes are not responding";
         int failures = 0;
         while (!pending.isEmpty()) {
@@ -244,13 +261,16 @@ public final class FileDurability {
             } catch (InterruptedException e) {
                 throw interrupted();
             }
-            long now = nanoTime.getAsLong();
+
             if (pending.size() < before) {
                 failures = 0;
-                deadline = now + timeout.toNanos();
-            } else if (now - deadline >= 0) {
+                deadline.restart();
+            } else if (failures > PAUSE_DOUBLINGS_MAX
+                    && pending.keySet().stream().anyMatch(chunk -> isLost(chunk, syncs))) {
+                throw new FsException(Errno.EIO, "fsync of " + inode + ": no node has one of its chunks");
+            } else if (deadline.hasPassed()) {
                 throw new FsException(
-                        Errno.EIO,
+                        Errno.ETIMEDOUT,
                         "fsync of " + inode + ": " + pending.size()
                                 + " chunks have fewer durable replicas than min_replicas; last: " + lastError);
             } else {

@@ -1,6 +1,7 @@
 package io.dbfs.client.write;
 
 import io.dbfs.client.file.FileState;
+import io.dbfs.client.file.WriteBatch;
 import io.dbfs.client.file.WriteMode;
 import io.dbfs.client.file.WriteResult;
 import io.dbfs.client.inflight.ThreadOperation;
@@ -8,23 +9,29 @@ import io.dbfs.client.kept.InheritedBatch;
 import io.dbfs.client.model.ContentsOutcome;
 import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.client.upload.HomeCluster;
-import io.dbfs.common.Errno;
+import io.dbfs.common.ClusterId;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.buffer.BufferPool;
+import io.dbfs.common.concurrent.CallDeadline;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Write-back for one file: buffers data in memory, uploads chunks while they fill, and commits in batches. Thread-safe. Writes
  * block while the buffer memory is full, flushes while nodes or the cluster are slow.
+ *
+ * <p>A timeout never drops data. The file is then <em>stalled</em>, and the {@link Flusher} repeats its commits until they are answered.
  */
 public final class FileWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(FileWriter.class);
+
     /** Longer writes are split. */
     private static final int PART_BYTES_MAX = 1 << 20;
     /** How long a writer waits for memory of chunks that are being stored before it has everything committed. */
@@ -35,6 +42,7 @@ public final class FileWriter {
     private final HomeCluster home;
     private final WriteServices services;
     private final BatchCommitter committer;
+    private final WriteBacklog backlog = new WriteBacklog();
 
     public FileWriter(InodeId inode, FileState file, HomeCluster home, WriteServices services) {
         this.inode = inode;
@@ -60,8 +68,11 @@ public final class FileWriter {
     private void writePart(long offset, ByteBuffer part, WriteMode mode, long knownErrors) {
         // The first call sends a request.
         int chunkSizeBytes = home.sender().placements().chunkSizeBytes();
-        long deadline =
-                services.time().monotonicNanos() + services.limits().timeout().toNanos();
+        CallDeadline deadline = home.sender().deadline();
+        if (isStalled() && services.files().pool().isHalfFull()) {
+            // The other half is for files whose servers are available.
+            flush(false);
+        }
         while (true) {
             WriteResult result = file.writes().write(mode, offset, part, chunkSizeBytes, knownErrors);
             if (result.isCommitDue()) {
@@ -69,48 +80,40 @@ public final class FileWriter {
             }
             if (result instanceof WriteResult.Accepted accepted) {
                 services.flusher().dirty(this);
-                send(accepted);
+                if (!isStalled()) {
+                    send(accepted);
+                }
                 return;
             }
             awaitRoom(result, deadline);
         }
     }
 
-    private void awaitRoom(WriteResult refused, long deadline) {
-        long left = deadline - services.time().monotonicNanos();
+    private void awaitRoom(WriteResult refused, CallDeadline deadline) {
         ThreadOperation operation = ThreadOperation.current();
         operation.waitFor("write-back of earlier data", null);
         try {
             if (refused instanceof WriteResult.TooManyBatches queue) {
-                queue.oldest().done().get(Math.max(1, left), TimeUnit.NANOSECONDS);
+                deadline.awaitDone("earlier commits of the file", queue.oldest().done());
             } else if (refused instanceof WriteResult.BufferFull buffer) {
-                awaitRoom(buffer, left);
+                deadline.await("room in the write buffer", (time, unit) -> awaitRoom(buffer, unit.toNanos(time)));
             }
-        } catch (TimeoutException e) {
-            throw new FsException(Errno.ETIMEDOUT, "commits of " + inode + " are too slow");
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a batch never completes exceptionally", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new FsException(Errno.EINTR, "interrupted while writing " + inode);
         } finally {
             operation.proceed();
         }
     }
 
-    private void awaitRoom(WriteResult.BufferFull refused, long leftNanos) throws InterruptedException {
+    private boolean awaitRoom(WriteResult.BufferFull refused, long leftNanos) throws InterruptedException {
         BufferPool pool = services.files().pool();
         // A commit ends the chunk that is being filled, so a writer that is only faster than the nodes waits for these
         // first.
         long patience = refused.isReleasing() ? Math.min(leftNanos, RELEASE_NANOS_MAX) : 0;
         if (pool.awaitRoom(refused.requiredBytes(), patience)) {
-            return;
+            return true;
         }
         // Otherwise data of files that are never flushed would keep the memory full.
         services.flusher().commitAll();
-        if (!pool.awaitRoom(refused.requiredBytes(), leftNanos - patience)) {
-            throw new FsException(Errno.ETIMEDOUT, "write buffer stayed full, writing " + inode);
-        }
+        return pool.awaitRoom(refused.requiredBytes(), leftNanos - patience);
     }
 
     private void send(WriteResult.Accepted accepted) {
@@ -123,6 +126,11 @@ public final class FileWriter {
                             .thenAccept(stored -> services.flusher().release(file, buffer));
                 }
             } catch (FsException e) {
+                if (e.isUnanswered()) {
+                    // The write has been accepted, and its commit continues the upload.
+                    stall(e);
+                    return;
+                }
                 committer.failAt(accepted.batch(), buffer, e);
                 throw e;
             }
@@ -140,10 +148,59 @@ public final class FileWriter {
     }
 
     /**
-     * Commits everything written before; with {@code sync} also makes it durable. Errors are recorded in the {@link FileState}.
+     * Commits everything written before; with {@code sync} also makes it durable. Losses are recorded in the {@link FileState}.
+     *
+     * @throws FsException after a timeout, or if committed data cannot be made durable
      */
     public void flush(boolean sync) {
-        committer.commit(file.writes().newest(), sync);
+        commit(file.writes().newest(), sync);
+    }
+
+    /** Commits everything written before, or else adds it to the {@link #backlog}. Does not wait if the file is already stalled. */
+    public void flushOrDefer() {
+        if (isStalled()) {
+            backlog.addAll(file.writes());
+            return;
+        }
+        try {
+            flush(false);
+        } catch (FsException e) {
+            if (!e.isUnanswered()) {
+                throw e;
+            }
+        }
+    }
+
+    private void commit(@Nullable WriteBatch last, boolean sync) {
+        try {
+            committer.commit(last, sync);
+        } catch (FsException e) {
+            if (e.isUnanswered() && file.writes().isDirty()) {
+                stall(e);
+            }
+            throw e;
+        }
+    }
+
+    private void stall(FsException timeout) {
+        if (!isStalled()) {
+            LOG.warn("data written to {} is kept in memory until the servers respond: {}", inode, timeout.getMessage());
+        }
+        backlog.addAll(file.writes());
+        services.flusher().dirty(this);
+    }
+
+    /** Returns a future that completes when the data of all flushes that have timed out is committed or refused. */
+    public CompletableFuture<Void> backlog() {
+        return backlog.done();
+    }
+
+    public boolean isStalled() {
+        return !backlog.done().isDone();
+    }
+
+    ClusterId cluster() {
+        return home.id();
     }
 
     /** Whether everything that this writer has committed is known to be as durable as after an fsync. Does not block. */
@@ -158,12 +215,12 @@ public final class FileWriter {
 
     /** Like {@link #flush}, called by the timer. */
     void commitInBackground() {
-        committer.commit(file.writes().newestComplete(), false);
+        commit(file.writes().newestComplete(), false);
     }
 
     /** Commits only the batches that are closed to writes. */
     void commitClosed() {
-        committer.commit(file.writes().newestClosed(), false);
+        commit(file.writes().newestClosed(), false);
     }
 
     /** Changes size, times or flags at the cluster, in order with this file's commits. */
@@ -201,6 +258,7 @@ public final class FileWriter {
         while (done < length && (done == 0 || services.time().monotonicNanos() - deadline < 0)) {
             ContentsOutcome step = committer.copyFrom(source, sourceEpoch, from + done, to + done, length - done);
             done += step.clonedBytes();
+            ThreadOperation.current().progressed();
             if (step.cloneComplete()) {
                 break;
             }

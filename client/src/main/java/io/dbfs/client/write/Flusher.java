@@ -2,12 +2,14 @@ package io.dbfs.client.write;
 
 import io.dbfs.client.file.FileState;
 import io.dbfs.client.upload.ChunkBuffer;
+import io.dbfs.common.ClusterId;
 import io.dbfs.common.FsException;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -21,6 +23,7 @@ public final class Flusher {
     private static final Duration SWEEP_PERIOD = Duration.ofMillis(200);
 
     private final ExecutorService workers;
+    private final Executor retries;
     private final ScheduledExecutorService timer;
     private final LongSupplier nanoTime;
     private final long commitDelayNanos;
@@ -28,12 +31,25 @@ public final class Flusher {
     /** Writers with a queued or running task. At most one per file, which bounds the workers' queue. */
     private final Set<FileWriter> scheduled = ConcurrentHashMap.newKeySet();
 
+    /** The clusters whose stalled files are being retried. */
+    private final Set<ClusterId> retrying = ConcurrentHashMap.newKeySet();
+
     private final DemandTimer sweeps;
 
-    /** {@code workers} run commits, which block; tasks on {@code timer} do not. The caller shuts both down. */
+    /**
+     * Creates a flusher on executors that the caller shuts down.
+     *
+     * @param workers run commits, which block
+     * @param retries runs one task for each cluster with stalled files, so that an outage does not occupy the workers
+     */
     public Flusher(
-            ExecutorService workers, ScheduledExecutorService timer, LongSupplier nanoTime, Duration commitDelay) {
+            ExecutorService workers,
+            Executor retries,
+            ScheduledExecutorService timer,
+            LongSupplier nanoTime,
+            Duration commitDelay) {
         this.workers = workers;
+        this.retries = retries;
         this.timer = timer;
         this.nanoTime = nanoTime;
         this.commitDelayNanos = commitDelay.toNanos();
@@ -72,6 +88,8 @@ public final class Flusher {
             OptionalLong since = writer.dirtySinceNanos();
             if (since.isEmpty()) {
                 forget(writer);
+            } else if (writer.isStalled()) {
+                scheduleRetries(writer.cluster());
             } else if (now - since.getAsLong() >= commitDelayNanos) {
                 schedule(writer, writer::commitInBackground);
             }
@@ -87,20 +105,53 @@ public final class Flusher {
     }
 
     private void schedule(FileWriter writer, Runnable commit) {
-        if (!scheduled.add(writer)) {
+        if (writer.isStalled() || !scheduled.add(writer)) {
             return;
         }
         try {
             workers.execute(() -> {
                 scheduled.remove(writer);
-                try {
-                    commit.run();
-                } catch (FsException e) {
-                    LOG.warn("background commit of {} failed: {}", writer.inode(), e.getMessage());
+                if (!writer.isStalled()) {
+                    run(writer, commit);
                 }
             });
         } catch (RejectedExecutionException e) {
             scheduled.remove(writer);
+        }
+    }
+
+    private static void run(FileWriter writer, Runnable commit) {
+        try {
+            commit.run();
+        } catch (FsException e) {
+            LOG.warn("background commit of {} failed and will be retried: {}", writer.inode(), e.getMessage());
+        }
+    }
+
+    private void scheduleRetries(ClusterId cluster) {
+        if (!retrying.add(cluster)) {
+            return;
+        }
+        try {
+            retries.execute(() -> retry(cluster));
+        } catch (RejectedExecutionException closing) {
+            retrying.remove(cluster);
+        }
+    }
+
+    private void retry(ClusterId cluster) {
+        try {
+            for (FileWriter writer : List.copyOf(dirty)) {
+                if (writer.isStalled() && writer.cluster().equals(cluster)) {
+                    run(writer, () -> {
+                        // The open batch accepts writes for as long as the earlier ones are waiting.
+                        writer.commitClosed();
+                        writer.commitInBackground();
+                    });
+                }
+            }
+        } finally {
+            retrying.remove(cluster);
         }
     }
 
@@ -123,14 +174,8 @@ public final class Flusher {
         }
     }
 
-    /** Commits all buffered writes now. A failure is reported to the programs that have the file open, as after a background commit. */
+    /** Commits all buffered writes now, except those of stalled files. A loss is reported as after a background commit. */
     public void commitAllNow() {
-        for (FileWriter writer : List.copyOf(dirty)) {
-            try {
-                writer.flush(false);
-            } catch (FsException e) {
-                LOG.warn("commit of {} failed: {}", writer.inode(), e.getMessage());
-            }
-        }
+        List.copyOf(dirty).forEach(FileWriter::flushOrDefer);
     }
 }

@@ -5,7 +5,6 @@ import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.common.ChunkId;
-import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
 import java.util.ArrayDeque;
@@ -44,12 +43,14 @@ final class SyncRequests {
     private final SyncedCopies copies = new SyncedCopies();
     private final Map<NodeId, NodeQueue> queues = new HashMap<>();
     private long replies;
+    private long confirmations;
 
     /** Requests to one node, sent group by group. */
     private static final class NodeQueue {
         private final ChunkReplica replica;
         private final Deque<List<ChunkPlacement>> groups = new ArrayDeque<>();
         private final Set<ChunkId> asked = new HashSet<>();
+        private final Set<ChunkId> refused = new HashSet<>();
         private boolean busy;
         private boolean unreachable;
         private long sinceNanos;
@@ -138,6 +139,7 @@ final class SyncRequests {
         try {
             queue.unreachable = failure != null && !isOfOneChunk(failure);
             if (failure == null) {
+                confirmations++;
                 group.forEach(chunk -> copies.confirmed(chunk.chunk(), queue.replica.node()));
                 return;
             }
@@ -150,6 +152,8 @@ final class SyncRequests {
                 int half = group.size() / 2;
                 queue.groups.addFirst(group.subList(half, group.size()));
                 queue.groups.addFirst(group.subList(0, half));
+            } else {
+                queue.refused.add(group.get(0).chunk());
             }
         } finally {
             lock.unlock();
@@ -159,8 +163,7 @@ final class SyncRequests {
     /** Whether the error concerns a single chunk, so that the node may confirm the others. */
     private static boolean isOfOneChunk(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return cause instanceof FsException refusal
-                && (refusal.errno() == Errno.ENOENT || refusal.errno() == Errno.EIO);
+        return cause instanceof FsException refusal && !ChunkTransport.isUnreachable(refusal);
     }
 
     /** Waits until all nodes have replied, or the others made no progress for this long. */
@@ -226,11 +229,36 @@ final class SyncRequests {
         }
     }
 
+    /** Returns the number of requests that have succeeded. */
+    long confirmations() {
+        lock.lock();
+        try {
+            return confirmations;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Whether any node has confirmed the chunk. */
     boolean isOnADisk(ChunkId chunk) {
         lock.lock();
         try {
             return !copies.nodesOf(chunk).isEmpty();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the chunk's nodes that have not refused to sync it. */
+    List<ChunkReplica> possibleHolders(ChunkPlacement chunk) {
+        lock.lock();
+        try {
+            return chunk.replicas().stream()
+                    .filter(replica -> {
+                        NodeQueue queue = queues.get(replica.node());
+                        return queue == null || !queue.refused.contains(chunk.chunk());
+                    })
+                    .toList();
         } finally {
             lock.unlock();
         }

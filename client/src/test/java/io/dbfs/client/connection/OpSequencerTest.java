@@ -67,4 +67,16 @@ final class OpSequencerTest {
         assertEquals(OpSequencer.WINDOW + 1, next.sequence());
         assertEquals(OpSequencer.WINDOW + 1, next.acknowledgedBelow());
     }
+
+    @Test
+    void aSuspendedOperationStaysUnacknowledgedAndIsResumedWhenItBlocksTheWindow() {
+        OperationId suspended = sequencer.next(0);
+        sequencer.suspend(suspended, () -> sequencer.answered(suspended));
+        for (int i = 1; i < OpSequencer.WINDOW; i++) {
+            OperationId later = sequencer.next(0);
+            assertEquals(1, later.acknowledgedBelow());
+            sequencer.answered(later);
+        }
+        assertEquals(OpSequencer.WINDOW + 1, sequencer.next(0).acknowledgedBelow());
+    }
 }

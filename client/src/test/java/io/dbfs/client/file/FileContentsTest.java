@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class FileContentsTest {
     private static final InodeId INODE = new InodeId(7);
 
-    private final WriteErrors errors = new WriteErrors(KeptStore.NONE, InodeId.ROOT);
+    private final WriteErrors errors = new UnseenErrors(KeptStore.NONE).of(InodeId.ROOT);
     private final FileContents contents = new FileContents(
             ContentsAttributes.none(INODE),
             new ExtentCache(HeapBudget.ofProcess().evictable(() -> {})),

@@ -19,6 +19,7 @@ import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.RequestOrder;
 import io.dbfs.common.kept.KeptStore;
 import io.dbfs.testing.Seeds;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -98,7 +100,7 @@ final class OwnerLocksModelTest {
             cluster,
             inode -> {},
             7,
-            () -> 0L,
+            new LockTimeouts(Duration.ofSeconds(30), false, () -> 0L),
             tasks::add,
             this::keeper,
             new LockRecords(KeptStore.NONE, new ClusterId(1)));
@@ -121,6 +123,16 @@ final class OwnerLocksModelTest {
         @Override
         public void commit() {
             // No data is written.
+        }
+
+        @Override
+        public void commitOrDefer() {
+            commit();
+        }
+
+        @Override
+        public Future<?> backlog() {
+            return CompletableFuture.completedFuture(null);
         }
 
         @Override

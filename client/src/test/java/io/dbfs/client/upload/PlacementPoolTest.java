@@ -46,6 +46,7 @@ final class PlacementPoolTest {
                 released++;
                 return releasing;
             },
+            Duration.ofSeconds(30),
             () -> nanos += 1_000_000);
 
     @Test
@@ -147,6 +148,16 @@ final class PlacementPoolTest {
 
     /** Returns prepared replies to allocations. */
     private static final class FullCluster implements ContentsClient {
+        @Override
+        public Supplier<ContentsOutcome> prepare(ContentsCommand command, @Nullable LockFence fence) {
+            throw new AssertionError("the pool commits nothing");
+        }
+
+        @Override
+        public boolean hasLostNodesOf(ChunkPlacement chunk) {
+            throw new AssertionError("the pool has no stored chunks");
+        }
+
         private final Deque<Supplier<PlacementOffer>> replies = new ArrayDeque<>();
         private final List<Integer> asked = new ArrayList<>();
         private final List<String> suspects = new ArrayList<>();

@@ -41,7 +41,7 @@ public final class PersistentMountRemoval {
         for (ServerUnit unit : units) {
             if (!force && isMounted(mountPoint) && !MountPoints.isDead(mountPoint)) {
                 Stopper.requireUnused(mountPoint);
-                Stopper.requireSynced(mountPoint);
+                Stopper.requireSynced(mountPoint, out::println);
             }
             unit.disable();
             out.println(mountPoint + ": disabled " + unit.name());

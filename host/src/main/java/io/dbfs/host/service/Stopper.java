@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /** Stops a daemon by unmounting, after which it writes back and exits, and waits for its end. */
 public final class Stopper {
@@ -54,7 +55,7 @@ public final class Stopper {
         if (!force) {
             requireUnused(located);
             if (kind.equals(Run.MOUNT)) {
-                requireSynced(located);
+                requireSynced(located, out::println);
             }
         }
         end(run);
@@ -122,7 +123,18 @@ public final class Stopper {
      *
      * @throws CommandFailure unless the mount's changes are durable within 20 s
      */
-    public static void requireSynced(Path located) {
+    public static void requireSynced(Path located, Consumer<String> warnings) {
+        if (trySync(located)) {
+            return;
+        }
+        // A loss fails one sync, however long ago it was. Staying mounted would not undo it.
+        if (!trySync(located)) {
+            throw unsynced(located, "a sync failed (see the log of the mount)");
+        }
+        warnings.accept(located + ": earlier changes may be lost; the mount's log lists them");
+    }
+
+    private static boolean trySync(Path located) {
         FutureTask<Void> sync = new FutureTask<>(() -> {
             try (FileChannel root = FileChannel.open(located)) {
                 root.force(true);
@@ -132,11 +144,10 @@ public final class Stopper {
         DaemonThreads.start("sync", sync);
         try {
             sync.get(SYNC_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
         } catch (ExecutionException e) {
             // Who may not read the root may still unmount it.
-            if (!(e.getCause() instanceof AccessDeniedException)) {
-                throw unsynced(located, "a sync failed (see the log of the mount)");
-            }
+            return e.getCause() instanceof AccessDeniedException;
         } catch (TimeoutException e) {
             throw unsynced(located, "the servers have not responded for " + SYNC_TIMEOUT.toSeconds() + " s");
         } catch (InterruptedException e) {

@@ -79,7 +79,7 @@ public final class HostDeparture {
         List<Run> mounts = mounts();
         for (Run mount : force ? List.<Run>of() : mounts) {
             Stopper.requireUnused(mount.mountPoint());
-            Stopper.requireSynced(mount.mountPoint());
+            Stopper.requireSynced(mount.mountPoint(), warning -> steps.accept("synced", warning));
         }
         boolean isOut = leaveSupernode(services);
         leaveClusters(services);

@@ -31,6 +31,11 @@ public final class FsException extends RuntimeException {
         return errno;
     }
 
+    /** Returns whether a wait was given up, after a timeout or an interrupt. Nothing was refused, and a request may have been applied. */
+    public boolean isUnanswered() {
+        return errno == Errno.ETIMEDOUT || errno == Errno.EINTR;
+    }
+
     /** Returns the message for a user, which describes the errno in words if the failure has no message of its own. */
     public String explanation() {
         String message = getMessage();

@@ -58,6 +58,7 @@ final class RecordedMount implements AutoCloseable {
                 VALIDITY,
                 VALIDITY,
                 process.startsWith("p0") ? LITTLE_PATIENCE : PATIENCE,
+                false,
                 NO_BACKGROUND_COMMITS,
                 defaults.writeBufferBytes(),
                 defaults.readAheadBytes(),

@@ -5,6 +5,7 @@ import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.concurrent.RunningClock;
 import io.dbfs.proto.DropHolder;
 import io.dbfs.proto.GrantedTicket;
 import io.dbfs.proto.KeepLocksReply;
@@ -52,7 +53,7 @@ public final class LocksService extends LocksGrpc.LocksImplBase {
     public LocksService(ContentsGroup group, Replies replies, Duration lease, LongSupplier nanoClock) {
         this.group = group;
         this.replies = replies;
-        this.leases = new LockLeases(lease, nanoClock);
+        this.leases = new LockLeases(lease, new RunningClock(nanoClock));
         this.leaseMillis = Math.toIntExact(lease.toMillis());
     }
 

@@ -60,6 +60,13 @@ public final class Allocator {
      * left to reclaim, and with EAGAIN if too few nodes are alive, as just after a change of leader.
      */
     public CompletableFuture<AllocateReply> allocate(AllocateRequest request) {
+        if (request.getEarlierChainCount() > 0) {
+            boolean lost = request.getEarlierChainList().stream()
+                    .noneMatch(
+                            node -> nodes.addresses(List.of(node.getNodeId())).contains(node));
+            return CompletableFuture.completedFuture(
+                    AllocateReply.newBuilder().setEarlierChainLost(lost).build());
+        }
         int count = Math.max(1, Math.min(COUNT_MAX, request.getCount()));
         return ids.take(count).thenApply(first -> {
             ContentsRecord record = cluster.get();

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -31,12 +32,25 @@ public final class MemoryChunkStore implements ChunkStore {
     /** Unreadable blocks of each damaged chunk. */
     private final ConcurrentMap<ChunkId, Set<Integer>> damaged = new ConcurrentHashMap<>();
 
+    private final AtomicInteger refusals = new AtomicInteger();
+
     private record Stored(byte[] bytes, Instant sealedAt) {}
 
     /** Creates a store with this capacity. */
     public MemoryChunkStore(InstantSource clock, long capacityBytes) {
         this.clock = clock;
         this.capacityBytes = capacityBytes;
+    }
+
+    /** Refuses this many reads and writes, as a node does while it is starting. */
+    public void refuseNext(int count) {
+        refusals.set(count);
+    }
+
+    private void requireStarted() {
+        if (refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+            throw new FsException(Errno.ESTALE, "the node is starting");
+        }
     }
 
     /** Makes every read of this chunk fail with EIO, as for a wrong checksum. */
@@ -53,6 +67,7 @@ public final class MemoryChunkStore implements ChunkStore {
 
     @Override
     public WritableChunk create(ChunkId id, int bytesMax) {
+        requireStarted();
         if (stored.containsKey(id) || !writing.add(id)) {
             throw new FsException(Errno.EEXIST, "chunk " + id + " already exists or is being written");
         }
@@ -73,6 +88,7 @@ public final class MemoryChunkStore implements ChunkStore {
 
     @Override
     public int read(ChunkId id, int offset, ByteBuffer target) {
+        requireStarted();
         byte[] bytes = require(id).bytes();
         if (offset < 0) {
             throw new FsException(Errno.EINVAL, "read of chunk " + id + " at " + offset);

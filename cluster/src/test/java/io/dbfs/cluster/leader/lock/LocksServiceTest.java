@@ -28,6 +28,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -49,11 +51,12 @@ final class LocksServiceTest {
     /** Runs once, after the next command is applied and before its outcome is used. */
     private final AtomicReference<Runnable> afterNext = new AtomicReference<>(() -> {});
 
+    private final AtomicLong nanos = new AtomicLong();
     private final LocksService service = new LocksService(
             new ContentsGroup(interrupted()),
             ((ApiLocator) Optional::empty).replies(),
             Duration.ofSeconds(30),
-            () -> 0);
+            nanos::get);
 
     private long sequence;
 
@@ -143,5 +146,19 @@ final class LocksServiceTest {
                         .setRange(WHOLE)
                         .build()),
                 reply.join().getLocksList());
+    }
+
+    @Test
+    void aLeaseExpiresOnlyWhileTheLeaderIsRunning() {
+        acquire(HOLDER, 1);
+        service.tick();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(90));
+        service.tick();
+        assertEquals(LockResult.BUSY, acquire(HOLDER, 2).getResult());
+        for (int second = 0; second <= 30; second++) {
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            service.tick();
+        }
+        assertEquals(LockResult.DONE, acquire(OTHER, 1).getResult());
     }
 }

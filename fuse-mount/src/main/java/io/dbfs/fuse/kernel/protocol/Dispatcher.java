@@ -9,6 +9,7 @@ import java.nio.BufferUnderflowException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,10 +26,12 @@ public final class Dispatcher {
 
     private final Requests requests;
     private final OperationLog log;
+    private final LongPredicate abandoned;
 
     public Dispatcher(Requests requests) {
         this.requests = requests;
         this.log = new OperationLog(requests.nowNanos());
+        this.abandoned = requests::isAbandoned;
         requests.register(this);
     }
 
@@ -78,6 +81,7 @@ public final class Dispatcher {
             reply.begin(request.unique());
         }
         if (served != null) {
+            CurrentOperation.detectAbandoned(abandoned);
             long before = CurrentOperation.set(requests.operationId(request.unique()));
             try {
                 run(served.handler(), request, reply, expectsReply);

@@ -85,6 +85,12 @@ public final class Requests {
         return firstId + unique;
     }
 
+    /** Returns whether no program waits for an operation. It checks the signals itself, because no thread may be free to read an interrupt. */
+    boolean isAbandoned(long operationId) {
+        PendingRequest request = pending.get(operationId - firstId);
+        return request == null || timer.isShutdown() || signals.fatalSignal(request.pid()) != Signals.State.NONE;
+    }
+
     long nowNanos() {
         return operations.now();
     }

@@ -133,4 +133,12 @@ final class RequestsTest {
         requests.checkFlushes();
         assertFalse(pending.isAnswered());
     }
+
+    @Test
+    void theThreadOfARequestLearnsThatItsProgramWasKilledWithoutAnInterrupt() {
+        PendingRequest unused = requests.begin(42, 7, Opcode.READ, requests.operation(Opcode.READ));
+        assertFalse(requests.isAbandoned(requests.operationId(42)));
+        signal = State.PENDING;
+        assertTrue(requests.isAbandoned(requests.operationId(42)));
+    }
 }

@@ -102,6 +102,16 @@ public final class BufferPool {
         }
     }
 
+    /** Returns whether at least half of the limit is reserved. */
+    public boolean isHalfFull() {
+        lock.lock();
+        try {
+            return reservedBytes >= limitBytes / 2;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Waits until {@code bytes} can be reserved; false after {@code timeoutNanos}. */
     public boolean awaitRoom(long bytes, long timeoutNanos) throws InterruptedException {
         lock.lockInterruptibly();

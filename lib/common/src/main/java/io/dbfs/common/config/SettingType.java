@@ -128,6 +128,19 @@ public final class SettingType<T> {
                 Quantities::text);
     }
 
+    /** A duration in a range, or {@code never}, which is the empty value. */
+    @SuppressWarnings("OptionalMapToOptional") // The outer one says whether the text is valid.
+    public static SettingType<Optional<Duration>> durationOrNever(String minimum, String maximum) {
+        SettingType<Duration> limited = duration(minimum, maximum);
+        return new SettingType<>(
+                limited.expected + ", or never",
+                false,
+                text -> text.equalsIgnoreCase("never")
+                        ? Optional.of(Optional.empty())
+                        : limited.parse(text).map(Optional::of),
+                value -> value.map(limited::format).orElse("never"));
+    }
+
     /** An absolute path. */
     public static SettingType<Path> absolutePath() {
         return new SettingType<>("an absolute path", false, text -> {

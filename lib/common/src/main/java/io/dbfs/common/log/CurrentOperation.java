@@ -1,5 +1,7 @@
 package io.dbfs.common.log;
 
+import java.util.function.LongPredicate;
+
 /**
  * The operation of a program that this thread works for. Its id goes with requests to other processes, so that the log lines of all of them
  * can be put together. Costs a few nanoseconds.
@@ -11,6 +13,7 @@ public final class CurrentOperation {
     private static final ThreadLocal<CurrentOperation> OF_THREAD = ThreadLocal.withInitial(CurrentOperation::new);
 
     private long id;
+    private LongPredicate abandoned = any -> false;
 
     private CurrentOperation() {}
 
@@ -25,6 +28,17 @@ public final class CurrentOperation {
     /** The operation's id; {@link #NONE} if there is none. */
     public static long id() {
         return OF_THREAD.get().id;
+    }
+
+    /** Sets how this thread learns that the program has stopped waiting for the operation with an id. */
+    public static void detectAbandoned(LongPredicate test) {
+        OF_THREAD.get().abandoned = test;
+    }
+
+    /** Returns whether the program has stopped waiting for this thread's operation, because it was killed or the mount has ended. */
+    public static boolean isAbandoned() {
+        CurrentOperation current = OF_THREAD.get();
+        return current.abandoned.test(current.id);
     }
 
     /** As log lines show it: 16 hexadecimal digits; empty for {@link #NONE}. */

@@ -2,6 +2,7 @@ package io.dbfs.rpc.leader;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.concurrent.CallDeadline;
 import io.dbfs.common.refusal.NotLeaderRefusal;
 import io.dbfs.rpc.Overload;
 import io.dbfs.rpc.TransportFailures;
@@ -131,9 +132,14 @@ public final class GroupCalls {
         suspect = server;
     }
 
-    /** Like {@link #call(RemoteCall, long)}, with the operation timeout as the deadline. */
+    /** Like {@link #call(RemoteCall, long)}, with the deadline of the calling thread's operation. */
     public <R> R call(RemoteCall<R> call) {
-        return call(call, deadlineNanos());
+        return deadline().call(group, left -> call(call, deadlineNanos(left)));
+    }
+
+    /** Returns the deadline of the calling thread's operation. */
+    public CallDeadline deadline() {
+        return waits.observer().get().deadline(policy.operationTimeout(), waits.nanoTime());
     }
 
     /** The same for a reply that needs no conversion. */

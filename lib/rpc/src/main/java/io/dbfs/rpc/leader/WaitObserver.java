@@ -1,5 +1,8 @@
 package io.dbfs.rpc.leader;
 
+import io.dbfs.common.concurrent.CallDeadline;
+import java.time.Duration;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Learns what the calling thread waits for, so that slow operations can be explained. */
@@ -23,4 +26,9 @@ public interface WaitObserver {
 
     /** The wait has ended. */
     void proceed();
+
+    /** Returns the deadline of the operation. Work that belongs to no operation gets a new one each time. */
+    default CallDeadline deadline(Duration timeout, LongSupplier nanoTime) {
+        return CallDeadline.after(timeout, nanoTime);
+    }
 }

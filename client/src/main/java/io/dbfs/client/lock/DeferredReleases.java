@@ -1,0 +1,82 @@
+package io.dbfs.client.lock;
+
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The releases of locks that a cluster has not answered, or that wait for the data written under them. They are kept for as long
+ * as an outage lasts, because the cluster may still have the locks afterwards. Thread-safe.
+ */
+final class DeferredReleases {
+    private static final Logger LOG = LoggerFactory.getLogger(DeferredReleases.class);
+
+    private final LockTimeouts timeouts;
+    private final Queue<Release> releases = new ConcurrentLinkedQueue<>();
+    private final ReentrantLock sending = new ReentrantLock();
+
+    private record Release(InodeId inode, Future<?> backlog, Runnable request) {}
+
+    DeferredReleases(LockTimeouts timeouts) {
+        this.timeouts = timeouts;
+    }
+
+    /** Adds a request that is sent once {@code backlog} is done, and repeated until it succeeds. */
+    void add(InodeId inode, Future<?> backlog, Runnable request) {
+        releases.add(new Release(inode, backlog, request));
+    }
+
+    boolean isEmpty() {
+        return releases.isEmpty();
+    }
+
+    /** Sends the releases of a file, which would otherwise undo a lock that is requested now. Fails like a request. */
+    void sendFor(InodeId inode) {
+        // A release can defer another one, so each round looks at the queue again.
+        for (Optional<Release> next = firstOf(inode); next.isPresent(); next = firstOf(inode)) {
+            timeouts.deadline()
+                    .awaitDone("earlier commits of the file", next.get().backlog());
+            send(next.get());
+        }
+    }
+
+    private Optional<Release> firstOf(InodeId inode) {
+        return releases.stream()
+                .filter(release -> release.inode().equals(inode))
+                .findFirst();
+    }
+
+    /** Sends the releases whose data is committed, up to the first timeout. */
+    void sendReady() {
+        for (Release release : releases) {
+            try {
+                if (release.backlog().isDone()) {
+                    send(release);
+                }
+            } catch (FsException e) {
+                LOG.warn("releasing a lock of {} failed and will be retried: {}", release.inode(), e.getMessage());
+                if (e.isUnanswered()) {
+                    return;
+                }
+            }
+        }
+    }
+
+    private void send(Release release) {
+        timeouts.deadline().await("the release of earlier locks", sending::tryLock);
+        try {
+            if (releases.contains(release)) {
+                release.request().run();
+                releases.remove(release);
+            }
+        } finally {
+            sending.unlock();
+        }
+    }
+}
