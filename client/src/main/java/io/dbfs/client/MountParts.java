@@ -17,6 +17,7 @@ import io.dbfs.client.handle.FileFactory;
 import io.dbfs.client.handle.FileTable;
 import io.dbfs.client.handle.KernelView;
 import io.dbfs.client.handle.OpenFiles;
+import io.dbfs.client.handle.UnsyncedFiles;
 import io.dbfs.client.inflight.OperationsInFlight;
 import io.dbfs.client.kept.HandleRecords;
 import io.dbfs.client.lease.MountCaches;
@@ -56,6 +57,7 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,6 +75,7 @@ final class MountParts {
     final RangeCopies copies;
     final TreeSync trees;
     final UnseenErrors errors;
+    final UnsyncedFiles unsynced;
     final AttributeChanges changes;
     final FlagOperations flags;
     final OwnedNames owned;
@@ -117,6 +120,7 @@ final class MountParts {
                 nanoTime, config.attributeValidity(), config.entryValidity(), watches.names(), watches::contents);
         this.inodes = new InodeCache(validity);
         this.errors = new UnseenErrors(services.store());
+        this.unsynced = new UnsyncedFiles(services.store());
         this.buffers = MountBuffers.of(config, services.store());
         KernelPages kernelPages = new KernelPages();
         this.flusher =
@@ -134,7 +138,8 @@ final class MountParts {
                 tree.readOnly() ? AtimePolicy.NEVER : new AtimePolicy(config.accessTimes(), config.directoryTimes()));
         this.locks = fileLocks(services, config, stats, kernelPages, eofPages);
         operations.setHard(config.hard());
-        operations.reportAlso(locks::slow);
+        operations.reportAlso(() ->
+                Stream.concat(locks.slow().stream(), flusher.stalled().stream()).toList());
         this.statistics = new StatfsCache(supernode, nanoTime);
         this.homes = homeClusters(services);
         FileFactory factory = new FileFactory(
@@ -151,7 +156,7 @@ final class MountParts {
         KernelView kernel = new KernelView(kernelPages, notices, eofPages);
         this.eviction = new CacheEviction(supernode, watches, stats, buffers.blocks(), kernel);
         HandleRecords handles = HandleRecords.live(services.store());
-        FileTable table = new FileTable(open, factory, services.budget(), handles, session::releaseOrphan);
+        FileTable table = new FileTable(open, unsynced, factory, services.budget(), handles, session::releaseOrphan);
         this.files = new FileOperations(names, stats, table, kernel, statistics, locks, xattrs, quotas);
         this.trees = new TreeSync(table, errors, stats, supernode, tree.root());
         this.transfers = new FileTransfers(files, stats, kernel, locks, quotas);

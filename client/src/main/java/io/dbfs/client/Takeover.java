@@ -65,6 +65,7 @@ final class Takeover {
         Runnable releaseEndedLocks = parts.locks.restore(restore(handles, inodes), parts.homes::of);
         commit(batches, inodes);
         releaseEndedLocks.run();
+        identities(parts.unsynced.inherited()).values().forEach(parts.unsynced::add);
         parts.inheriting = false;
         LOG.info("took over {} handles and {} uncommitted write batches", handles.size(), batches.size());
     }

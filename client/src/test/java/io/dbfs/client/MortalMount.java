@@ -30,10 +30,11 @@ final class MortalMount implements AutoCloseable {
     private final TestSystem system;
     private final Duration shipDelay;
     final InstantTimeouts outage = new InstantTimeouts();
+    final SilentNode silent = new SilentNode();
     private MemoryImage memory = new MemoryImage(MEMORY_BYTES);
     private KeptStore store = KeptStore.open(memory);
     private Network network = new Network();
-    private Channels channels = new Channels(network, outage);
+    private Channels channels = new Channels(network, outage, silent);
     private volatile TestMount daemon;
 
     /** Closing the channels is not enough, because they connect again. */
@@ -121,7 +122,7 @@ final class MortalMount implements AutoCloseable {
 
     private void takeOver() {
         network = new Network();
-        channels = new Channels(network, outage);
+        channels = new Channels(network, outage, silent);
         daemon = connect();
         daemon.fileSystem.takeOver();
         store.settle();

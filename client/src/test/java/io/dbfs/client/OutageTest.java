@@ -17,6 +17,7 @@ import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
+import io.dbfs.rpc.process.SlowWait;
 import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -102,6 +103,11 @@ final class OutageTest {
         outage.loseRequests(COMMITS);
         TestMount.assertErrno(Errno.ETIMEDOUT, () -> mount.close(fd));
         assertEquals("accepted", new String(mount.get("file"), StandardCharsets.UTF_8));
+        assertEquals(
+                List.of(fd.inode().value()),
+                mount.fileSystem.parts().flusher.stalled().stream()
+                        .map(SlowWait::inode)
+                        .toList());
         outage.end();
         Await.until("the data is committed", () -> committed("file").equals("accepted"));
         Await.until("the file is closed", () -> mount.fileSystem.parts().open.get(fd.inode()) == null);

@@ -13,6 +13,7 @@ import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -226,5 +227,17 @@ final class TakeoverTest {
         TestMount.assertErrno(Errno.ENOSPC, () -> here().fsync(here().open("file", 0)));
         mount().crash();
         here().fsync(here().open("file", 0));
+    }
+
+    @Test
+    void aSuccessorSyncsTheFilesThatWereClosedWithTooFewDurableReplicas() {
+        start(false);
+        mount().silent.halfSynced(() -> here().put("file", new byte[1 << 20]));
+        mount().crash();
+        assertEquals(
+                List.of(here().inode("file")),
+                here().fileSystem.parts().unsynced.list());
+        here().syncDirectory();
+        assertEquals(List.of(), here().fileSystem.parts().unsynced.list());
     }
 }

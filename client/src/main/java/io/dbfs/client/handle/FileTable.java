@@ -8,8 +8,6 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.buffer.HeapBudget;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,14 +19,10 @@ import org.slf4j.LoggerFactory;
 public final class FileTable {
     private static final Logger LOG = LoggerFactory.getLogger(FileTable.class);
 
-    /** Beyond this limit, a close syncs the file itself. */
-    private static final int UNSYNCED_MAX = 16_384;
-
     /** Covers the state of the file too, because most files have one handle. */
     private static final HeapBudget.Use HANDLE = new HeapBudget.Use("open file", 2 << 10, Errno.ENFILE);
 
-    /** Closed files that are stalled, or have chunks that a slow or failed node has not confirmed. */
-    private final Map<InodeId, Identity> unsynced = new ConcurrentHashMap<>();
+    private final UnsyncedFiles unsynced;
 
     /** Stalled files that count as open until their data is committed. The write buffer bounds their number. */
     private final Set<OpenFile> retained = ConcurrentHashMap.newKeySet();
@@ -42,12 +36,14 @@ public final class FileTable {
     /** {@code orphanClosed} is called for each unlinked file after its last close. */
     public FileTable(
             OpenFiles open,
+            UnsyncedFiles unsynced,
             FileFactory factory,
             HeapBudget budget,
             HandleRecords records,
             Consumer<InodeId> orphanClosed) {
         this.records = records;
         this.open = open;
+        this.unsynced = unsynced;
         this.factory = factory;
         this.budget = budget;
         this.orphanClosed = orphanClosed;
@@ -107,8 +103,8 @@ public final class FileTable {
         if (file.isOrphan() || (!stalled && file.writer().isDurable())) {
             return;
         }
-        if (stalled || unsynced.size() < UNSYNCED_MAX) {
-            unsynced.put(file.inode(), file.identity());
+        if (stalled || !unsynced.isFull()) {
+            unsynced.add(file.identity());
             return;
         }
         try {
@@ -118,19 +114,14 @@ public final class FileTable {
         }
     }
 
-    /** Returns a view of the files that were not durable when they were closed. */
-    public Set<InodeId> unsynced() {
-        return Collections.unmodifiableSet(unsynced.keySet());
-    }
-
-    /** Removes a deleted file from the {@link #unsynced} ones. */
-    public void forgetUnsynced(InodeId inode) {
-        unsynced.remove(inode);
+    /** Returns the files that were not durable when they were closed. */
+    public UnsyncedFiles unsynced() {
+        return unsynced;
     }
 
     /** Makes one of the {@link #unsynced} files durable. After a failure, it remains one of them. */
     public void syncClosed(InodeId inode) {
-        Identity identity = unsynced.get(inode);
+        Identity identity = unsynced.find(inode).orElse(null);
         if (identity == null) {
             return;
         }
@@ -139,7 +130,7 @@ public final class FileTable {
             // The chunks that were pending are forgotten, so the sync must ask the cluster for them.
             file.contentsChangedRemotely();
             file.writer().flush(true);
-            unsynced.remove(inode, identity);
+            unsynced.remove(inode);
         } finally {
             close(file);
         }

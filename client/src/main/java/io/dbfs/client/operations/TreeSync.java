@@ -56,11 +56,11 @@ public final class TreeSync {
 
     /** Makes all closed files durable before the mount stops. It does not need the supernode. */
     public void close() {
-        forEach(List.copyOf(files.unsynced()), files::syncClosed);
+        forEach(files.unsynced().list(), files::syncClosed);
     }
 
     private void syncBelow(InodeId directory) {
-        forEach(below(directory, List.copyOf(files.unsynced())), inode -> {
+        forEach(below(directory, files.unsynced().list()), inode -> {
             files.syncClosed(inode);
             ThreadOperation.current().progressed();
         });
@@ -83,7 +83,7 @@ public final class TreeSync {
             for (int i = 0; i < some.size(); i++) {
                 Identity file = identities.get(i);
                 if (file == null || file.linkCount() == 0) {
-                    files.forgetUnsynced(some.get(i));
+                    files.unsynced().remove(some.get(i));
                     errors.forget(some.get(i));
                 } else if (directory.equals(root) || file.linkCount() > 1 || mayBeBelow(directory, file)) {
                     found.add(file.inode());

@@ -4,8 +4,11 @@ import io.dbfs.client.file.FileState;
 import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.FsException;
+import io.dbfs.rpc.process.SlowWait;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +24,8 @@ import org.slf4j.LoggerFactory;
 public final class Flusher {
     private static final Logger LOG = LoggerFactory.getLogger(Flusher.class);
     private static final Duration SWEEP_PERIOD = Duration.ofMillis(200);
+
+    private static final int REPORTED_MAX = 20;
 
     private final ExecutorService workers;
     private final Executor retries;
@@ -153,6 +158,22 @@ public final class Flusher {
         } finally {
             retrying.remove(cluster);
         }
+    }
+
+    /** Describes the files that have been stalled longest, because no program may be waiting for them. Does not block. */
+    public List<SlowWait> stalled() {
+        long now = nanoTime.getAsLong();
+        return dirty.stream()
+                .filter(FileWriter::isStalled)
+                .map(writer -> new SlowWait(
+                        "write-back",
+                        writer.inode().value(),
+                        Duration.ofNanos(now - writer.dirtySinceNanos().orElse(now)),
+                        "cluster " + writer.cluster(),
+                        Optional.empty()))
+                .sorted(Comparator.comparing(SlowWait::waiting).reversed())
+                .limit(REPORTED_MAX)
+                .toList();
     }
 
     /** Commits everything on the calling thread, within {@code timeout}. Called when the mount closes. */

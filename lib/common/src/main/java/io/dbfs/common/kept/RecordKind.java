@@ -25,7 +25,8 @@ public enum RecordKind {
     SNAPSHOT_HANDLE(9),
     /** {@code KeptSnapshotView}. Key: its number. */
     SNAPSHOT_VIEW(10),
-    /** A failed write-back, which the handles with an older record must report. Owner: the inode. Key: the errno. */
+    /** A failed write-back, which the handles with an older record must report. Owner: the inode. Key: the errno, with
+     * bit 32 set once an fsync has reported it. */
     WRITE_ERROR(11),
     /** An uncommitted write batch. Owner: the inode. Key: 1 if it is appended. */
     BATCH(12),
@@ -48,7 +49,9 @@ public enum RecordKind {
     /** {@code KeptLockOwner}. Owner: the inode. Key: the owner's number at the cluster. */
     LOCK_OWNER(21),
     /** {@code KeptLockHold}. Owner and key: as for {@link #LOCK_OWNER}. */
-    LOCK_HOLD(22);
+    LOCK_HOLD(22),
+    /** A closed file that may not be durable. Owner: the inode. */
+    UNSYNCED_FILE(23);
 
     private final int code;
 
