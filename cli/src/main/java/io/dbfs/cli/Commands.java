@@ -67,6 +67,7 @@ import io.dbfs.cli.storage.FsckCommand;
 import io.dbfs.cli.storage.GcCommand;
 import io.dbfs.cli.storage.PolicyCommand;
 import io.dbfs.cli.storage.QuotaCommand;
+import io.dbfs.cli.storage.RollbackCommand;
 import io.dbfs.cli.storage.ScrubCommand;
 import io.dbfs.cli.storage.SnapshotCommand;
 import io.dbfs.cli.storage.WhatIfCommand;
@@ -131,6 +132,7 @@ final class Commands {
             new Entry("quota", QuotaCommand.class, STORAGE),
             new Entry("snapshot", SnapshotCommand.class, STORAGE),
             new Entry("backup", BackupCommand.class, STORAGE),
+            new Entry("rollback", RollbackCommand.class, STORAGE),
             new Entry("token", TokenCommand.class, SECURITY),
             new Entry("cert", CertCommand.class, SECURITY),
             new Entry("user", UserCommand.class, SECURITY),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.admin.connection.Polling;
+import io.dbfs.common.config.Quantities;
 import io.dbfs.common.file.FileTrees;
 import io.dbfs.files.UpdateRequest;
 import io.dbfs.host.local.Servers;
@@ -14,6 +15,7 @@ import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.testing.Await;
 import io.dbfs.testing.TestPorts;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,6 +124,10 @@ final class BackupCommandTest {
         Path backup = directory.resolve("backup");
         String created = run("backup", "create", backup.toString(), "--supernodes", supernode, "--timeout", "100s");
         assertTrue(created.contains("files: 3, directories: 4, size: 5.7 MiB"), created);
+        long stored =
+                Stream.of(backup.toFile().listFiles()).mapToLong(File::length).sum();
+        assertTrue(created.contains(Quantities.describeBytes(stored) + " of metadata"), created);
+        assertTrue(created.contains("File contents are not included"), created);
         assertEquals(created, run("backup", "verify", backup.toString()));
         chunks = chunks();
         run("put", local.toString(), "/d/later", "--at", gateway);

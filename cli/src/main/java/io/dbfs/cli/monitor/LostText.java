@@ -4,6 +4,7 @@ import io.dbfs.admin.replica.LostReport;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.text.ByteText;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -12,6 +13,17 @@ public final class LostText {
     private LostText() {}
 
     public static String render(LostReport lost) {
+        StringBuilder text = new StringBuilder(chunks(lost));
+        if (!lost.emptied().isEmpty()) {
+            text.append("Empty files that may have lost their contents in a restore or rollback:\n");
+            lost.emptied()
+                    .forEach(path ->
+                            text.append("  ").append(NameOutput.shown(path)).append('\n'));
+        }
+        return text + (lost.complete() ? "" : "  ... and more; for the complete list, run: dbfs status --lost -0\n");
+    }
+
+    private static String chunks(LostReport lost) {
         if (lost.chunks().isEmpty()) {
             return "No chunk is lost.\n";
         }
@@ -36,7 +48,7 @@ public final class LostText {
                         paths(lost.pathsOf(inode)));
             }
         }
-        return table + (lost.complete() ? "" : "  ... and more\n");
+        return table.toString();
     }
 
     /** Fails with a summary if a chunk is lost. */
@@ -49,7 +61,7 @@ public final class LostText {
     /** The summary on standard error. */
     static String summary(LostReport lost) {
         return "chunks lost: " + lost.chunks().size() + ", in " + lost.files()
-                + " files; restart unreachable nodes, or restore these files from a backup";
+                + " files; restart unreachable nodes, or replace these files from a copy (to list them for rsync: dbfs status --lost -0)";
     }
 
     private static String paths(List<String> paths) {
@@ -84,10 +96,11 @@ public final class LostText {
                                         .map(inode -> new FileView(Long.toUnsignedString(inode), lost.pathsOf(inode)))
                                         .toList()))
                         .toList(),
+                lost.emptied().stream().map(ByteText::toUnicode).toList(),
                 lost.complete());
     }
 
-    record LostView(List<ChunkView> lostChunks, boolean complete) {}
+    record LostView(List<ChunkView> lostChunks, List<String> emptiedFiles, boolean complete) {}
 
     private record ChunkView(
             String cluster,

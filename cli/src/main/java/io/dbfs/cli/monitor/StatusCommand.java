@@ -3,7 +3,6 @@ package io.dbfs.cli.monitor;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Replicas;
 import io.dbfs.admin.connection.SystemAccess;
-import io.dbfs.admin.replica.LostReport;
 import io.dbfs.admin.status.StatusJson;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Option;
             "Exits with status 3 if the supernode has no leader, and with status 4 if the Raft replica"
                     + " of a server is not running."
         },
-        footer = {"dbfs status", "dbfs status --supernodes host1:7400 --json"})
+        footer = {"dbfs status", "dbfs status --lost -0", "dbfs status --supernodes host1:7400 --json"})
 public final class StatusCommand extends BaseCommand {
 
     @Mixin
@@ -40,18 +39,30 @@ public final class StatusCommand extends BaseCommand {
     @Option(
             names = "--lost",
             description = {
-                "List the chunks that have no readable replica, and the paths of their files.",
-                "This scans the whole namespace. Exits with status 1 if any chunks are lost."
+                "List the chunks that have no readable replica with the paths of their files, and the files that a restore may have left empty.",
+                "This scans the whole namespace. Exits with status 1 if anything is listed."
             })
     private boolean lost;
 
+    @Option(
+            names = {"-0", "--null"},
+            description =
+                    "With --lost, print only the paths of all affected files, each ending with a NUL byte, for `rsync --from0 --files-from`. Exits with status 3 if the list cannot be completed.")
+    private boolean nullTerminated;
+
     @Override
     protected void run() {
+        if (nullTerminated && (!lost || output.isJson())) {
+            throw CommandFailure.usage("-0 requires --lost, and cannot be combined with --json");
+        }
         AdminClient admin = system.admin();
         if (lost) {
-            LostReport report = admin.replicas().lost(admin.clusters(), progress());
-            output.println(LostText.view(report), LostText.render(report).stripTrailing());
-            LostText.requireNone(report);
+            LostListing listing = new LostListing(admin, progress());
+            if (nullTerminated) {
+                listing.printPaths(out());
+            } else {
+                listing.printReport(output);
+            }
             return;
         }
         GetStatusReply status = admin.status();

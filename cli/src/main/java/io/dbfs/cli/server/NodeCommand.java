@@ -3,6 +3,7 @@ package io.dbfs.cli.server;
 import io.dbfs.admin.node.ClusterNode;
 import io.dbfs.admin.node.NodeAdmin;
 import io.dbfs.admin.node.NodeJson;
+import io.dbfs.admin.node.NodePromotion;
 import io.dbfs.admin.node.NodeText;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "node",
         description = {
-            "Runs a storage node, or adds, lists, drains and removes nodes.",
+            "Runs a storage node, or adds, lists, drains, removes and promotes nodes.",
             "With -c, runs a storage node in the foreground."
         },
         footer = {"dbfs node -c /etc/dbfs/disk1.yaml", "dbfs node list"})
@@ -228,5 +229,22 @@ public final class NodeCommand extends BaseCommand {
         }
         out().println("node " + name + " is being removed from cluster "
                 + node.cluster().getName() + ": stop it when it no longer appears in dbfs node list");
+    }
+
+    @Command(
+            name = "promote",
+            description = {
+                "Recovers a cluster from one node after quorum is permanently lost.",
+                "The node must be running and may be a learner. Changes that it has not received are lost. Other running nodes stay in the cluster, so start all survivors first.",
+                "Nodes that do not respond are removed; never start them with their old metadata again. The command fails if the cluster can elect a leader, or if another survivor has newer metadata."
+            },
+            footer = "dbfs node promote host2")
+    void promote(
+            @Mixin ClusterOptions system,
+            @Mixin Output.Document output,
+            @Parameters(index = "0", paramLabel = "NAME", description = "The node name, as shown by `dbfs status`.")
+                    String name) {
+        NodePromotion promotion = system.admin().nodes().promotion(name);
+        output.print(PromotedNode.of(promotion.cluster().getName(), name, promotion.run()), PromotedNode::print);
     }
 }

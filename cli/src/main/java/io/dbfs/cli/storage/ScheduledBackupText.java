@@ -18,7 +18,7 @@ final class ScheduledBackupText {
     private ScheduledBackupText() {}
 
     static void print(List<SupernodeStatus> supernodes, PrintWriter out) {
-        AlignedTable table = new AlignedTable("SUPERNODE", "CREATED", "SIZE", "PATH");
+        AlignedTable table = new AlignedTable("SUPERNODE", "CREATED", "METADATA", "PATH");
         for (SupernodeStatus supernode : supernodes) {
             for (ScheduledBackup backup : supernode.getScheduledBackups().getBackupsList()) {
                 table.row(

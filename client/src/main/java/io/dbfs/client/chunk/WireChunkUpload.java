@@ -134,17 +134,18 @@ final class WireChunkUpload implements ChunkUpload {
 
     private void awaitReply(ChunkWrite open) {
         try {
-            ended(open.awaitReply());
+            ended(open.awaitReply(), open.checksum());
         } catch (FsException e) {
             stored.completeExceptionally(failure(e.errno(), first().node(), List.of(), String.valueOf(e.getMessage())));
         }
     }
 
-    private void ended(ChunkWriteReply reply) {
+    private void ended(ChunkWriteReply reply, int checksum) {
         if (Refusals.refused(reply.getRefusal())) {
             stored.completeExceptionally(refusal(reply));
         } else {
-            stored.complete(new StoredChunk(placement.chunk(), length, storedOn(reply), placement.capability()));
+            stored.complete(
+                    new StoredChunk(placement.chunk(), length, storedOn(reply), placement.capability(), checksum));
         }
     }
 

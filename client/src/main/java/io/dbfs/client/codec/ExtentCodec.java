@@ -117,6 +117,7 @@ final class ExtentCodec {
         ChunkInfo.Builder info = ChunkInfo.newBuilder()
                 .setId(chunk.chunk().value())
                 .setLength(chunk.length())
+                .setChecksum(chunk.checksum())
                 .setCapability(PlacementCodec.bytes(chunk.capability()));
         chunk.replicas().forEach(node -> info.addReplicas(node.value()));
         return info.build();

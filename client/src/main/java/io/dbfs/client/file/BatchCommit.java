@@ -76,7 +76,12 @@ public final class BatchCommit {
         if (stored.add(source.buffer())) {
             List<NodeId> replicas =
                     chunk.replicas().stream().map(ChunkReplica::node).toList();
-            newChunks.add(new StoredChunk(chunk.chunk(), length, replicas, chunk.capability()));
+            newChunks.add(new StoredChunk(
+                    chunk.chunk(),
+                    length,
+                    replicas,
+                    chunk.capability(),
+                    source.buffer().delivery.checksum()));
         }
     }
 

@@ -11,9 +11,15 @@ import java.util.List;
  * @param length in bytes
  * @param replicas in chain order
  * @param capability as in {@link ChunkPlacement}
+ * @param checksum the CRC32C of its data, or 0 if it is unknown
  */
-public record StoredChunk(ChunkId chunk, int length, List<NodeId> replicas, SignedCapability capability) {
+public record StoredChunk(ChunkId chunk, int length, List<NodeId> replicas, SignedCapability capability, int checksum) {
     public StoredChunk {
         replicas = List.copyOf(replicas);
+    }
+
+    /** A chunk whose checksum is unknown. */
+    public StoredChunk(ChunkId chunk, int length, List<NodeId> replicas, SignedCapability capability) {
+        this(chunk, length, replicas, capability, 0);
     }
 }

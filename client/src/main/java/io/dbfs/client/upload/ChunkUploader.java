@@ -44,6 +44,7 @@ public final class ChunkUploader {
     private @Nullable ChunkUpload upload;
     private @Nullable ChunkPlacement placement;
     private volatile @Nullable CompletableFuture<StoredChunk> sealed;
+    private volatile int checksum;
     /** The bytes while they are stored again and the buffer's memory is freed. */
     private @Nullable ByteBuffer storedBytes;
 
@@ -231,6 +232,7 @@ public final class ChunkUploader {
                 long sealedNanos = nanoTime.getAsLong();
                 result = open.seal(sync).thenApply(chunk -> {
                     sender.stalls().stored(nanoTime.getAsLong() - sealedNanos);
+                    checksum = chunk.checksum();
                     stored = holders(chain, chunk);
                     return chunk;
                 });
@@ -246,6 +248,11 @@ public final class ChunkUploader {
         if (seal(true).isCancelled()) {
             throw new FsException(Errno.ECANCELED);
         }
+    }
+
+    /** Returns the CRC32C of the chunk once it is stored. */
+    public int checksum() {
+        return checksum;
     }
 
     private static ChunkPlacement holders(ChunkPlacement chain, StoredChunk chunk) {

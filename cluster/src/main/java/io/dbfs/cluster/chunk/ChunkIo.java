@@ -77,6 +77,7 @@ public final class ChunkIo implements ReplicaIo {
                 .addAllChain(placement.getChainList().subList(1, placement.getChainCount()))
                 .build();
         ChunkWriteReply stored;
+        int checksum;
         try (ChunkWrite write = ChunkWrite.begin(pool, first.getAddress(), begin, TIMEOUT)) {
             for (int offset = 0; offset < bytes.length; offset += ChunkWrite.FRAME_BYTES_MAX) {
                 int count = Math.min(ChunkWrite.FRAME_BYTES_MAX, bytes.length - offset);
@@ -87,11 +88,13 @@ public final class ChunkIo implements ReplicaIo {
             }
             write.seal(bytes.length, true);
             stored = write.awaitReply();
+            checksum = write.checksum();
         }
         Refusals.check(stored.getRefusal());
         return ChunkInfo.newBuilder()
                 .setId(placement.getChunkId())
                 .setLength(bytes.length)
+                .setChecksum(checksum)
                 .addAllReplicas(stored.getStoredOnList())
                 .build();
     }

@@ -88,6 +88,7 @@ public final class ContentsMachine implements StateMachine {
     public void restored(Transaction changes) {
         ContentsState state = new ContentsState(changes);
         ClusterRecordCommands.restored(state);
+        ChunkTimelineCommands.restored(state);
         state.flush();
     }
 
@@ -122,6 +123,7 @@ public final class ContentsMachine implements StateMachine {
                 return NodeCommands.join(state, command.getJoinNode());
             }
             case FORM_CLUSTER -> ClusterRecordCommands.form(state, command.getFormCluster());
+            case TIMELINE -> ChunkTimelineCommands.apply(state, command.getTimeline());
             case SET_SPREAD -> ClusterRecordCommands.setSpread(state, command.getSetSpread());
             case VOID_CHUNKS -> ClusterRecordCommands.voidBelow(state, command.getVoidChunks(), at.elapsedNanos());
             case SET_NODE_STATE -> NodeCommands.setState(state, command.getSetNodeState());

@@ -67,8 +67,6 @@ public final class ClusterLeader implements AutoCloseable {
     /** Dropped files whose release is continued in each tick. */
     private static final int RELEASES_PER_TICK = 8;
 
-    private static final int CHUNK_ID_RANGE = 4096;
-
     /** The first term has no earlier leader. */
     private static final long FIRST_TERM = 1;
 
@@ -86,6 +84,7 @@ public final class ClusterLeader implements AutoCloseable {
     private final CompactPlanner compactions;
     private final VerifyQueue verify = new VerifyQueue();
     private final NodeWork work;
+    private final ChunkAudits audits;
     private final Packer packer;
     private volatile boolean closed;
     private final NodeKeeper keeper;
@@ -135,7 +134,8 @@ public final class ClusterLeader implements AutoCloseable {
         nanoClock = time.monotonic();
         this.uuids = uuids;
         nodes = new NodeWatch(nanoClock, settings.suspectAfter(), settings.deadAfter(), settings.restartTimeout());
-        ids = new ReservedIds(CHUNK_ID_RANGE, group::reserveChunkIds);
+        ChunkIds chunkIds = new ChunkIds(group);
+        ids = chunkIds.reserved();
         watermark = new AbandonedChunkWatermark(settings.voidAfter());
         backoff = new WorkBackoff(nanoClock);
         copies = new CopyPlanner(nodes, backoff, nanoClock);
@@ -143,6 +143,7 @@ public final class ClusterLeader implements AutoCloseable {
         compactions = new CompactPlanner(nodes, backoff, settling, nanoClock);
         work = new NodeWork(copies, compactions, verify, backoff, nanoClock, settings.checkChunksEvery());
         ReturnedNodes returned = new ReturnedNodes();
+        audits = new ChunkAudits(group, nodes, returned, work, chunkIds);
         keeper = new NodeKeeper(group, nodes, returned);
         maintenance = new Maintenance(nodes, time.wallClock(), this::propose);
         spread = new SpreadKeeper(group, nodes, this::propose);
@@ -173,9 +174,10 @@ public final class ClusterLeader implements AutoCloseable {
         copied = new CopiedChanges(group, nanoClock);
         contentsService = new ContentsService(group, this, replies, queries, packed, allocator, subscribers);
         mirrorSource = new MirrorSourceService(group, replies, queries, packed, nodes, copied);
-        membersService = new MembersService(group, this, replies, nodes, returned, work, maintenance);
+        membersService = new MembersService(group, this, replies, nodes, returned, work, maintenance, audits);
         locksService = new LocksService(group, replies, settings.lockLease(), nanoClock);
         checksService = new ContentsChecksService(group, replies, nodes, work, settling);
+        group.group().addListener(chunkIds::onLeadership);
         group.group().addListener(this::takeOver);
         group.group().addListener(now -> background.execute(() -> onLeadership(now)));
     }
@@ -213,6 +215,7 @@ public final class ClusterLeader implements AutoCloseable {
         replicaChanges.tick();
         maintenance.tick();
         keeper.tick();
+        audits.tick().ifPresent(this::propose);
         releaseDropped();
         sweeper.tick();
         locksService.tick();

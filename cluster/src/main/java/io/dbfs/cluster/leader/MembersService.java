@@ -5,7 +5,6 @@ import io.dbfs.cluster.leader.group.LeaderCommands;
 import io.dbfs.cluster.leader.member.Maintenance;
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.cluster.leader.member.ReturnedNodes;
-import io.dbfs.cluster.leader.work.ChunkAudit;
 import io.dbfs.cluster.leader.work.NodeWork;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -16,13 +15,14 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.proto.CheckChunksReply;
 import io.dbfs.proto.CheckChunksRequest;
+import io.dbfs.proto.ConfirmChunksReply;
+import io.dbfs.proto.ConfirmChunksRequest;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.DrainReply;
 import io.dbfs.proto.DrainRequest;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.HeartbeatReply;
 import io.dbfs.proto.HeartbeatRequest;
-import io.dbfs.proto.InternalOutcome;
 import io.dbfs.proto.JoinReply;
 import io.dbfs.proto.JoinRequest;
 import io.dbfs.proto.LeaveReply;
@@ -58,25 +58,26 @@ import org.slf4j.LoggerFactory;
 final class MembersService extends MembersGrpc.MembersImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(MembersService.class);
 
-    /** {@code upTo} of the last page of a node's chunk audit. */
-    private static final long LAST_CHUNK = -1;
-
     private final ContentsGroup group;
     private final ClusterLeader leader;
     private final Replies replies;
     private final NodeWatch nodes;
     private final ReturnedNodes returned;
     private final NodeWork work;
+    private final ChunkAudits audits;
     private final NodeAdmission admission;
 
-    MembersService(
+    // Not grouped: each answers another kind of request.
+MembersService(
             ContentsGroup group,
             ClusterLeader leader,
             Replies replies,
             NodeWatch nodes,
             ReturnedNodes returned,
             NodeWork work,
-            Maintenance maintenance) {
+            Maintenance maintenance,
+            ChunkAudits audits) {
+        this.audits = audits;
         this.returned = returned;
         this.admission = new NodeAdmission(group, leader, nodes, maintenance);
         this.group = group;
@@ -88,6 +89,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
 
     void begin() {
         work.begin();
+        audits.begin();
     }
 
     @Override
@@ -192,8 +194,17 @@ final class MembersService extends MembersGrpc.MembersImplBase {
     public void checkChunks(CheckChunksRequest request, StreamObserver<CheckChunksReply> observer) {
         replies.send(
                 "checkChunks of n" + request.getNodeId(),
-                whenReady(() -> checkChunks(request)),
+                whenReady(() -> audits.check(request)),
                 CheckChunksReply.getDefaultInstance(),
+                observer);
+    }
+
+    @Override
+    public void confirmChunks(ConfirmChunksRequest request, StreamObserver<ConfirmChunksReply> observer) {
+        replies.send(
+                "confirmChunks of n" + request.getNodeId(),
+                whenReady(() -> audits.confirm(request)),
+                ConfirmChunksReply.getDefaultInstance(),
                 observer);
     }
 
@@ -301,27 +312,6 @@ final class MembersService extends MembersGrpc.MembersImplBase {
 
     private NodeState stateOf(int node) {
         return nodes.record(node).map(NodeRecord::getState).orElse(NodeState.ACTIVE);
-    }
-
-    private CompletableFuture<CheckChunksReply> checkChunks(CheckChunksRequest request) {
-        int node = request.getNodeId();
-        // Remove a returning node's missing replicas from the records before the others count again.
-        boolean gone = stateOf(node) == NodeState.GONE;
-        return group.read(view -> ChunkAudit.of(view, request)).thenCompose(audit -> {
-            List<Long> removed = gone ? audit.missing() : List.of();
-            CompletableFuture<InternalOutcome> counted = audit.unrecorded().isEmpty() && removed.isEmpty()
-                    ? CompletableFuture.completedFuture(InternalOutcome.getDefaultInstance())
-                    : group.propose(LeaderCommands.replicas(node, audit.unrecorded(), removed, nodes.shortOfSpace()));
-            return counted.thenApply(outcome -> {
-                Refusals.check(outcome.getRefusal());
-                if (gone && request.getUpTo() == LAST_CHUNK) {
-                    returned.add(node);
-                }
-                return CheckChunksReply.newBuilder()
-                        .addAllVerify(audit.missing())
-                        .build();
-            });
-        });
     }
 
     private void requireSameCluster(String uuid) {

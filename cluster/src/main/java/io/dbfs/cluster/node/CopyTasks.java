@@ -81,7 +81,7 @@ final class CopyTasks {
         List<ChunkCopier.Source> sources = task.getSourcesList().stream()
                 .map(source -> new ChunkCopier.Source(new NodeId(source.getNodeId()), source.getAddress()))
                 .toList();
-        copier.copy(chunk, length, sources);
+        copier.copy(chunk, length, task.getChunk().getChecksum(), sources);
         background.scrubbed().replaced(List.of(chunk));
     }
 }

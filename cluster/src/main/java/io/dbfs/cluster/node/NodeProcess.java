@@ -214,6 +214,8 @@ final class NodeProcess implements AutoCloseable {
         List<ServerServiceDefinition> services = new ArrayList<>();
         services.add(new ChunkControlService(this::self, parts.store()).bindService());
         services.add(scrubService().bindService());
+        parts.group()
+                .ifPresent(group -> services.add(new PromotionService(parts.self(), group, channels).bindService()));
         leader.ifPresent(present -> services.addAll(present.services()));
         services.addAll(parts.guests().services());
         List<ServerServiceDefinition> guarded = services.stream()
@@ -367,6 +369,7 @@ final class NodeProcess implements AutoCloseable {
         parts.background().bandwidth().close();
         threads.close();
         channels.close();
+        parts.identity().inodeMark().flush();
         parts.group().ifPresent(ReplicatedGroup::close);
         parts.wire().close();
         parts.store().close();

@@ -6,6 +6,7 @@ import io.dbfs.cluster.chunk.store.FileChunkStore;
 import io.dbfs.cluster.contents.ContentsMachine;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.scrub.ScrubProgress;
+import io.dbfs.cluster.supernode.StoredInodeMark;
 import io.dbfs.cluster.supernode.SupernodeFile;
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.SupernodeAddresses;
@@ -260,6 +261,7 @@ public final class NodeServer implements AutoCloseable {
             boolean restored =
                     RestoredReplica.create(replica(config, directory, TransportSecurity.off(), fatal -> {}), backup);
             NodeIdentity.delete(data);
+            StoredInodeMark.load(data).forgetPosition();
             backup.label(directories.both());
             return restored;
         }

@@ -6,19 +6,16 @@ import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.proto.CheckChunksReply;
-import io.dbfs.proto.CheckChunksRequest;
 import io.dbfs.proto.CompactTask;
 import io.dbfs.proto.CopyState;
 import io.dbfs.proto.HeartbeatReply;
-import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.RunningTask;
 import io.dbfs.proto.TaskKind;
 import io.dbfs.rpc.leader.GroupCalls;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeTasks {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTasks.class);
-    private static final int CHECK_PAGE = 10_000;
+    private static final int AUDIT_RETRY_BEATS = 30;
 
     private final ChunkStore store;
     private final BackgroundParts background;
@@ -44,6 +41,10 @@ final class NodeTasks {
     private final AtomicBoolean verifying = new AtomicBoolean();
     private final AtomicBoolean compacting = new AtomicBoolean();
     private final AtomicBoolean checking = new AtomicBoolean();
+    private final AtomicInteger beatsUntilAudit = new AtomicInteger();
+
+    /** The leader requests an audit only once, possibly while the previous one is running. */
+    private volatile boolean auditDue;
 
     /**
      * @param threads run all but the copies; must accept four concurrent tasks
@@ -86,7 +87,11 @@ final class NodeTasks {
             once(compacting, () -> work.getCompactionsList().forEach(this::compact));
         }
         if (work.getCheckChunks()) {
-            once(checking, this::checkAll);
+            beatsUntilAudit.set(0);
+            auditDue = true;
+        }
+        if (auditDue && beatsUntilAudit.decrementAndGet() < 0) {
+            once(checking, this::audit);
         }
     }
 
@@ -144,38 +149,15 @@ final class NodeTasks {
         }
     }
 
-    /** Runs a chunk audit: sends the ids of all chunks to the leader in order, page by page. */
-    private void checkAll() {
-        List<Long> ids = new ArrayList<>();
-        store.scan(entry -> ids.add(entry.id().value()));
-        ids.sort(Long::compareUnsigned);
-        long after = 0;
-        for (int from = 0; from <= ids.size(); from += CHECK_PAGE) {
-            int to = Math.min(ids.size(), from + CHECK_PAGE);
-            boolean last = to == ids.size();
-            long upTo = last ? -1L : ids.get(to - 1);
-            check(after, upTo, ids.subList(from, to));
-            if (last) {
-                return;
-            }
-            after = upTo;
-        }
-    }
-
-    private void check(long after, long upTo, List<Long> ids) {
-        CheckChunksRequest request = CheckChunksRequest.newBuilder()
-                .setNodeId(identity.nodeId())
-                .setAfter(after)
-                .setUpTo(upTo)
-                .addAllChunkIds(ids)
-                .build();
-        CheckChunksReply reply = leader.callOnce(MembersGrpc.getCheckChunksMethod(), request);
-        if (reply.getVerifyCount() > 0) {
-            LOG.warn(
-                    "{} chunks recorded on this node are missing; each is verified, and lost ones are copied from"
-                            + " other nodes",
-                    reply.getVerifyCount());
-            verify(reply.getVerifyList());
+    /** Runs a chunk audit, which stays due if it fails. */
+    private void audit() {
+        auditDue = false;
+        try {
+            new NodeAudit(identity.nodeId(), store, background, report, leader).run();
+        } catch (FsException failure) {
+            beatsUntilAudit.set(AUDIT_RETRY_BEATS);
+            auditDue = true;
+            throw failure;
         }
     }
 }

@@ -337,6 +337,7 @@ final class Reporter {
                         .setFewestReplicas(ReplicaCounts.fewest(record))
                         .setMostReplicas(ReplicaCounts.most(record))
                         .addAllChunksByCopies(CopyHistogram.of(view))
+                        .setRollback(view.timeline().rollback())
                         .addAllPins(view.pins()));
     }
 

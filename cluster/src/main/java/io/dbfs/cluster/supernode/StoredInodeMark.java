@@ -16,10 +16,17 @@ import org.slf4j.LoggerFactory;
 public final class StoredInodeMark {
     private static final Logger LOG = LoggerFactory.getLogger(StoredInodeMark.class);
     private static final String FILE = "INODES";
-    private static final Pattern FORMAT = Pattern.compile("([0-9a-f]{1,16}) ([0-9a-f]{1,16})\n");
+    private static final Pattern FORMAT = Pattern.compile("([0-9a-f]{1,16}) ([0-9a-f]{1,16})(?: ([0-9a-f]{1,16}))?\n");
+
+    /** The position changes with nearly every report, so it is written at once only after a large step, such as that of a new term. */
+    private static final long POSITION_STEP = 10_000;
+
+    private static final int UNWRITTEN_REPORTS_MAX = 10;
 
     private final @Nullable Path file;
     private InodeMark mark = InodeMark.getDefaultInstance();
+    private InodeMark written = InodeMark.getDefaultInstance();
+    private int unwrittenReports;
 
     private StoredInodeMark(@Nullable Path file) {
         this.file = file;
@@ -40,7 +47,9 @@ public final class StoredInodeMark {
                 stored.mark = InodeMark.newBuilder()
                         .setLastInode(Long.parseUnsignedLong(line.group(1), 16))
                         .setIssuer(Long.parseUnsignedLong(line.group(2), 16))
+                        .setPosition(line.group(3) == null ? 0 : Long.parseUnsignedLong(line.group(3), 16))
                         .build();
+                stored.written = stored.mark;
             } else {
                 LOG.warn("{} is damaged and will be written again", file);
             }
@@ -54,17 +63,37 @@ public final class StoredInodeMark {
 
     /** Keeps a mark if it is higher. A node with a full disk keeps it in memory only. */
     public synchronized void raise(InodeMark received) {
-        if (received.getLastInode() <= mark.getLastInode()) {
+        mark = (received.getLastInode() > mark.getLastInode() ? received : mark)
+                .toBuilder()
+                        .setPosition(Math.max(mark.getPosition(), received.getPosition()))
+                        .build();
+        if (mark.getLastInode() != written.getLastInode()
+                || mark.getPosition() - written.getPosition() > POSITION_STEP
+                || ++unwrittenReports >= UNWRITTEN_REPORTS_MAX) {
+            flush();
+        }
+    }
+
+    /** Forgets the position, because the node's cluster goes back to a backup and then reflects no later namespace. */
+    public synchronized void forgetPosition() {
+        mark = mark.toBuilder().clearPosition().build();
+        flush();
+    }
+
+    /** Writes the mark if it has changed. */
+    public synchronized void flush() {
+        if (file == null || mark.equals(written)) {
             return;
         }
-        mark = received;
-        if (file != null) {
-            try {
-                DurableFiles.write(
-                        file, Long.toHexString(mark.getLastInode()) + " " + Long.toHexString(mark.getIssuer()) + "\n");
-            } catch (IOException e) {
-                LOG.warn("{} cannot be written: {}", file, e.toString());
-            }
+        written = mark;
+        unwrittenReports = 0;
+        String position = mark.getPosition() == 0 ? "" : " " + Long.toHexString(mark.getPosition());
+        try {
+            DurableFiles.write(
+                    file,
+                    Long.toHexString(mark.getLastInode()) + " " + Long.toHexString(mark.getIssuer()) + position + "\n");
+        } catch (IOException e) {
+            LOG.warn("{} cannot be written: {}", file, e.toString());
         }
     }
 }

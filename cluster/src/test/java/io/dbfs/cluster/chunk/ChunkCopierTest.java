@@ -14,10 +14,12 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.NodeId;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.RpcServer;
+import io.dbfs.rpc.bulk.BlockChecksums;
 import io.dbfs.rpc.request.RequestsInFlight;
 import io.dbfs.rpc.wire.WireKind;
 import io.dbfs.testing.Await;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -114,6 +116,30 @@ class ChunkCopierTest {
     void chunkThatIsHereAndWholeStaysAsItIs() {
         ChunkBytes.write(target, ID, BYTES);
         copier.copy(ID, BYTES.length, sources);
+        assertArrayEquals(BYTES, ChunkBytes.read(target, ID, 0, BYTES.length));
+    }
+
+    @Test
+    void otherDataWithTheSameIdAndLengthIsReplaced() {
+        ChunkBytes.write(first, ID, BYTES);
+        ChunkBytes.write(target, ID, ChunkBytes.random(2, BYTES.length));
+
+        copier.copy(ID, BYTES.length, sources);
+
+        assertArrayEquals(BYTES, ChunkBytes.read(target, ID, 0, BYTES.length));
+    }
+
+    @Test
+    void onlyDataWithTheChecksumOfTheRecordIsKeptOrCopied() {
+        int checksum = BlockChecksums.of(ByteBuffer.wrap(BYTES), BYTES.length)[0];
+        ChunkBytes.write(first, ID, ChunkBytes.random(2, BYTES.length));
+        ChunkBytes.write(second, ID, BYTES);
+        ChunkBytes.write(target, ID, ChunkBytes.random(3, BYTES.length));
+
+        ChunkStoreContract.assertErrno(Errno.EIO, () -> copier.copy(ID, BYTES.length, checksum, sources.subList(0, 1)));
+        copier.copy(ID, BYTES.length, checksum, sources.subList(1, 2));
+        copier.copy(ID, BYTES.length, checksum, sources.subList(0, 1));
+
         assertArrayEquals(BYTES, ChunkBytes.read(target, ID, 0, BYTES.length));
     }
 

@@ -19,9 +19,10 @@ import java.time.temporal.ChronoUnit;
  * What a backup has.
  *
  * @param files with a name, or open without one; directories are not among them
- * @param bytes in all files, as their sizes say
+ * @param bytes in all files, as their sizes say; the backup does not contain them
+ * @param metadataBytes the size of the backup itself
  */
-public record BackupSummary(Instant time, long files, long directories, long bytes) {
+public record BackupSummary(Instant time, long files, long directories, long bytes, long metadataBytes) {
     /**
      * Reads and checks a whole backup.
      *
@@ -33,11 +34,11 @@ public record BackupSummary(Instant time, long files, long directories, long byt
                 .mapToLong(group -> BackupReader.file(directory, group).toFile().length())
                 .sum();
         try (Progress.Step step = progress.start(Progress.BYTES, size)) {
-            return of(directory, names, key, step);
+            return of(directory, names, size, key, step);
         }
     }
 
-    private static BackupSummary of(Path directory, BackupHeader names, BackupKey key, Progress.Step step)
+    private static BackupSummary of(Path directory, BackupHeader names, long size, BackupKey key, Progress.Step step)
             throws IOException {
         long[] files = new long[1];
         long[] directories = new long[1];
@@ -53,7 +54,7 @@ public record BackupSummary(Instant time, long files, long directories, long byt
             }
         }
         Instant time = Instant.ofEpochSecond(0, names.getTimeNanos());
-        return new BackupSummary(time.truncatedTo(ChronoUnit.SECONDS), files[0], directories[0], bytes);
+        return new BackupSummary(time.truncatedTo(ChronoUnit.SECONDS), files[0], directories[0], bytes, size);
     }
 
     private static long bytes(Path directory, String group, BackupHeader names, BackupKey key, Progress.Step step)
@@ -73,8 +74,9 @@ public record BackupSummary(Instant time, long files, long directories, long byt
     }
 
     public String text() {
-        return "complete, created " + time + ": files: " + files + ", directories: " + directories + ", size: "
-                + Quantities.describeBytes(bytes);
+        return Quantities.describeBytes(metadataBytes) + " of metadata, verified, created " + time
+                + "\nIt describes files: " + files + ", directories: " + directories + ", size: "
+                + Quantities.describeBytes(bytes) + ". File contents are not included.";
     }
 
     public JsonObject json() {
@@ -83,6 +85,7 @@ public record BackupSummary(Instant time, long files, long directories, long byt
         object.addProperty("files", files);
         object.addProperty("directories", directories);
         object.addProperty("bytes", bytes);
+        object.addProperty("metadata_bytes", metadataBytes);
         return object;
     }
 }

@@ -1,6 +1,7 @@
 package io.dbfs.admin;
 
 import io.dbfs.admin.check.CheckAdmin;
+import io.dbfs.admin.check.RollbackAdmin;
 import io.dbfs.admin.connection.FailureCauses;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.health.HealthAdmin;
@@ -122,6 +123,10 @@ public record AdminClient(SystemAccess access) implements AutoCloseable {
 
     public CheckAdmin checks() {
         return new CheckAdmin(access);
+    }
+
+    public RollbackAdmin rollbacks() {
+        return new RollbackAdmin(access);
     }
 
     public HealthAdmin health() {

@@ -91,6 +91,14 @@ public interface ReplicatedGroup extends AutoCloseable {
      */
     CompletableFuture<Void> becomeOnlyMember();
 
+    /** The last entry of a Raft log, which need not be committed. */
+    record LogEnd(long term, long index) {}
+
+    /** Returns the end of this replica's log; zeros if it has none. */
+    default LogEnd logEnd() {
+        return new LogEnd(0, 0);
+    }
+
     private Stream<Member> without(String raftAddress) {
         return members().stream().filter(member -> !member.raftAddress().equals(raftAddress));
     }

@@ -120,7 +120,7 @@ public final class LeaseCommands {
                 return load(open.getId()).save(0);
             }
         }
-        journal.setId(state.at().number()).setSession(session);
+        journal.setId(new NamesTransaction(state, 0).number()).setSession(session);
         return save(1);
     }
 

@@ -73,6 +73,7 @@ public final class NamesMachine implements StateMachine {
                     EXPECT_MOUNT,
                     ENCRYPTION,
                     ASSIGN_SYSTEM_ID,
+                    TIMELINE,
                     SKIP_INODES,
                     SET_STORAGE_CLASS,
                     SET_POLICY -> NameOutcome.getDefaultInstance();
@@ -94,6 +95,10 @@ public final class NamesMachine implements StateMachine {
         NamesCommand message = (NamesCommand) ((MessageCommand<?, ?>) command).message();
         if (message.hasSkipInodes()) {
             return command.typed(skipInodes(state, message.getSkipInodes().getLastInode()));
+        }
+        if (message.hasTimeline()) {
+            TimelineCommands.apply(state, message.getTimeline());
+            return command.typed(NameOutcome.getDefaultInstance());
         }
         MessageLite outcome = message.hasLease()
                 ? LeaseCommands.decide(state, message.getLease())
@@ -134,6 +139,7 @@ public final class NamesMachine implements StateMachine {
     public void restored(Transaction state) {
         skipInodes(state, 0);
         SnapshotCommands.restored(state);
+        TimelineCommands.restored(state);
     }
 
     /** Ends all journals, which hold reserved ids, and continues far beyond the ids that are known to be reserved. */
@@ -230,8 +236,8 @@ public final class NamesMachine implements StateMachine {
                             .setSystemId(command.getAssignSystemId().getSystemId());
                 }
             }
-            case LEASE, SKIP_INODES ->
-                throw new IllegalArgumentException("a command on leases has transactions of its own");
+            case LEASE, SKIP_INODES, TIMELINE ->
+                throw new IllegalArgumentException("this command has transactions of its own");
             case COMMAND_NOT_SET -> throw new IllegalStateException("command of a newer version");
         }
         return NameOutcome.getDefaultInstance();

@@ -6,6 +6,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.machine.Transaction;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.NamesTables;
+import io.dbfs.names.state.NamesTransaction;
 import io.dbfs.names.state.QuotaTable;
 import io.dbfs.proto.Quota;
 import io.dbfs.proto.QuotaSettings;
@@ -43,7 +44,9 @@ final class QuotaCommands {
             }
             count(settings, subject, (QuotaTable.hasLimits(quota) ? 1 : 0) - (QuotaTable.hasLimits(before) ? 1 : 0));
             NamesTables.QUOTA_SETTINGS.put(
-                    state, settings.setRevision(state.at().number()).build());
+                    state,
+                    settings.setRevision(new NamesTransaction(state, 0).number())
+                            .build());
         }
         return SetQuotaReply.newBuilder()
                 .setQuota(quota)

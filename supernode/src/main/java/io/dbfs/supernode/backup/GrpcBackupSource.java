@@ -76,6 +76,12 @@ final class GrpcBackupSource implements BackupSource {
      * the ones that can restore it.
      */
     static List<ClusterStatus> clustersToBackUp(GetStatusReply status) {
+        if (status.getRollback().getSuspected()
+                || status.getClustersList().stream()
+                        .anyMatch(cluster -> cluster.getFigures().getRollback().getSuspected())) {
+            throw new FsException(
+                    Errno.EBUSY, "a rollback is suspected, and a new backup would displace one of the newer state");
+        }
         List<ClusterStatus> clusters = new ArrayList<>();
         for (ClusterStatus cluster : status.getClustersList()) {
             if (!cluster.getLeader().isEmpty()) {

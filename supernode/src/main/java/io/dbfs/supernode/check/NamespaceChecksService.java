@@ -5,7 +5,10 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
+import io.dbfs.machine.runtime.Timeline;
 import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.AcceptRollbackReply;
+import io.dbfs.proto.AcceptRollbackRequest;
 import io.dbfs.proto.ListHeldReply;
 import io.dbfs.proto.ListHeldReply.Held;
 import io.dbfs.proto.ListHeldRequest;
@@ -15,6 +18,7 @@ import io.dbfs.proto.ReadTreeRequest;
 import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.StrayReply;
 import io.dbfs.proto.StrayRequest;
+import io.dbfs.proto.TimelineCommand;
 import io.dbfs.supernode.release.ReleaseWorker;
 import io.dbfs.supernode.replica.Namespace;
 import io.dbfs.supernode.session.OrphanHolders;
@@ -93,6 +97,20 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
                                 .thenCompose(strays -> releases.drop(new ClusterId(request.getCluster()), strays)
                                         .thenApply(dropped -> reply(strays))),
                         StrayReply.getDefaultInstance(),
+                        client);
+    }
+
+    @Override
+    public void acceptRollback(AcceptRollbackRequest request, StreamObserver<AcceptRollbackReply> client) {
+        namespace
+                .replies()
+                .send(
+                        "accept the rollback",
+                        namespace
+                                .changeTimeline(Timeline.command(TimelineCommand.Kind.ACCEPT))
+                                .thenRun(() -> namespace.setUnrecordedRollback(false))
+                                .thenApply(done -> AcceptRollbackReply.getDefaultInstance()),
+                        AcceptRollbackReply.getDefaultInstance(),
                         client);
     }
 

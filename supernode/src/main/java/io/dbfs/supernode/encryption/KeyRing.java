@@ -125,6 +125,9 @@ public final class KeyRing {
     CompletableFuture<ByteString> follow(ReportDirectoryRequest report, String owner) {
         String member = report.getDirectory().getMember();
         return read(member).thenCompose(stored -> {
+            if (mayBeNewer(stored, report)) {
+                return CompletableFuture.completedFuture(ByteString.EMPTY);
+            }
             // A running member has no key if the supernode was restored from an older backup. A node that was removed
             // gets none.
             if (stored.node().isEmpty()
@@ -145,6 +148,16 @@ public final class KeyRing {
                             ? ByteString.EMPTY
                             : ByteString.copyFrom(newest));
         });
+    }
+
+    /** Returns whether a node must keep its key, because a newer state of the supernode may return that has no other. */
+    private boolean mayBeNewer(Stored stored, ReportDirectoryRequest report) {
+        boolean known = stored.node().stream()
+                .flatMap(record -> keys.open(record).stream())
+                .anyMatch(key -> EncryptionMembers.keyId(key).equals(report.getKeyId()));
+        // A rollback is detected with the first report of a cluster's leader.
+        return (!known && isListed(report.getDirectory().getMember()).isEmpty())
+                || namespace.rollback().getSuspected();
     }
 
     CompletableFuture<Void> retire(String member, PeerIdentity caller, boolean undo) {

@@ -171,7 +171,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
                 .addAllSupernodes(namespace.readHere(Membership::addresses))
                 .setCapabilityKey(namespace.readHere(names -> SharedSecrets.newest(names.security())));
         duty.ifPresent(reply::setDuty);
-        if (report.getLeads()) {
+        if (report.getLeads() && !namespace.rollback().getSuspected()) {
             reply.addAllDeletedEpochs(namespace.readHere(
                     names -> names.snapshots().deletedOf(report.getFigures().getEpochsList())));
         }

@@ -54,7 +54,17 @@ final class SupernodeRules {
                     "host " + peer.getHost(),
                     peer.getDetail().split("\\. ", 2)[0]));
         }
+        if (system.status().getRollback().getSuspected()) {
+            found.accept(new Finding(
+                    HealthCode.ROLLBACK_SUSPECTED, "supernode", "storage nodes have seen a newer namespace"));
+        }
         for (ClusterStatus cluster : system.status().getClustersList()) {
+            if (cluster.getFigures().getRollback().getSuspected()) {
+                found.accept(new Finding(
+                        HealthCode.ROLLBACK_SUSPECTED,
+                        "cluster " + cluster.getName(),
+                        "its nodes store chunks that are newer than its metadata"));
+            }
             for (NodeStatus node : cluster.getNodesList()) {
                 if (node.getHealth() == Health.HEALTHY) {
                     replica(node.getReplica(), "node " + node.getName(), found);

@@ -144,6 +144,7 @@ public final class SystemStatus {
                 .setProtection(protection(names))
                 .setEncryption(directories.describe(names.security()))
                 .setQuotas(quotas.get())
+                .setRollback(namespace.rollback())
                 .setSnapshots(names.snapshots().summary())
                 .addAllPins(names.pins());
         List<RegisteredCluster> clusters = names.clusters();

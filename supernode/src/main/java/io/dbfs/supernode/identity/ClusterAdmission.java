@@ -40,7 +40,7 @@ public final class ClusterAdmission {
                 throw new FsException(Errno.EXDEV, refusal.get());
             }
             report.getForeignPeersList().forEach(peer -> foreignPeers.add(peer.getHost(), peer.getDetail()));
-            return rollbacks.check(report.getInodeMark());
+            return rollbacks.check(report);
         });
     }
 

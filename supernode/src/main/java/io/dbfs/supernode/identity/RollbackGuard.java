@@ -1,19 +1,25 @@
 package io.dbfs.supernode.identity;
 
 import io.dbfs.machine.FeatureLevel;
+import io.dbfs.machine.runtime.Timeline;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.InodeMark;
+import io.dbfs.proto.NodeReport;
+import io.dbfs.proto.TimelineCommand;
 import io.dbfs.supernode.replica.Namespace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects that the namespace is an older copy of itself, such as a disk snapshot, and skips the inode ids that were assigned
- * after the copy was made. Otherwise new files would get the contents that clusters still hold under those ids.
+ * Detects that the namespace is an older copy of itself, such as a disk snapshot, from what the nodes have seen. Thread-safe.
  *
- * <p>A leader has all reservations of its predecessors when its term starts. A higher {@link InodeMark} from another leader
- * therefore proves a rollback. Thread-safe.
+ * <p>A position or an epoch that this state has not issued is recorded in its {@link Timeline}, which suspends deletions. Inode IDs are
+ * skipped separately, because they stay small in a system that never goes back: a leader has all reservations of its predecessors when its
+ * term starts, so a higher {@link InodeMark} from another leader stems from another copy.
  */
 public final class RollbackGuard {
     private static final Logger LOG = LoggerFactory.getLogger(RollbackGuard.class);
@@ -28,6 +34,8 @@ public final class RollbackGuard {
 
     private CompletableFuture<Void> skipped = CompletableFuture.completedFuture(null);
 
+    private CompletableFuture<Void> begun = CompletableFuture.completedFuture(null);
+
     public RollbackGuard(Namespace namespace) {
         this.namespace = namespace;
     }
@@ -38,12 +46,58 @@ public final class RollbackGuard {
             term = newTerm;
             issuer = randomIssuer;
             accountedFor = lastInode();
+            namespace.setUnrecordedRollback(false);
+            begun = beginTerm();
             skipped = CompletableFuture.completedFuture(null);
         }
     }
 
-    /** Completes when no id up to a node's mark can be assigned again. */
-    synchronized CompletableFuture<Void> check(InodeMark reported) {
+    private CompletableFuture<Void> beginTerm() {
+        return hasTimeline() && lastInode() != 0
+                ? namespace.changeTimeline(Timeline.command(TimelineCommand.Kind.BEGIN_TERM))
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private boolean hasTimeline() {
+        return namespace.featureLevel() >= FeatureLevel.RELEASE_0_4;
+    }
+
+    /** Completes when a rollback that the report reveals is recorded, and no ID that the node has seen can be issued again. */
+    synchronized CompletableFuture<Void> check(NodeReport report) {
+        if (begun.isCompletedExceptionally()) {
+            begun = beginTerm();
+        }
+        return CompletableFuture.allOf(begun, skipInodes(report.getInodeMark())).thenCompose(done -> witness(report));
+    }
+
+    private CompletableFuture<Void> witness(NodeReport report) {
+        List<TimelineCommand> witnessed = new ArrayList<>();
+        TimelineCommand.Builder seen = Timeline.command(TimelineCommand.Kind.WITNESS);
+        witnessed.add(seen.setId(report.getInodeMark().getPosition()).build());
+        report.getFigures()
+                .getEpochsList()
+                .forEach(epoch -> witnessed.add(seen.setEpoch(true).setId(epoch).build()));
+        Optional<TimelineCommand> evidence =
+                namespace.readHere(names -> names.timeline().newEvidence(witnessed));
+        if (evidence.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (!namespace.rollback().getSuspected()) {
+            LOG.warn(
+                    "node {} has seen a newer state of the supernode, so later changes to the namespace are missing; see: dbfs health, dbfs status --lost",
+                    report.getNodeName());
+        }
+        if (!hasTimeline()) {
+            namespace.setUnrecordedRollback(true);
+            return CompletableFuture.completedFuture(null);
+        }
+        return namespace.changeTimeline(evidence.get().toBuilder()).thenCompose(recorded -> {
+            namespace.setUnrecordedRollback(false);
+            return witness(report);
+        });
+    }
+
+    private synchronized CompletableFuture<Void> skipInodes(InodeMark reported) {
         if (term != namespace.term()) {
             return CompletableFuture.failedFuture(namespace.notLeader());
         }
@@ -51,9 +105,8 @@ public final class RollbackGuard {
         boolean isAhead = reported.getIssuer() != issuer && last > accountedFor && last < LAST_INODE_MAX;
         if (isAhead && namespace.featureLevel() >= FeatureLevel.RELEASE_0_3) {
             LOG.warn(
-                    "the supernode's metadata is older than that of its clusters, probably because its data directory was"
-                            + " replaced by an earlier copy. Later changes to the namespace are missing. Stop the supernode if a newer"
-                            + " copy exists; otherwise remount all mounts and run: dbfs fsck --repair");
+                    "another copy of the supernode's metadata has assigned inode numbers up to {}; they are skipped",
+                    last);
             accountedFor = last;
             skipped = namespace.skipInodes(last);
         } else if (skipped.isCompletedExceptionally()) {
@@ -62,11 +115,15 @@ public final class RollbackGuard {
         return skipped;
     }
 
-    /** Returns the mark for nodes to store. */
+    /** Returns the mark for nodes to store. A suspected state withholds its position, so that the newer one can return unsuspected. */
     public synchronized InodeMark mark() {
         return InodeMark.newBuilder()
                 .setLastInode(lastInode())
                 .setIssuer(issuer)
+                .setPosition(
+                        hasTimeline() && !namespace.rollback().getSuspected()
+                                ? namespace.readHere(names -> names.timeline().position())
+                                : 0)
                 .build();
     }
 

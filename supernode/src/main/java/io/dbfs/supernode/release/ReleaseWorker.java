@@ -82,7 +82,8 @@ public final class ReleaseWorker implements ReleasePause {
     private CompletableFuture<Void> releaseAll(ClusterId cluster) {
         List<InodeId> batch = nextBatch(cluster);
         String leader = leader(cluster);
-        if (batch.isEmpty() || leader.isEmpty()) {
+        // A leader is only known once its report has been checked for a rollback.
+        if (batch.isEmpty() || leader.isEmpty() || namespace.rollback().getSuspected()) {
             return CompletableFuture.completedFuture(null);
         }
         return dropper.drop(leader, batch)
@@ -108,6 +109,7 @@ public final class ReleaseWorker implements ReleasePause {
             return CompletableFuture.failedFuture(new FsException(
                     Errno.EAGAIN, "cluster " + cluster.value() + " has no leader, or a backup is in progress"));
         }
+        namespace.requireNoRollback();
         return inodes.isEmpty() ? CompletableFuture.completedFuture(null) : dropper.drop(leader, inodes);
     }
 

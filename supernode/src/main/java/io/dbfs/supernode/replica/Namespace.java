@@ -7,6 +7,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
+import io.dbfs.common.health.HealthCode;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KvStore;
@@ -47,6 +48,7 @@ import io.dbfs.proto.RegisterClusterCommand;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.ReserveInodesCommand;
 import io.dbfs.proto.ReservedInodes;
+import io.dbfs.proto.RollbackStatus;
 import io.dbfs.proto.SecurityCommand;
 import io.dbfs.proto.SecurityOutcome;
 import io.dbfs.proto.SessionRecord;
@@ -58,6 +60,7 @@ import io.dbfs.proto.SkipInodesCommand;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotCommand;
 import io.dbfs.proto.StampedNameOperation;
+import io.dbfs.proto.TimelineCommand;
 import io.dbfs.raft.reply.Replies;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -75,6 +78,7 @@ public final class Namespace {
     private final ReplicatedGroup group;
     private final LeaseWaits leases;
     private volatile boolean leasesSuspended;
+    private volatile boolean unrecordedRollback;
     private final Replies replies;
     private final io.dbfs.proto.Caller rootOwner;
     /** A range is this process's for ever, whoever leads meanwhile. */
@@ -249,6 +253,31 @@ public final class Namespace {
                     inodeIds.reset();
                     leases.update();
                 });
+    }
+
+    /** Applies a command on the timeline; fails with EOPNOTSUPP before the upgrade is finalized. */
+    public CompletableFuture<Void> changeTimeline(TimelineCommand.Builder command) {
+        return change(NamesCommand.newBuilder().setTimeline(command), FeatureLevel.RELEASE_0_4, "accepting a rollback");
+    }
+
+    /** Returns what this process knows about lost changes. Nothing may be deleted in the clusters while a rollback is suspected. */
+    public RollbackStatus rollback() {
+        RollbackStatus recorded = readHere(names -> names.timeline().rollback());
+        return unrecordedRollback ? recorded.toBuilder().setSuspected(true).build() : recorded;
+    }
+
+    /** Sets whether a rollback is suspected that the feature level does not allow to record. */
+    public void setUnrecordedRollback(boolean suspected) {
+        unrecordedRollback = suspected;
+    }
+
+    /** Fails with EBUSY while a rollback is suspected. */
+    public void requireNoRollback() {
+        if (rollback().getSuspected()) {
+            throw new FsException(
+                    Errno.EBUSY,
+                    HealthCode.ROLLBACK_SUSPECTED.meaning() + "; " + HealthCode.ROLLBACK_SUSPECTED.remedy());
+        }
     }
 
     /** Removes from the release queue what a cluster has dropped. */

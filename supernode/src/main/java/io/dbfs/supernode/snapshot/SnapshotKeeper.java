@@ -107,7 +107,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         sweeper.tick();
         boolean idle = namespace.readHere(names -> names.snapshots().settings().getScheduleCount() == 0
                 && names.snapshots().all().isEmpty());
-        if (!idle && maintaining.compareAndSet(false, true)) {
+        if (!idle && !namespace.rollback().getSuspected() && maintaining.compareAndSet(false, true)) {
             thread.execute(this::maintain);
         }
     }

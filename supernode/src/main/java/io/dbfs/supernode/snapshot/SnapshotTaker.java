@@ -95,6 +95,7 @@ final class SnapshotTaker {
             try {
                 List<RegisteredCluster> serving = clusters.serving();
                 long above = all(serving, clusters::check).stream().reduce(0L, Math::max);
+                namespace.requireNoRollback();
                 // This follows the check, so that mounts keep their leases while a cluster is down.
                 if (unflushed == null) {
                     unflushed = describe(await(namespace.suspendLeases()));

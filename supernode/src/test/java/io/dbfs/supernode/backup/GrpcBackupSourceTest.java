@@ -35,4 +35,12 @@ final class GrpcBackupSourceTest {
             assertEquals("cluster second has no leader", failure.getMessage());
         }
     }
+
+    @Test
+    void noBackupDisplacesAnotherWhileARollbackIsSuspected() {
+        GetStatusReply.Builder status = GetStatusReply.newBuilder();
+        status.getRollbackBuilder().setSuspected(true);
+
+        assertThrows(FsException.class, () -> GrpcBackupSource.clustersToBackUp(status.build()));
+    }
 }

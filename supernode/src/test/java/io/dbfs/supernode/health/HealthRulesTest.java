@@ -209,6 +209,9 @@ class HealthRulesTest {
 
     private static void addSpaceFaults(Map<HealthCode, Consumer<HealthRulesTest>> faults) {
         faults.put(
+                HealthCode.ROLLBACK_SUSPECTED,
+                system -> system.status.getRollbackBuilder().setSuspected(true));
+        faults.put(
                 HealthCode.SNAPSHOT_OVERDUE,
                 system -> system.status
                         .getSnapshotsBuilder()
@@ -297,6 +300,7 @@ class HealthRulesTest {
         faults.put(
                 HealthCode.SYSTEM_MISMATCH,
                 system -> system.status.addForeignPeersBuilder().setHost("b").setDetail("another system"));
+
         faults.put(HealthCode.VERSIONS_DIFFER, system -> system.node().setVersion("2"));
         faults.put(HealthCode.UPGRADE_NOT_FINALIZED, system -> system.status.setFeatureLevel(FeatureLevel.NEWEST - 1));
         faults.put(

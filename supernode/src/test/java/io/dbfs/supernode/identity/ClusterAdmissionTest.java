@@ -17,6 +17,7 @@ import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.names.NamesMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.ClusterDuty;
+import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.InodeMark;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.RegisteredCluster;
@@ -154,5 +155,22 @@ final class ClusterAdmissionTest {
         leader.admit(report("first", "u1").setInodeMark(mark));
 
         assertEquals(before + 1000 + StateMachine.RESTORE_GAP, leader.lastInode());
+    }
+
+    @Test
+    void anUnknownEpochIsNotDeletedEvenBeforeTheUpgradeIsFinalized() {
+        leader.namespace.raiseFeatureLevel(FeatureLevel.RELEASE_0_3).join();
+        NodeReport.Builder report =
+                report("first", "u1").setFigures(ClusterFigures.newBuilder().addEpochs(1));
+
+        leader.admit(report);
+
+        assertEquals(
+                List.of(), leader.namespace.readHere(names -> names.snapshots().deletedOf(List.of(1L))));
+        assertTrue(leader.namespace.rollback().getSuspected());
+        leader.finalizeUpgrade();
+        leader.admit(report);
+        assertTrue(
+                leader.namespace.readHere(names -> names.timeline().rollback()).getSuspected());
     }
 }

@@ -6,6 +6,7 @@ import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.table.KeySet;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkRecord;
@@ -75,6 +76,9 @@ public final class ChunkLedger {
         }
         ChunkRecord.Builder record =
                 ChunkRecord.newBuilder().setLength(chunk.getLength()).setInode(inode.value());
+        if (state.changes().at().level() >= FeatureLevel.RELEASE_0_4) {
+            record.setChecksum(chunk.getChecksum());
+        }
         chunk.getReplicasList().stream()
                 .distinct()
                 .filter(node -> state.node(node).isPresent())

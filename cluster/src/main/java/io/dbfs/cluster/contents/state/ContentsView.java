@@ -11,6 +11,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.machine.StateReader;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.changes.ChangeLogReader;
+import io.dbfs.machine.runtime.Timeline;
 import io.dbfs.proto.ChangePin;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ContentsRecord;
@@ -56,6 +57,11 @@ public final class ContentsView implements AutoCloseable {
      */
     public ContentsView at(long epoch) {
         return epoch == 0 ? this : new ContentsView(live, ContentsTables.HISTORY.at(live, epoch));
+    }
+
+    /** Returns the timeline of the chunk IDs. */
+    public Timeline timeline() {
+        return new Timeline(live);
     }
 
     /** Returns the history that is kept for snapshots. */

@@ -5,12 +5,16 @@ import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.cluster.leader.work.NodeWork;
 import io.dbfs.cluster.leader.work.SettlePolicy;
+import io.dbfs.machine.runtime.Timeline;
+import io.dbfs.proto.AcceptRollbackReply;
+import io.dbfs.proto.AcceptRollbackRequest;
 import io.dbfs.proto.CheckFilesReply;
 import io.dbfs.proto.CheckFilesRequest;
 import io.dbfs.proto.CollectChunksReply;
 import io.dbfs.proto.CollectChunksRequest;
 import io.dbfs.proto.ContentsChecksGrpc;
 import io.dbfs.proto.NodeRecord;
+import io.dbfs.proto.TimelineCommand;
 import io.dbfs.raft.reply.Replies;
 import io.grpc.stub.StreamObserver;
 
@@ -48,6 +52,16 @@ public final class ContentsChecksService extends ContentsChecksGrpc.ContentsChec
                 "collectChunks",
                 group.read(view -> collect(view, request.getStart())),
                 CollectChunksReply.getDefaultInstance(),
+                observer);
+    }
+
+    @Override
+    public void acceptRollback(AcceptRollbackRequest request, StreamObserver<AcceptRollbackReply> observer) {
+        replies.send(
+                "acceptRollback",
+                group.changeTimeline(Timeline.command(TimelineCommand.Kind.ACCEPT))
+                        .thenApply(done -> AcceptRollbackReply.getDefaultInstance()),
+                AcceptRollbackReply.getDefaultInstance(),
                 observer);
     }
 

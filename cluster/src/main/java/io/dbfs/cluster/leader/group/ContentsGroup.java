@@ -19,6 +19,7 @@ import io.dbfs.proto.LockReply;
 import io.dbfs.proto.LockRequest;
 import io.dbfs.proto.OpId;
 import io.dbfs.proto.ReserveChunkIds;
+import io.dbfs.proto.TimelineCommand;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -120,6 +121,19 @@ public final class ContentsGroup {
 
     private static Proposal<InternalOutcome> internal(ContentsCommand command) {
         return Proposal.idempotent(new MessageCommand<>(command, InternalOutcome.getDefaultInstance()));
+    }
+
+    /** Returns whether the feature level allows {@link #changeTimeline}. */
+    public boolean hasTimeline() {
+        return group.featureLevel() >= FeatureLevel.RELEASE_0_4;
+    }
+
+    /** Applies a command on the timeline of the chunk IDs. Does nothing before the upgrade is finalized. */
+    public CompletableFuture<Void> changeTimeline(TimelineCommand.Builder command) {
+        return hasTimeline()
+                ? propose(ContentsCommand.newBuilder().setTimeline(command).build())
+                        .thenAccept(outcome -> Refusals.check(outcome.getRefusal()))
+                : CompletableFuture.completedFuture(null);
     }
 
     /** Reserves consecutive chunk ids and returns the first. */

@@ -280,6 +280,7 @@ public final class CopyPlanner {
                 .filter(suits)
                 .map(record -> {
                     ChunkInfo info = nodes.chunk(chunk, record.getLength(), WholeReplicas.wholeFirst(record))
+                            .setChecksum(record.getChecksum())
                             .build();
                     return CopyTask.newBuilder()
                             .setChunk(info)

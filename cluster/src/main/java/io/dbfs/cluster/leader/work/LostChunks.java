@@ -28,7 +28,9 @@ public final class LostChunks {
                 ? ContentsLimits.REPLY_ENTRIES_MAX
                 : Math.min(requested, ContentsLimits.REPLY_ENTRIES_MAX);
         Set<Integer> leaving = leaving(view);
-        ListLostReply.Builder reply = ListLostReply.newBuilder().setEnd(true);
+        ListLostReply.Builder reply = ListLostReply.newBuilder()
+                .setEnd(true)
+                .setRollback(view.timeline().rollback());
         view.belowCopies(0, request.getAfter(), chunk -> {
             if (reply.getChunksCount() == limit) {
                 reply.setEnd(false);

@@ -151,6 +151,10 @@ public final class NodeWork {
             reply.addDrops(chunk.value());
             return reply.getDropsCount() < DROPS_MAX;
         });
+        if (reply.getDropsCount() > 0 && view.timeline().rollback().getSuspected()) {
+            // A newer state may return that still refers to these chunks.
+            reply.clearDrops();
+        }
         return reply.build();
     }
 

@@ -3,6 +3,7 @@ package io.dbfs.admin.check;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.tree.SystemTree;
 import io.dbfs.common.Progress;
+import io.dbfs.common.text.ByteText;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.CollectChunksReply;
 import io.dbfs.proto.CollectChunksRequest;
@@ -32,6 +33,12 @@ public record CheckAdmin(SystemAccess access) {
             names.run(new SystemTree(access), SystemTree.find(access, "/"));
         }
         new LinkCheck(access, found, progress).run(names.suspects());
+        new RollbackAdmin(access)
+                .findEmptied(
+                        path -> found.add(
+                                ByteText.toUnicode(path),
+                                "is empty, and may have lost its contents in a restore or rollback (see: dbfs status --lost)"),
+                        progress);
         long stored =
                 homes.stream().mapToLong(home -> home.getFigures().getFiles()).sum();
         try (Progress.Step step = progress.start("files", stored)) {

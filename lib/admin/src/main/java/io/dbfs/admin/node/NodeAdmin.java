@@ -143,6 +143,11 @@ public record NodeAdmin(SystemAccess access) {
         remove(node, false);
     }
 
+    /** Prepares the promotion of a node, without asking the leader of its cluster. */
+    public NodePromotion promotion(String name) {
+        return NodePromotion.of(access, name);
+    }
+
     /** The chunks of a dead node cannot be drained. */
     private static void requireEmpty(ListedNode node) {
         if (node.getHoldsChunks() && node.getRecord().getState() != NodeState.GONE && node.getHealth() != Health.DEAD) {

@@ -7,9 +7,10 @@ import java.util.Map;
  * Lost chunks and their files.
  *
  * @param paths of each inode, as text; none for an unlinked file that is still open
+ * @param emptied the paths of empty files that may have lost their contents in a rollback
  * @param complete false if there are more than listed
  */
-public record LostReport(List<Chunk> chunks, Map<Long, List<String>> paths, boolean complete) {
+public record LostReport(List<Chunk> chunks, Map<Long, List<String>> paths, List<String> emptied, boolean complete) {
     /**
      * A chunk without an intact replica on a live node.
      *
@@ -28,6 +29,12 @@ public record LostReport(List<Chunk> chunks, Map<Long, List<String>> paths, bool
     public LostReport {
         chunks = List.copyOf(chunks);
         paths = Map.copyOf(paths);
+        emptied = List.copyOf(emptied);
+    }
+
+    /** A report of chunks alone. */
+    public LostReport(List<Chunk> chunks, Map<Long, List<String>> paths, boolean complete) {
+        this(chunks, paths, List.of(), complete);
     }
 
     /** Files with at least one lost chunk. */

@@ -27,7 +27,7 @@ public enum HealthCode {
             Severity.SEVERITY_ERROR,
             Duration.ofSeconds(10),
             "a cluster has no leader, so its files are unavailable",
-            "start its voting nodes to restore quorum; see: dbfs status"),
+            "start its voting nodes to restore quorum (see: dbfs status); if they are permanently lost, see: dbfs node promote --help"),
     CLUSTER_QUORUM_AT_RISK(
             Severity.SEVERITY_WARNING,
             Duration.ofSeconds(30),
@@ -219,6 +219,11 @@ public enum HealthCode {
             Duration.ZERO,
             "a process is being refused because it belongs to another system",
             "start the supernode with its original data directory, or correct or stop the process on that host"),
+    ROLLBACK_SUSPECTED(
+            Severity.SEVERITY_ERROR,
+            Duration.ZERO,
+            "metadata has gone back to an older state, so no data is being deleted",
+            "put the newer data directory back; if there is none, save the output of `dbfs status --lost` and run: dbfs rollback accept"),
     AUDIT_LOG_INCOMPLETE(
             Severity.SEVERITY_WARNING,
             Duration.ZERO,

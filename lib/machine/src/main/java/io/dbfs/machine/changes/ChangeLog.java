@@ -70,6 +70,19 @@ public final class ChangeLog {
         putMinute(into, into.at().elapsedNanos() / NANOS_PER_MINUTE, bytes);
     }
 
+    /** Returns the ID of the log, or 0 if it has not begun. */
+    public static long id(StateReader state) {
+        return ChangeTables.LOG.get(state).map(ChangeLogRecord::getLogId).orElse(0L);
+    }
+
+    /** Gives the log a new ID after a rollback, because the positions of its consumers may refer to lost changes. */
+    public static void invalidatePositions(Transaction into) {
+        ChangeTables.LOG
+                .get(into)
+                .ifPresent(log -> ChangeTables.LOG.put(
+                        into, log.toBuilder().setLogId(into.at().timeNanos()).build()));
+    }
+
     private static void putLog(Transaction into, long id) {
         ChangeTables.LOG.put(
                 into,

@@ -5,6 +5,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.machine.Transaction;
 import io.dbfs.machine.history.Epochs;
 import io.dbfs.names.state.NamesTables;
+import io.dbfs.names.state.NamesTimeline;
 import io.dbfs.names.state.SnapshotCatalog;
 import io.dbfs.proto.CreateSnapshotReply;
 import io.dbfs.proto.Snapshot;
@@ -50,8 +51,9 @@ public final class SnapshotCommands {
                     Errno.ENOSPC,
                     "the limit of " + SNAPSHOTS_MAX + " snapshots is reached; delete some with: dbfs snapshot delete");
         }
-        // The index jumps ahead when the state is restored from a backup, so later epochs are not reused.
-        long epoch = Math.max(state.at().index(), Math.max(settings.getLastEpoch(), command.getAboveEpoch()) + 1);
+        // Positions are not repeated after a rollback, so neither are epochs.
+        long epoch = Math.max(
+                new NamesTimeline(state).position(), Math.max(settings.getLastEpoch(), command.getAboveEpoch()) + 1);
         settings.setLastEpoch(epoch);
         Snapshot pending = command.getSnapshot().toBuilder()
                 .setEpoch(epoch)

@@ -69,6 +69,11 @@ public final class NamesReader {
         return new NamesReader(NamesTables.HISTORY.at(state, epoch));
     }
 
+    /** Returns what the state knows about rollbacks. */
+    public NamesTimeline timeline() {
+        return new NamesTimeline(state);
+    }
+
     /** Returns the snapshots and their schedule. */
     public SnapshotCatalog snapshots() {
         return new SnapshotCatalog(state);

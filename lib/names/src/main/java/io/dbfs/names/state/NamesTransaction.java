@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.ApplyContext;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.Transaction;
 import io.dbfs.names.state.NamesTables.Name;
@@ -113,7 +114,7 @@ public final class NamesTransaction {
 
     /** The command's unique number. */
     public long number() {
-        return state.at().number();
+        return state.at().number() + before.getPositionOffset() * ApplyContext.COMMANDS_MAX;
     }
 
     /** Time of the command, in nanoseconds since the epoch. */

@@ -5,7 +5,6 @@ import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.machine.StateReader;
-import io.dbfs.machine.StateView;
 import io.dbfs.machine.history.History;
 import io.dbfs.machine.history.HistoryQueries;
 import io.dbfs.proto.Snapshot;
@@ -50,14 +49,14 @@ public final class SnapshotCatalog {
     }
 
     /**
-     * Returns those of a cluster's epochs whose snapshots no longer exist. The answer is final, even on a stale replica: a snapshot is
-     * recorded before any cluster learns its epoch, and its epoch is at least the index of the log entry that records it.
+     * Returns those of a cluster's epochs whose snapshots were deleted, provided that no rollback is suspected. The answer is final, even on
+     * a stale replica, because a snapshot is recorded before any cluster learns its epoch.
      */
     public List<Long> deletedOf(List<Long> epochs) {
         if (epochs.isEmpty()) {
             return List.of();
         }
-        long decided = Math.max(settings().getLastEpoch(), state instanceof StateView view ? view.index() : 0);
+        long decided = new NamesTimeline(state).lastDecidedEpoch();
         Set<Long> existing = all().stream().map(Snapshot::getEpoch).collect(Collectors.toSet());
         return epochs.stream()
                 .filter(epoch -> epoch <= decided && !existing.contains(epoch))

@@ -286,6 +286,12 @@ final class JRaftGroup implements ReplicatedGroup {
     }
 
     @Override
+    public LogEnd logEnd() {
+        long last = snapshots.storages().lastIndex();
+        return new LogEnd(snapshots.storages().term(last), Math.max(last, store.appliedIndex()));
+    }
+
+    @Override
     public void stepDown() {
         if (leadership.now().leads()) {
             Status status = node.transferLeadershipTo(PeerId.ANY_PEER);

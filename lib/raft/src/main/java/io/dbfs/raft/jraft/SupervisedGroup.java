@@ -178,6 +178,12 @@ final class SupervisedGroup implements ReplicatedGroup {
     }
 
     @Override
+    public LogEnd logEnd() {
+        JRaftGroup group = current;
+        return group == null ? new LogEnd(0, 0) : group.logEnd();
+    }
+
+    @Override
     public void stepDown() {
         JRaftGroup group = current;
         if (group != null) {

@@ -58,6 +58,16 @@ public final class BlockChecksums {
         return checksums;
     }
 
+    /** Extends a CRC32C by this many bytes, which start with a block and have these block checksums. */
+    public static int extend(int checksum, int[] blocks, int bytes) {
+        int extended = checksum;
+        for (int at = 0; at < blocks.length; at++) {
+            extended = Crc32cSums.concat(
+                    extended, blocks[at], Math.max(0, Math.min(BLOCK_BYTES, bytes - at * BLOCK_BYTES)));
+        }
+        return extended;
+    }
+
     /** Number of pieces that a range is split into at block boundaries. */
     public static int pieces(int offset, int bytes) {
         return bytes == 0 ? 0 : blocks(offset % BLOCK_BYTES + bytes);

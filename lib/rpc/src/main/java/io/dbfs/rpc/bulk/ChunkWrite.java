@@ -33,6 +33,7 @@ public final class ChunkWrite implements AutoCloseable {
     private final NodeId node;
     private final WirePool.Lent lent;
     private final Duration stallTimeout;
+    private int sentChecksum;
     private boolean sealed;
     private long sealedNanos;
     private volatile boolean over;
@@ -77,6 +78,7 @@ public final class ChunkWrite implements AutoCloseable {
             data.addCrc32C(checksum);
         }
         byte[] header = ChunkWriteHeader.newBuilder().setData(data).build().toByteArray();
+        sentChecksum = BlockChecksums.extend(sentChecksum, checksums, payload.remaining());
         boolean[] answered = new boolean[1];
         bounded(connection -> {
             answered[0] = connection.hasInput();
@@ -118,6 +120,11 @@ public final class ChunkWrite implements AutoCloseable {
             pool.giveBack(lent);
         }
         return reply[0];
+    }
+
+    /** Returns the CRC32C of all bytes that were sent. */
+    public int checksum() {
+        return sentChecksum;
     }
 
     /** The first node of the chain. */

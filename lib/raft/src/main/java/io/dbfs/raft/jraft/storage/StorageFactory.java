@@ -1,6 +1,7 @@
 package io.dbfs.raft.jraft.storage;
 
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
+import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
@@ -51,6 +52,13 @@ public final class StorageFactory extends DefaultJRaftServiceFactory {
     public long lastIndex() {
         SegmentLogStorage made = log;
         return made == null ? 0 : made.getLastLogIndex();
+    }
+
+    /** The term of a log entry; 0 if the log lacks it. */
+    public long term(long index) {
+        SegmentLogStorage made = log;
+        LogEntry entry = made == null ? null : made.getEntry(index);
+        return entry == null ? 0 : entry.getId().getTerm();
     }
 
     /** The size of the log's entries after an index. */

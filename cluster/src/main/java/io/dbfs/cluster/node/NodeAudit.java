@@ -1,0 +1,113 @@
+package io.dbfs.cluster.node;
+
+import io.dbfs.cluster.chunk.ReplicaMatch;
+import io.dbfs.cluster.chunk.store.ChunkStore;
+import io.dbfs.cluster.scrub.BadCopies;
+import io.dbfs.cluster.scrub.CopyVerifier;
+import io.dbfs.common.ChunkId;
+import io.dbfs.proto.CheckChunksReply;
+import io.dbfs.proto.CheckChunksRequest;
+import io.dbfs.proto.ChunkInfo;
+import io.dbfs.proto.ConfirmChunksRequest;
+import io.dbfs.proto.CopyState;
+import io.dbfs.proto.MembersGrpc;
+import io.dbfs.rpc.leader.GroupCalls;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One comparison of all chunks of this node with the cluster's records. Used by one thread, which it blocks. */
+final class NodeAudit implements BadCopies {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeAudit.class);
+    private static final int PAGE = 10_000;
+    private static final int MISSING_MAX = 1000;
+
+    private final ChunkStore store;
+    private final BackgroundParts background;
+    private final BadCopies heartbeat;
+    private final GroupCalls leader;
+    private final ConfirmChunksRequest.Builder results;
+
+    NodeAudit(int node, ChunkStore store, BackgroundParts background, BadCopies heartbeat, GroupCalls leader) {
+        this.store = store;
+        this.background = background;
+        this.heartbeat = heartbeat;
+        this.leader = leader;
+        this.results = ConfirmChunksRequest.newBuilder().setNodeId(node);
+    }
+
+    /** Sends the IDs of all chunks to the leader in order, page by page. */
+    void run() {
+        List<Long> ids = new ArrayList<>();
+        store.scan(entry -> ids.add(entry.id().value()));
+        ids.sort(Long::compareUnsigned);
+        int from = 0;
+        do {
+            int to = Math.min(ids.size(), from + PAGE);
+            boolean last = to == ids.size();
+            check(
+                    CheckChunksRequest.newBuilder()
+                            .setNodeId(results.getNodeId())
+                            .setConfirms(true)
+                            .setAfter(from == 0 ? 0 : ids.get(from - 1))
+                            .setUpTo(last ? -1L : ids.get(to - 1))
+                            .addAllChunkIds(ids.subList(from, to))
+                            .build(),
+                    last);
+            from = to;
+        } while (from < ids.size());
+    }
+
+    private void check(CheckChunksRequest page, boolean last) {
+        CheckChunksReply reply = leader.callOnce(MembersGrpc.getCheckChunksMethod(), page);
+        if (reply.getVerifyCount() > 0) {
+            LOG.warn(
+                    "{} chunks recorded on this node are missing; each is verified, and lost ones are copied from other nodes",
+                    reply.getVerifyCount());
+        }
+        CopyVerifier verifier = new CopyVerifier(store, reply.getConfirm() ? this : heartbeat, background.scrubbed());
+        for (long id : reply.getVerifyList()) {
+            CopyState unused = verifier.verify(new ChunkId(id), background.bandwidth()::charge);
+        }
+        reply.getIdentifyList().forEach(this::identify);
+        results.setDeferred(results.getDeferred() || reply.getDeferred()).setLast(last);
+        if (reply.getConfirm() && (last || results.getMissingCount() > 0)) {
+            confirm();
+        }
+    }
+
+    /** A match is reported at once, because the chunk could be deleted while others are read. */
+    private void identify(ChunkInfo record) {
+        ChunkId chunk = new ChunkId(record.getId());
+        background.bandwidth().charge(record.getLength());
+        if (ReplicaMatch.isStored(store, chunk, record.getLength(), record.getChecksum())) {
+            results.addMatching(record.getId());
+            confirm();
+        } else {
+            LOG.warn("chunk {} on this node does not match its record, and is not used as a replica", chunk);
+        }
+    }
+
+    private void confirm() {
+        leader.callOnce(MembersGrpc.getConfirmChunksMethod(), results.build());
+        results.clearMatching().clearMissing();
+    }
+
+    @Override
+    public void damaged(ChunkId chunk) {
+        heartbeat.damaged(chunk);
+    }
+
+    @Override
+    public void missing(ChunkId chunk) {
+        if (results.addMissing(chunk.value()).getMissingCount() == MISSING_MAX) {
+            confirm();
+        }
+    }
+
+    @Override
+    public int unreported() {
+        return heartbeat.unreported() + results.getMissingCount();
+    }
+}

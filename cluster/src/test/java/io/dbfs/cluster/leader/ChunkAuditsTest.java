@@ -1,0 +1,130 @@
+package io.dbfs.cluster.leader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.cluster.contents.ContentsMachine;
+import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.leader.group.ContentsGroup;
+import io.dbfs.cluster.leader.group.LeaderCommands;
+import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.leader.member.NodeWatch;
+import io.dbfs.cluster.leader.member.ReturnedNodes;
+import io.dbfs.cluster.leader.work.CompactPlanner;
+import io.dbfs.cluster.leader.work.CopyPlanner;
+import io.dbfs.cluster.leader.work.NodeWork;
+import io.dbfs.cluster.leader.work.SettlePolicy;
+import io.dbfs.cluster.leader.work.VerifyQueue;
+import io.dbfs.cluster.leader.work.WorkBackoff;
+import io.dbfs.common.ChunkId;
+import io.dbfs.common.refusal.Refusals;
+import io.dbfs.machine.FeatureLevel;
+import io.dbfs.machine.memory.LocalGroup;
+import io.dbfs.machine.memory.MemoryKvStore;
+import io.dbfs.machine.runtime.RestoredState;
+import io.dbfs.proto.CheckChunksRequest;
+import io.dbfs.proto.CommitOperation;
+import io.dbfs.proto.ConfirmChunksRequest;
+import io.dbfs.proto.ContentsOperation;
+import io.dbfs.proto.JoinRequest;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A restored cluster whose only chunk is recorded on node 1. */
+final class ChunkAuditsTest {
+    private static final long CHUNK = 1;
+
+    private final MemoryKvStore store = new MemoryKvStore();
+    private final NodeWatch nodes =
+            new NodeWatch(() -> 0, Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofMinutes(10));
+    private ContentsGroup group = open(FeatureLevel.RELEASE_0_3);
+
+    private ContentsGroup open(int level) {
+        return new ContentsGroup(new LocalGroup(new ContentsMachine(), store, InstantSource.system(), level));
+    }
+
+    private ChunkAudits restore(int level) {
+        group.group().raiseFeatureLevel(level).join();
+        group.propose(LeaderCommands.form("u", LeaderSettings.of(1, 1, 1 << 20)))
+                .join();
+        for (String name : List.of("a", "b")) {
+            group.propose(LeaderCommands.join(JoinRequest.newBuilder()
+                            .setName(name)
+                            .setAddress(name + ":1")
+                            .build()))
+                    .join();
+        }
+        assertEquals(CHUNK, group.reserveChunkIds(1).join());
+        CommitOperation.Builder commit = CommitOperation.newBuilder().setInode(7);
+        commit.addNewChunksBuilder().setId(CHUNK).setLength(10).setChecksum(42).addReplicas(1);
+        commit.addExtentsBuilder().setLength(10).getChunkBuilder().setChunkId(CHUNK);
+        Refusals.check(
+                group.execute(ContentsOperation.newBuilder().setCommit(commit).build())
+                        .join()
+                        .getRefusal());
+        RestoredState.complete(new ContentsMachine(), store, store.appliedIndex(), 1);
+
+        group = open(level);
+        nodes.begin(group.readNow(ContentsView::nodes));
+        ChunkIds ids = new ChunkIds(group);
+        ids.onLeadership(group.group().leadership());
+        WorkBackoff backoff = new WorkBackoff(() -> 0);
+        NodeWork work = new NodeWork(
+                new CopyPlanner(nodes, backoff, () -> 0),
+                new CompactPlanner(nodes, backoff, new SettlePolicy(nodes, InstantSource.system()), () -> 0),
+                new VerifyQueue(),
+                backoff,
+                () -> 0,
+                Duration.ofDays(1));
+        return new ChunkAudits(group, nodes, new ReturnedNodes(), work, ids);
+    }
+
+    private static CheckChunksRequest onSecondNode(long chunk) {
+        return CheckChunksRequest.newBuilder()
+                .setNodeId(2)
+                .setUpTo(-1)
+                .setConfirms(true)
+                .addChunkIds(chunk)
+                .build();
+    }
+
+    private static ConfirmChunksRequest.Builder last(int node) {
+        return ConfirmChunksRequest.newBuilder().setNodeId(node).setLast(true);
+    }
+
+    @Test
+    void aMovedReplicaIsNotDeletedAsSurplusToOneThatNoLongerExists() {
+        ChunkAudits audits = restore(FeatureLevel.NEWEST);
+
+        assertTrue(audits.check(onSecondNode(CHUNK)).join().getDeferred());
+        audits.confirm(last(2).setDeferred(true).build()).join();
+        audits.confirm(last(1).addMissing(CHUNK).build()).join();
+        assertTrue(audits.tick().isEmpty());
+        assertEquals(42, audits.check(onSecondNode(CHUNK)).join().getIdentify(0).getChecksum());
+        audits.confirm(last(2).addMatching(CHUNK).build()).join();
+
+        assertEquals(
+                List.of(2),
+                group.readNow(view -> view.chunk(new ChunkId(CHUNK)))
+                        .orElseThrow()
+                        .getReplicasList());
+        assertTrue(audits.tick().isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {FeatureLevel.RELEASE_0_3, FeatureLevel.NEWEST})
+    void theIdsOfAnEarlierRestoreAreSkippedWhateverTheClockSays(int level) {
+        ChunkAudits audits = restore(level);
+        long stored = group.reserveChunkIds(1).join() + 5_000_000_000L;
+
+        audits.check(onSecondNode(stored)).join();
+
+        assertTrue(group.reserveChunkIds(1).join() > stored);
+        assertFalse(group.readNow(view -> view.timeline().rollback()).getSuspected());
+    }
+}
