@@ -67,6 +67,7 @@ import io.dbfs.cli.storage.FsckCommand;
 import io.dbfs.cli.storage.GcCommand;
 import io.dbfs.cli.storage.PolicyCommand;
 import io.dbfs.cli.storage.QuotaCommand;
+import io.dbfs.cli.storage.RetainedCommand;
 import io.dbfs.cli.storage.RollbackCommand;
 import io.dbfs.cli.storage.ScrubCommand;
 import io.dbfs.cli.storage.SnapshotCommand;
@@ -123,6 +124,7 @@ final class Commands {
             new Entry("bench", BenchCommand.class, MONITORING),
             new Entry("support-bundle", SupportBundleCommand.class, MONITORING),
             new Entry("cluster", ClusterCommand.class, STORAGE),
+            new Entry("retained", RetainedCommand.class, STORAGE),
             new Entry("policy", PolicyCommand.class, STORAGE),
             new Entry("why", WhyCommand.class, STORAGE),
             new Entry("whatif", WhatIfCommand.class, STORAGE),

@@ -147,7 +147,8 @@ final class Supernode implements AutoCloseable {
                 nanoTime,
                 random,
                 () -> namespace.readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs())));
-        mirrors = new MirrorPairs(namespace, registry, patience.cluster(), nanoTime);
+        mirrors = new MirrorPairs(
+                namespace, registry, patience.cluster(), new TimeSource(InstantSource.system(), nanoTime));
         leases = new SessionLeases(patience.session(), new RunningClock(nanoTime));
         profiles = new MountProfiles(nanoTime);
         peers = new SupernodePeers(() -> others(self.get()), memberQuery, InstantSource.system());

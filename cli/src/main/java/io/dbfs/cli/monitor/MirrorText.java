@@ -32,12 +32,20 @@ public final class MirrorText {
 
     /** How far copies are behind. */
     private static String lag(MirrorLag lag) {
-        String behind = lag.getFiles() == 0
-                ? "up to date"
-                : lag.getFiles() + (lag.getFiles() == 1 ? " file, " : " files, ")
-                        + Quantities.describeBytes(lag.getBytes()) + " and " + (lag.getMillis() + 999) / 1000
-                        + " s behind";
-        return (lag.getCompares() ? "comparing all files" : behind)
-                + (lag.getTrouble().isEmpty() ? "" : "; stopped: " + lag.getTrouble());
+        return progress(lag) + (lag.getTrouble().isEmpty() ? "" : "; stopped: " + lag.getTrouble());
+    }
+
+    private static String progress(MirrorLag lag) {
+        String files = lag.getFiles()
+                + (lag.getFiles() == 1 ? " file, " : " files, ")
+                + Quantities.describeBytes(lag.getBytes());
+        if (lag.getCompares()) {
+            return "INCOMPLETE: " + (lag.getFiles() == 0 ? "comparing all files" : "at least " + files + " to copy");
+        }
+        if (lag.getFiles() > 0) {
+            return files + " and " + (lag.getMillis() + 999) / 1000 + " s behind";
+        }
+        boolean isUnconfirmed = lag.hasCopiedNanos() && lag.getCopiedNanos() == 0;
+        return isUnconfirmed || !lag.getTrouble().isEmpty() ? "lag unknown" : "up to date";
     }
 }

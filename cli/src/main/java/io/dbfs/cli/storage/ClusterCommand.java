@@ -20,6 +20,8 @@ import io.dbfs.proto.MirrorLag;
 import io.dbfs.proto.PairStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -181,23 +183,40 @@ public final class ClusterCommand extends BaseCommand {
                                     "Fail over even if the mirror has not copied all files yet. The missing files will be empty.")
                     boolean force) {
         AdminClient admin = system.admin();
-        PairStatus mirror = admin.clusters().stream()
-                .map(ClusterStatus::getPair)
-                .filter(pair -> pair.getPartner().equals(cluster))
-                .findFirst()
-                .orElse(PairStatus.getDefaultInstance());
+        PairStatus mirror = partnerOf(admin, cluster);
         if (!Polling.await(() -> admin.mirrors().fail(cluster, force), FAILOVER_TIMEOUT)) {
             throw CommandFailure.unavailable("the mirror of cluster " + cluster
                     + " has not taken over yet; check that a majority of its nodes is running, then run the"
                     + " command again to keep waiting");
         }
         out().println("the mirror now serves the files of " + cluster);
-        if (mirror.getInSync()) {
+        // The mirror may have fallen out of sync just before the failover, which then records a gap.
+        if (mirror.getInSync() && partnerOf(admin, cluster).getGapsList().equals(mirror.getGapsList())) {
             out().println("nothing is missing: every change was replicated before it was acknowledged");
-        } else {
-            out().println("changes made in the last seconds before the failure may be missing");
-            printMissing(admin, mirror.getLag());
+            return;
         }
+        out().println(describeLoss(mirror.getLag()));
+        printMissing(admin, mirror.getLag());
+        out().println("if " + cluster + " returns with its data, it keeps the missing versions: dbfs retained list");
+    }
+
+    private static PairStatus partnerOf(AdminClient admin, String cluster) {
+        return admin.clusters().stream()
+                .map(ClusterStatus::getPair)
+                .filter(pair -> pair.getPartner().equals(cluster))
+                .findFirst()
+                .orElse(PairStatus.getDefaultInstance());
+    }
+
+    private static String describeLoss(MirrorLag lag) {
+        if (lag.getCompares()) {
+            return "the mirror was incomplete, so any file may be empty or outdated; dbfs fsck lists the empty ones";
+        }
+        return lag.getCopiedNanos() == 0
+                ? "changes made before the failure may be missing; the mirror's lag is unknown"
+                : "changes made after "
+                        + Instant.EPOCH.plusNanos(lag.getCopiedNanos()).truncatedTo(ChronoUnit.SECONDS)
+                        + " may be missing";
     }
 
     private void printMissing(AdminClient admin, MirrorLag lag) {
@@ -207,7 +226,7 @@ public final class ClusterCommand extends BaseCommand {
 
         Map<Long, List<String>> paths = admin.paths(lag.getInodesList(), progress());
         out().println("changes to " + lag.getFiles()
-                + " files were not replicated; these files have their earlier contents:");
+                + " files were not replicated; these files are empty or have their earlier contents:");
         lag.getInodesList()
                 .forEach(inode -> out().println("  "
                         + String.join(", ", paths.getOrDefault(inode, List.of("deleted file, inode " + inode)))));

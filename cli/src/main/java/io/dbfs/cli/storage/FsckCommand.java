@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
         name = "fsck",
         description = {
             "Checks the consistency of the metadata while the system is running.",
-            "Compares the namespace with the file contents and chunks recorded in the clusters, and"
+            "Compares the namespace with the file contents and chunks recorded in the clusters, and each mirror"
+                    + " with its source, and"
                     + " prints one line for each inconsistency. Nothing is changed without --repair. To verify the"
                     + " data itself, use `dbfs scrub`.",
             "Exits with status 1 if inconsistencies remain."
@@ -49,6 +50,7 @@ public final class FsckCommand extends BaseCommand {
         result.inconsistencies()
                 .forEach(one -> out.println(
                         Quoting.line(one.path() + ": " + one.problem()) + (one.repaired() ? "; deleted" : "")));
+        result.skipped().forEach(out::println);
         out.println("checked " + result.names() + " names and the contents of " + result.files() + " files: "
                 + (result.found() == 0 ? "no inconsistencies" : result.found() + " inconsistent"));
     }

@@ -66,7 +66,12 @@ public final class WhatIfCommand extends BaseCommand {
         LossText.lostFiles(report).forEach(out::println);
         if (report.mirror() != null && report.isHarmful()) {
             out.println("  its mirror " + report.mirror()
-                    + " has replicas of all files and can take over: dbfs cluster fail " + report.cluster());
+                    + (report.mirrorLagFiles() == 0
+                            ? " has replicas of all files"
+                            : " lacks the latest changes to " + report.mirrorLagFiles() + " of the files")
+                    + (report.supernodeKeepsQuorum()
+                            ? " and can take over: dbfs cluster fail " + report.cluster()
+                            : " and cannot take over while the supernode has no quorum"));
         }
         out.println("  chunks with one replica left: " + report.lastCopies());
         if (report.bytesToCopy() == 0) {

@@ -3,7 +3,6 @@ package io.dbfs.cluster.chunk;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.dbfs.common.ChunkId;
-import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.refusal.Refusals;
@@ -18,7 +17,6 @@ import io.dbfs.rpc.bulk.ChunkWrite;
 import io.dbfs.rpc.wire.WirePool;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.IntConsumer;
 
 /** Reads and writes chunks of a cluster, for compaction and mirrors. Blocks for a bounded time. Thread-safe. */
@@ -39,26 +37,6 @@ public final class ChunkIo implements ReplicaIo {
         this.readTimeout = readTimeout;
         this.pool = pool;
         this.charge = charge;
-    }
-
-    /**
-     * Reads a part of a chunk from the first replica that returns it.
-     *
-     * @throws FsException if no replica does
-     */
-    public ByteString read(ChunkInfo chunk, int offset, int length, List<NodeAddress> nodes) {
-        FsException failure =
-                new FsException(Errno.EIO, "chunk " + new ChunkId(chunk.getId()) + ": no replica is known");
-        for (NodeAddress node : nodes) {
-            if (chunk.getReplicasList().contains(node.getNodeId())) {
-                try {
-                    return read(new ChunkId(chunk.getId()), offset, length, node);
-                } catch (FsException e) {
-                    failure = e;
-                }
-            }
-        }
-        throw failure;
     }
 
     /**

@@ -8,6 +8,7 @@ import io.dbfs.cluster.contents.operation.Drop;
 import io.dbfs.cluster.contents.operation.ExtentCommit;
 import io.dbfs.cluster.contents.operation.Fence;
 import io.dbfs.cluster.contents.operation.MirrorFile;
+import io.dbfs.cluster.contents.operation.Retain;
 import io.dbfs.cluster.contents.operation.RewriteFile;
 import io.dbfs.cluster.contents.operation.SetContents;
 import io.dbfs.cluster.contents.operation.Touch;
@@ -89,6 +90,7 @@ public final class ContentsMachine implements StateMachine {
         ContentsState state = new ContentsState(changes);
         ClusterRecordCommands.restored(state);
         ChunkTimelineCommands.restored(state);
+        MirrorCommands.restored(state);
         state.flush();
     }
 
@@ -145,6 +147,8 @@ public final class ContentsMachine implements StateMachine {
             case SET_DUTY -> MirrorCommands.setDuty(state, command.getSetDuty());
             case MIRROR_CONTENTS -> MirrorFile.apply(state, command.getMirrorContents());
             case SET_MIRROR_POSITION -> MirrorCommands.setPosition(state, command.getSetMirrorPosition());
+            case RETAIN_CONTENTS -> Retain.apply(state, command.getRetainContents());
+            case DISCARD_RETAINED -> Retain.discard(state, command.getDiscardRetained());
             case COMMAND_NOT_SET -> throw new IllegalStateException("command of a newer version");
         }
         return InternalOutcome.getDefaultInstance();

@@ -42,6 +42,16 @@ final class MirrorCommands {
                 MirrorRecord.newBuilder()
                         .setEpoch(command.getEpoch())
                         .setPosition(command.getPosition())
+                        .setComplete(command.getComplete())
                         .build());
+    }
+
+    /** A restored mirror lacks changes that it has confirmed, so it must not count as complete. */
+    static void restored(ContentsState state) {
+        ContentsTables.MIRROR
+                .get(state.changes())
+                .filter(MirrorRecord::getComplete)
+                .ifPresent(record -> ContentsTables.MIRROR.put(
+                        state.changes(), record.toBuilder().clearComplete().build()));
     }
 }

@@ -94,6 +94,8 @@ public final class ClusterLeader implements AutoCloseable {
     private final ContentsService contentsService;
     private final MirrorSourceService mirrorSource;
     private final CopiedChanges copied;
+    private final HeldVersion held;
+    private final RetainedService retained;
     private final MembersService membersService;
     private final InvalidationSubscribers subscribers;
     private final WatchService watching;
@@ -173,7 +175,10 @@ public final class ClusterLeader implements AutoCloseable {
         ContentsQueries queries = new ContentsQueries(nodes);
         copied = new CopiedChanges(group, nanoClock);
         contentsService = new ContentsService(group, this, replies, queries, packed, allocator, subscribers);
-        mirrorSource = new MirrorSourceService(group, replies, queries, packed, nodes, copied);
+
+        held = new HeldVersion(group::openView, nanoClock);
+        mirrorSource = new MirrorSourceService(group, replies, queries, packed, nodes, copied, held);
+        retained = new RetainedService(group, replies, nodes, packPorts);
         membersService = new MembersService(group, this, replies, nodes, returned, work, maintenance, audits);
         locksService = new LocksService(group, replies, settings.lockLease(), nanoClock);
         checksService = new ContentsChecksService(group, replies, nodes, work, settling);
@@ -187,6 +192,7 @@ public final class ClusterLeader implements AutoCloseable {
         return List.of(
                 contentsService.bindService(),
                 mirrorSource.bindService(),
+                retained.bindService(),
                 membersService.bindService(),
                 watching.bindService(),
                 changeLog.bindService(),
@@ -206,6 +212,7 @@ public final class ClusterLeader implements AutoCloseable {
     /** Periodic work; called about once a second by the background executor. */
     public void tick() {
         backup.tick();
+        held.expire();
         if (!ready()) {
             onLeadership(group.group().leadership());
             return;
@@ -325,6 +332,11 @@ public final class ClusterLeader implements AutoCloseable {
         return copied.await();
     }
 
+    /** Whether the mirror may still read this chunk. */
+    boolean isHeldForMirror(ChunkId chunk) {
+        return held.holds(chunk);
+    }
+
     /** Whether clients are to wait for the mirror. */
     boolean awaitsCopies() {
         return copied.isAwaited();
@@ -371,6 +383,7 @@ public final class ClusterLeader implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        held.release();
         watching.close();
         changeLog.close();
         backup.close();
@@ -380,6 +393,7 @@ public final class ClusterLeader implements AutoCloseable {
     private void onLeadership(Leadership now) {
         if (!now.leads()) {
             term = 0;
+            held.release();
             copied.reset();
         } else if (now.term() != term) {
             begin(now.term());

@@ -68,7 +68,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
     private final NodeAdmission admission;
 
     // Not grouped: each answers another kind of request.
-MembersService(
+    MembersService(
             ContentsGroup group,
             ClusterLeader leader,
             Replies replies,
@@ -278,7 +278,7 @@ MembersService(
         leader.propose(reported(request));
         HeartbeatReply reply = group.readNow(view -> {
             work.finished(view, request);
-            return work.next(view, request);
+            return work.next(view, request, leader::isHeldForMirror);
         });
         return reply.toBuilder()
                 .setCheckChunks(reply.getCheckChunks() || isUnchecked(node))

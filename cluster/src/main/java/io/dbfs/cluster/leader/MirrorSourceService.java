@@ -6,8 +6,12 @@ import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.cluster.leader.pack.PackedReplies;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.InternalInodes;
 import io.dbfs.proto.ChunkRecord;
+import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.ConfirmCopiesReply;
 import io.dbfs.proto.ConfirmCopiesRequest;
 import io.dbfs.proto.Extent;
@@ -28,6 +32,7 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
     private final PackedReplies packed;
     private final NodeWatch nodes;
     private final CopiedChanges copied;
+    private final HeldVersion held;
 
     MirrorSourceService(
             ContentsGroup group,
@@ -35,7 +40,9 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
             ContentsQueries queries,
             PackedReplies packed,
             NodeWatch nodes,
-            CopiedChanges copied) {
+            CopiedChanges copied,
+            HeldVersion held) {
+        this.held = held;
         this.copied = copied;
         this.group = group;
         this.replies = replies;
@@ -50,9 +57,27 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
                 "listFiles", group.read(view -> list(view, request)), ListFilesReply.getDefaultInstance(), observer);
     }
 
-    private static ListFilesReply list(ContentsView view, ListFilesRequest request) {
+    /** A cluster that has started empty, or is still copying in an earlier epoch, must not be taken for the source. */
+    private static void requireSource(ContentsView view, long epoch) {
+        ClusterDuty duty = view.cluster().getDuty();
+        if (epoch != 0 && (duty.getEpoch() != epoch || !duty.getServes())) {
+            throw new FsException(Errno.EAGAIN, "the supernode has not confirmed the other cluster as the source");
+        }
+    }
+
+    private ListFilesReply list(ContentsView view, ListFilesRequest request) {
+        requireSource(view, request.getEpoch());
+        if (request.getCopying()) {
+            held.renew();
+        } else if (request.getEpoch() != 0) {
+            held.release();
+        }
         ListFilesReply.Builder reply = ListFilesReply.newBuilder().setEnd(true);
+        view.position().ifPresent(reply::setPosition);
         view.files(request.getAfter(), file -> {
+            if (InternalInodes.isInternal(file.getInode())) {
+                return false;
+            }
             if (reply.getFilesCount() == ContentsLimits.REPLY_ENTRIES_MAX) {
                 reply.setEnd(false);
                 return false;
@@ -76,15 +101,20 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
     public void readFile(ReadFileRequest request, StreamObserver<ReadFileReply> observer) {
         replies.send(
                 "readFile",
-                group.read(view -> read(view, request)).thenCompose(packed::file),
+                group.group()
+                        .readBarrier()
+                        .thenApply(current -> held.read(request, view -> read(view, request)))
+                        .thenCompose(packed::file),
                 ReadFileReply.getDefaultInstance(),
                 observer);
     }
 
     private ReadFileReply read(ContentsView view, ReadFileRequest request) {
+        requireSource(view, request.getEpoch());
         InodeId inode = InodeId.of(request.getInode());
         ReadFileReply.Builder reply =
                 ReadFileReply.newBuilder().setAttributes(view.attributes(inode)).setEnd(true);
+        view.position().ifPresent(reply::setPosition);
         int[] inlineBytes = new int[1];
         view.versionedExtents(inode, request.getOffset(), piece -> {
             if (reply.getExtentsCount() == ContentsLimits.REPLY_ENTRIES_MAX

@@ -1,12 +1,13 @@
 package io.dbfs.cluster.mirror;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cluster.contents.operation.MirrorFile;
+import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.task.ParallelParts;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.MirrorVersions;
+import io.dbfs.common.InternalInodes;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.ContentsCommand;
@@ -17,6 +18,7 @@ import io.dbfs.proto.FileRange;
 import io.dbfs.proto.MirrorContents;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.ReadFileReply;
+import io.dbfs.proto.RetainContents;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -24,7 +26,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.function.LongConsumer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -36,20 +40,32 @@ import org.slf4j.LoggerFactory;
  */
 final class FileCopier {
     private static final Logger LOG = LoggerFactory.getLogger(FileCopier.class);
-    /** A file that changes all the time is copied again from where the last attempt was. */
+    /** The source holds the version that is being copied, unless its leader changes or runs a release before 0.4. */
     private static final int ATTEMPTS_MAX = 20;
 
     private static final int INLINE_BYTES_MAX = 512 << 10;
     private static final int INLINE_EXTENT_BYTES_MAX = 32 << 10;
     /** Data after which chunks are committed to a file of their own: they would become void if that took too long. */
     private static final long STAGED_BYTES = 1L << 30;
-    /** Set in the inode id of such a file. */
-    private static final long STAGED_INODE = 1L << 63;
+    /** The same for a slow copy. */
+    private static final long STAGED_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final MirroredCluster from;
     private final MirrorStore to;
     private final Executor threads;
     private final long epoch;
+    private final SourceLog log;
+    private final LongSupplier nanoClock;
+
+    /** What is known about a file that is to be copied. */
+    enum Cause {
+        /** It has changed, and the change log has been followed since the file was last copied or compared. */
+        CHANGED,
+        /** The change log has recorded its deletion. */
+        DROPPED,
+        /** The two clusters may have different histories of it. */
+        DIFFERS
+    }
 
     /** A part of a chunk of the other cluster. */
     private record ChunkPart(long chunk, int offset, int length) {
@@ -60,7 +76,10 @@ final class FileCopier {
     }
 
     /** {@code threads}: copy parts of files. */
-    FileCopier(MirroredCluster from, MirrorStore to, Executor threads, long epoch) {
+    FileCopier(
+            MirroredCluster from, MirrorStore to, Executor threads, long epoch, SourceLog log, LongSupplier nanoClock) {
+        this.log = log;
+        this.nanoClock = nanoClock;
         this.from = from;
         this.to = to;
         this.threads = threads;
@@ -75,13 +94,13 @@ final class FileCopier {
             List<NodeAddress> nodes) {}
 
     /**
-     * Makes a file here what it is in the other cluster.
+     * Makes a file here what it is in the other cluster. A version that the other cluster lacks is retained first.
      *
      * @param copied is given the length of each part in bytes
      * @throws FsException if a cluster does not answer or data cannot be read; ESTALE once the epoch has ended
      */
-    void copy(InodeId inode, LongConsumer copied) {
-        Copy copy = new Copy(inode, copied);
+    void copy(InodeId inode, Cause cause, IntConsumer copied) {
+        Copy copy = new Copy(inode, cause, copied);
         try {
             for (int attempt = 1; !copy.tryOnce(attempt == ATTEMPTS_MAX); attempt++) {
                 LOG.debug("{} has changed while it was copied", inode);
@@ -93,14 +112,24 @@ final class FileCopier {
 
     /** Drops what earlier copies have left that did not end. */
     void clean() {
-        for (FileAttributes staged : to.files(STAGED_INODE - 1, 1000)) {
+        for (FileAttributes staged : to.files(InternalInodes.STAGED - 1, 1000)) {
             drop(staged.getInode());
         }
     }
 
-    /** Whether the inode is that of a file which {@link #clean} drops. */
-    static boolean isStaged(long inode) {
-        return (inode & STAGED_INODE) != 0;
+    private void retain(InodeId inode, boolean drop) {
+        if (to.featureLevel() < FeatureLevel.RELEASE_0_4) {
+            throw new FsException(
+                    Errno.EOPNOTSUPP,
+                    "this cluster has data that the source lacks, and can set it aside only after: dbfs upgrade finalize");
+        }
+        to.commit(ContentsCommand.newBuilder()
+                .setRetainContents(RetainContents.newBuilder()
+                        .setEpoch(epoch)
+                        .setInode(inode.value())
+                        .setDrop(drop))
+                .build());
+        LOG.info("retained a version of {} that the source lacks (see: dbfs retained list)", inode);
     }
 
     private void drop(long inode) {
@@ -119,6 +148,7 @@ final class FileCopier {
         Map<Long, ChunkInfo> chunks = new HashMap<>();
         Map<Integer, NodeAddress> nodes = new LinkedHashMap<>();
         ReadFileReply page = from.file(inode, 0);
+        log.require(page.getPosition());
         FileAttributes first = page.getAttributes();
         while (true) {
             extents.addAll(page.getExtentsList());
@@ -149,14 +179,17 @@ final class FileCopier {
     /** The attempts to copy one file. What one has copied the next one uses: chunks do not change. */
     private final class Copy {
         private final InodeId inode;
-        private final LongConsumer progress;
+        private final Cause cause;
+        private final IntConsumer progress;
         private final ChunkPacker packer = new ChunkPacker(to, threads);
         private final Map<ChunkPart, List<Extent>> copied = new HashMap<>();
         private final List<Extent> stored = new ArrayList<>();
         private long unstagedBytes;
+        private long stagedNanos = nanoClock.getAsLong();
         private boolean staged;
 
-        Copy(InodeId inode, LongConsumer progress) {
+        Copy(InodeId inode, Cause cause, IntConsumer progress) {
+            this.cause = cause;
             this.inode = inode;
             this.progress = progress;
         }
@@ -166,8 +199,12 @@ final class FileCopier {
             try {
                 Source source = read(inode);
                 FileAttributes here = to.attributes(inode);
-                if (MirrorFile.isCopyOf(here, source.attributes()) && hasSameAttributes(here, source.attributes())) {
+                FileAttributes there = source.attributes();
+                if (VersionRules.isCurrent(here, there) && here.getAtimeNanos() == there.getAtimeNanos()) {
                     return true;
+                }
+                if (wouldLoseData(here, there)) {
+                    retain(inode, !there.getExists());
                 }
                 replace(source, here);
                 return true;
@@ -180,11 +217,24 @@ final class FileCopier {
             }
         }
 
+        private boolean wouldLoseData(FileAttributes here, FileAttributes there) {
+            if (here.getSize() == 0) {
+                return false;
+            }
+            return there.getExists()
+                    ? VersionRules.isAhead(here, there)
+                    : cause != Cause.DROPPED && !from.isDeleted(inode);
+        }
+
         private void replace(Source source, FileAttributes here) {
-            MirrorContents.Builder contents = MirrorContents.newBuilder().setSource(source.attributes());
-            long sameUpTo = sameUpTo(source.attributes(), here);
-            Predicate<ExtentRecord> isKept =
+            long sameUpTo = VersionRules.sameUpTo(here, source.attributes(), cause == Cause.CHANGED);
+            Predicate<ExtentRecord> isSame =
                     piece -> Long.compareUnsigned(piece.getVersion(), sameUpTo) <= 0 && here.getExists();
+            // Too many scattered changes for one command: a whole copy merges them into a few extents.
+            boolean isScattered =
+                    source.extents().stream().filter(isSame.negate()).count() > ContentsLimits.COMMIT_EXTENTS_MAX / 2;
+            Predicate<ExtentRecord> isKept = isScattered ? piece -> false : isSame;
+            MirrorContents.Builder contents = MirrorContents.newBuilder().setSource(source.attributes());
             try (ChunkReads reads = new ChunkReads(source, isKept)) {
                 addExtents(source, isKept, reads, contents);
             }
@@ -203,31 +253,35 @@ final class FileCopier {
                         && extent.getLength() <= INLINE_EXTENT_BYTES_MAX
                         && inlineBytes + extent.getLength() <= INLINE_BYTES_MAX) {
                     inlineBytes += extent.getLength();
+                    progress.accept(extent.getLength());
                     contents.addExtents(extent);
                 } else {
                     chunks(extent, reads)
-                            .forEach(part -> contents.addExtents(
-                                    part.toBuilder().setOffset(extent.getOffset() + part.getOffset())));
+                            .forEach(part -> append(contents, part, extent.getOffset() + part.getOffset()));
                 }
             }
         }
 
         private List<Extent> chunks(Extent extent, ChunkReads reads) {
             if (extent.hasInline()) {
-                return packer.add(extent.getInline());
+                return store(extent.getInline());
             }
             ChunkPart key = ChunkPart.of(extent);
             List<Extent> known = copied.get(key);
             if (known != null) {
                 return known;
             }
-            ByteString bytes = reads.next();
+            List<Extent> parts = store(reads.next());
+            copied.put(key, parts);
+            return parts;
+        }
+
+        private List<Extent> store(ByteString bytes) {
             progress.accept(bytes.size());
             List<Extent> parts = packer.add(bytes);
-            copied.put(key, parts);
             stored.addAll(parts);
             unstagedBytes += bytes.size();
-            if (unstagedBytes >= STAGED_BYTES) {
+            if (unstagedBytes >= STAGED_BYTES || nanoClock.getAsLong() - stagedNanos >= STAGED_NANOS) {
                 stage();
             }
             return parts;
@@ -237,17 +291,18 @@ final class FileCopier {
             packer.flush();
             MirrorContents.Builder contents = MirrorContents.newBuilder()
                     .setSource(FileAttributes.newBuilder()
-                            .setInode(inode.value() | STAGED_INODE)
+                            .setInode(inode.value() | InternalInodes.STAGED)
                             .setExists(true))
                     .addAllNewChunks(packer.takeChunks());
             long offset = 0;
             for (Extent part : stored) {
-                contents.addExtents(part.toBuilder().setOffset(offset));
+                append(contents, part, offset);
                 offset += Integer.toUnsignedLong(part.getLength());
             }
             commit(contents);
             staged = true;
             unstagedBytes = 0;
+            stagedNanos = nanoClock.getAsLong();
         }
 
         /** Reads the parts of chunks that are not copied yet, ahead of their use and in its order. */
@@ -281,29 +336,24 @@ final class FileCopier {
         void end() {
             packer.close();
             if (staged) {
-                drop(inode.value() | STAGED_INODE);
+                drop(inode.value() | InternalInodes.STAGED);
             }
         }
     }
 
-    private static boolean hasSameAttributes(FileAttributes here, FileAttributes source) {
-        return here.getSize() == source.getSize()
-                && here.getAtimeNanos() == source.getAtimeNanos()
-                && here.getMtimeNanos() == source.getMtimeNanos()
-                && here.getCtimeNanos() == source.getCtimeNanos()
-                && here.getFlags() == source.getFlags()
-                && (!source.hasStorageClass() || here.getStorageClass().equals(source.getStorageClass()));
-    }
-
-    /** The version at the source up to which both have the same data; 0 if that is not known. */
-    private static long sameUpTo(FileAttributes source, FileAttributes here) {
-        if (MirrorFile.isCopyOf(source, here)) {
-            // The source was the copy before, and has not changed since.
-            return source.getVersion();
+    /** Adds a slice of a chunk at an offset, merged with the previous extent if it continues that. */
+    private static void append(MirrorContents.Builder contents, Extent part, long offset) {
+        int last = contents.getExtentsCount() - 1;
+        Extent before = last < 0 ? Extent.getDefaultInstance() : contents.getExtents(last);
+        if (before.hasChunk()
+                && end(before) == offset
+                && before.getChunk().getChunkId() == part.getChunk().getChunkId()
+                && before.getChunk().getChunkOffset() + before.getLength()
+                        == part.getChunk().getChunkOffset()) {
+            contents.setExtents(last, before.toBuilder().setLength(before.getLength() + part.getLength()));
+        } else {
+            contents.addExtents(part.toBuilder().setOffset(offset));
         }
-        boolean isCopy = here.getVersion() == here.getMirroredVersion() + MirrorVersions.STEP
-                && Long.compareUnsigned(here.getMirroredVersion(), source.getVersion()) <= 0;
-        return isCopy ? here.getMirroredVersion() : 0;
     }
 
     private static void keep(MirrorContents.Builder contents, Extent extent) {

@@ -83,4 +83,9 @@ public final class LocalMirrorStore implements MirrorStore {
             throw new FsException(Errno.EINTR, "interrupted while committing a copy", e);
         }
     }
+
+    @Override
+    public int featureLevel() {
+        return group.group().featureLevel();
+    }
 }

@@ -3,6 +3,7 @@ package io.dbfs.cluster.mirror;
 import io.dbfs.cluster.task.RunningTasks;
 import io.dbfs.common.TimeSource;
 import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 
 /**
  * What copies to a mirror are made with.
@@ -10,7 +11,15 @@ import java.util.concurrent.Executor;
  * @param store receives them
  * @param sources the other clusters
  * @param threads copy the parts of a file; none of them copies a whole one
+ * @param throttle waits until the background bandwidth permits this many bytes
+ * @param charge counts bytes against that bandwidth without waiting
  * @param running lists the files that are being copied
  */
 public record MirrorPorts(
-        MirrorStore store, MirrorSources sources, Executor threads, RunningTasks running, TimeSource time) {}
+        MirrorStore store,
+        MirrorSources sources,
+        Executor threads,
+        IntConsumer throttle,
+        IntConsumer charge,
+        RunningTasks running,
+        TimeSource time) {}

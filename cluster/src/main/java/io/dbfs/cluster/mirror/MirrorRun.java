@@ -1,274 +1,321 @@
 package io.dbfs.cluster.mirror;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.cluster.contents.operation.MirrorFile;
-import io.dbfs.cluster.task.RunningTasks;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ChangeKind;
 import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.ContentsCommand;
-import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.FollowReply;
 import io.dbfs.proto.FollowRequest;
-import io.dbfs.proto.ListFilesReply;
 import io.dbfs.proto.MirrorLag;
 import io.dbfs.proto.MirrorRecord;
 import io.dbfs.proto.RunningTask;
 import io.dbfs.proto.SetMirrorPosition;
 import io.dbfs.proto.TaskKind;
 import io.dbfs.rpc.changes.LogFollower;
-import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies one cluster for as long as the duty lasts: first what differs, unless an earlier run has said how far it came, then what changes.
- * {@link #work} is called by one thread at a time; the other methods are thread-safe.
+ * Copies one cluster for one epoch: first all files that differ, unless an earlier run has finished that, and then those that change.
+ * {@link #poll} and {@link #work} are called by one thread at a time; the other methods are thread-safe.
  */
 final class MirrorRun implements LogFollower.Consumer, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorRun.class);
-    private static final int PAGE_FILES = 1000;
-    /** Beyond these the other cluster is taken for unreachable. */
+
+    /** After this many failures in a row, work pauses until the next tick. */
     private static final int FAILURES_MAX = 3;
 
-    private static final long POSITION_NANOS = 10_000_000_000L;
+    private static final long POSITION_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+    private static final int THROTTLED_BYTES_MAX = 1 << 20;
 
-    private volatile ClusterDuty duty;
-    private final MirrorStore store;
+    private final ClusterDuty started;
+    private final Supplier<ClusterDuty> duties;
+    private final MirrorPorts ports;
     private final MirroredCluster source;
+    private final SourceLog sourceLog = new SourceLog();
+    private final FileComparison comparison;
     private final FileCopier copier;
-    private final RunningTasks running;
     private final TimeSource time;
     private final Runnable signal;
-    private final BooleanSupplier stopped;
-    private final LogFollower log;
+    /** Null while the constructor subscribes. */
+    private volatile MirrorSources.@Nullable Subscription log;
 
-    @GuardedBy("this")
-    private final Queue<FollowReply> arrived = new ArrayDeque<>();
+    /** Whether the next reply is still to be requested. */
+    private final AtomicBoolean paused = new AtomicBoolean();
 
-    @GuardedBy("this")
-    private @Nullable FsException ended;
-
+    private volatile @Nullable FsException ended;
     private volatile @Nullable MirrorQueue queue;
-    private volatile boolean compares;
-    private volatile boolean complete;
-    private boolean cleaned;
-    /** All files up to this inode are compared. */
-    private long comparedTo;
+    /** Whether the comparison is done and all that it found is copied. */
+    private volatile boolean hasAllFiles;
 
-    private ChangePosition recorded = ChangePosition.getDefaultInstance();
+    private volatile Checkpoint passed = new Checkpoint(0, 0, 0, ClusterDuty.getDefaultInstance());
+    private @Nullable Checkpoint pending;
+    private long probedNanos;
+    private boolean cleaned;
+    private @Nullable SetMirrorPosition recorded;
     private long recordedNanos;
+
+    /** A moment at which the source's log ended at {@code index}. The mirror passes it when it has copied {@code lastChange}. */
+    private record Checkpoint(long epochNanos, long index, long lastChange, ClusterDuty duty) {}
 
     /**
      * Begins to follow the other cluster.
      *
+     * @param duties returns the present duty
      * @param record how far earlier runs have come
      * @param signal called when there is work
-     * @param stopped whether to return from {@link #work} soon
      */
     MirrorRun(
             ClusterDuty duty,
+            Supplier<ClusterDuty> duties,
             Optional<MirrorRecord> record,
             MirrorPorts ports,
-            Runnable signal,
-            BooleanSupplier stopped) {
-        this.duty = duty;
-        this.store = ports.store();
-        this.source = ports.sources().cluster(duty.getCopies());
-        this.copier = new FileCopier(source, store, ports.threads(), duty.getEpoch());
-        this.running = ports.running();
+            Runnable signal) {
+        this.started = duty;
+        this.duties = duties;
+        this.ports = ports;
         this.time = ports.time();
         this.signal = signal;
-        this.stopped = stopped;
+        source = ports.sources().cluster(duty.getCopies(), duty.getEpoch());
+        copier = new FileCopier(source, ports.store(), ports.threads(), duty.getEpoch(), sourceLog, time.monotonic());
+        probedNanos = time.monotonicNanos() - PROBE_NANOS;
         FollowRequest.Builder start =
                 FollowRequest.newBuilder().addKinds(ChangeKind.WRITTEN).addKinds(ChangeKind.DROPPED);
-        record.filter(known -> known.getEpoch() == duty.getEpoch()).ifPresent(known -> {
-            start.setAfter(known.getPosition());
-            recorded = known.getPosition();
-            queue = new MirrorQueue(recorded);
-        });
-        compares = queue == null;
+        record.filter(known -> known.getEpoch() == duty.getEpoch() && known.getComplete())
+                .ifPresent(known -> {
+                    start.setAfter(known.getPosition());
+                    sourceLog.saw(known.getPosition());
+                    queue = new MirrorQueue(known.getPosition());
+                });
+        hasAllFiles = queue != null;
+        comparison = new FileComparison(source, ports.store(), hasAllFiles);
         log = ports.sources().follow(duty.getCopies(), start.build(), this);
-        log.start();
     }
 
-    /** Goes on with another duty; false if that needs another run. */
-    boolean follow(ClusterDuty next) {
-        if (next.getEpoch() != duty.getEpoch() || !next.getCopies().equals(duty.getCopies())) {
-            return false;
-        }
-        duty = next;
-        return true;
+    /** Whether the present duty needs another run, or none. */
+    boolean isOver() {
+        ClusterDuty duty = duties.get();
+        return duty.getEpoch() != started.getEpoch() || !duty.getCopies().equals(started.getCopies());
     }
 
     @Override
     public void onReply(FollowReply reply) {
-        synchronized (this) {
-            arrived.add(reply);
+        MirrorQueue waiting = queue;
+        if (waiting == null) {
+            waiting = new MirrorQueue(reply.getPosition());
+            queue = waiting;
         }
+        waiting.add(reply);
+        paused.set(true);
+        requestReply(waiting);
         signal.run();
     }
 
     @Override
     public void onEnd(FsException reason) {
-        synchronized (this) {
-            ended = reason;
-        }
+        ended = reason;
         signal.run();
     }
 
     /**
-     * Copies what is to be copied. Blocks.
+     * Asks the source about once per second where its log ends. Blocks.
      *
-     * @throws FsException if a cluster does not answer, to be tried again; ERANGE or ESTALE if everything has to be compared again, by
-     *     another run
+     * @throws FsException if the source does not answer; ERANGE or ESTALE if another run has to compare everything again
      */
+    void poll() {
+        MirrorQueue waiting = queue;
+        if (waiting != null) {
+            sourceLog.saw(waiting.received());
+            requestReply(waiting);
+        }
+        FsException reason = ended;
+        if (reason == null && time.monotonicNanos() - probedNanos < PROBE_NANOS) {
+            return;
+        }
+        ClusterDuty duty = duties.get();
+        long now = time.epochNanos();
+        // This comes first, so that a cluster that has started empty at the source's address cannot invalidate the
+        // position.
+        ChangePosition end = source.probe(false);
+        sourceLog.require(end);
+        if (reason != null) {
+            throw new FsException(Errno.ESTALE, String.valueOf(reason.getMessage()), reason);
+        }
+        if (waiting != null && (pending == null || !pending.duty().equals(duty))) {
+            pending = new Checkpoint(now, end.getIndex(), source.lastChange(waiting.received()), duty);
+        }
+        probedNanos = time.monotonicNanos();
+    }
+
+    /** Copies files until none is due. Blocks, and fails as {@link #poll}. */
     void work() {
         if (!cleaned) {
             copier.clean();
+            if (!hasAllFiles && recordsPositions()) {
+                save(SetMirrorPosition.newBuilder());
+            }
             cleaned = true;
         }
+        MirrorQueue waiting = queue;
         int failures = 0;
-        MirrorQueue waiting = takeReplies();
-        while (waiting != null && !stopped.getAsBoolean()) {
-            if (compares && !waiting.isFull()) {
-                comparePage(waiting);
+        while (waiting != null && failures < FAILURES_MAX && !isOver()) {
+            boolean compares = !comparison.isDone() && !waiting.isFull();
+            if (compares) {
+                comparison.nextPage(waiting, time.epochNanos());
             }
             Optional<Map.Entry<InodeId, MirrorQueue.Waiting>> next = waiting.take(time.epochNanos());
             if (next.isPresent()) {
-                failures = copy(waiting, next.get().getKey(), next.get().getValue(), failures);
+                failures = copy(waiting, next.get().getKey(), next.get().getValue()) ? 0 : failures + 1;
             }
-            record(waiting, next.isEmpty());
-            if (duty.getAwaitsCopies() && !compares) {
-                source.confirm(duty.getEpoch(), waiting.reached());
+            if (comparison.isDone() && !waiting.hasDifferences()) {
+                publish(waiting.reached(), next.isEmpty());
             }
-            complete = duty.getChecksComplete() && !compares && isAllCopied(waiting);
-            waiting = next.isEmpty() && !compares ? null : takeReplies();
+            if (next.isEmpty() && !compares) {
+                return;
+            }
+            poll();
         }
     }
 
-    private boolean isAllCopied(MirrorQueue waiting) {
-        ChangePosition reached = waiting.reached();
-        return waiting.isEmpty() && source.lastChange(reached) == reached.getIndex();
-    }
-
-    /** Returns how many failures there were in a row. */
-    private int copy(MirrorQueue waiting, InodeId inode, MirrorQueue.Waiting file, int failures) {
+    /** Returns whether the file was copied. */
+    private boolean copy(MirrorQueue waiting, InodeId inode, MirrorQueue.Waiting file) {
         RunningTask.Builder task = RunningTask.newBuilder()
                 .setKind(TaskKind.TASK_MIRROR)
                 .setInode(inode.value())
                 .setTotalBytes(file.sizeBytes());
+        FileCopier.Cause change = comparison.hasPassed(inode) && !waiting.differs(inode)
+                ? FileCopier.Cause.CHANGED
+                : FileCopier.Cause.DIFFERS;
+        CopyPace pace = new CopyPace();
         try {
-            running.run(task, progress -> copier.copy(inode, progress::advance));
-            waiting.copied(file);
-            return 0;
-        } catch (FsException failure) {
-            waiting.failed(inode, file, time.epochNanos());
-            if (failure.errno() == Errno.ESTALE || failures + 1 >= FAILURES_MAX) {
+            ports.running()
+                    .run(
+                            task,
+                            progress ->
+                                    copier.copy(inode, file.dropped() ? FileCopier.Cause.DROPPED : change, bytes -> {
+                                        pace.await(bytes);
+                                        progress.advance(bytes);
+                                    }));
+            waiting.copied(inode, file);
+            return true;
+        } catch (RuntimeException failure) {
+            String reason = "inode " + inode.value() + " is not copied yet: " + failure.getMessage();
+            waiting.failed(inode, file, reason, time.epochNanos());
+            if (!(failure instanceof FsException refusal) || refusal.errno() == Errno.ESTALE) {
                 throw failure;
             }
-            LOG.info("{} is not copied yet: {}", inode, failure.getMessage());
-            return failures + 1;
+            LOG.info("{}", reason);
+            return false;
         }
     }
 
-    /** Queues the changes that have arrived; null if the other cluster has not answered yet. */
-    private @Nullable MirrorQueue takeReplies() {
-        MirrorQueue waiting = queue;
-        while (waiting == null || !waiting.isFull()) {
-            FollowReply reply;
-            synchronized (this) {
-                if (ended != null) {
-                    throw ended;
+    /** Throttles one copy unless clients are waiting for it, and renews the source's hold meanwhile. */
+    private final class CopyPace {
+        private long renewedNanos = time.monotonicNanos();
+
+        void await(int bytes) {
+            for (int left = bytes; left > 0; left -= THROTTLED_BYTES_MAX) {
+                if (isOver()) {
+                    throw new FsException(Errno.EINTR, "this node no longer copies the cluster");
                 }
-                reply = arrived.poll();
-            }
-            if (reply == null) {
-                return waiting;
-            }
-            if (waiting == null) {
-                waiting = new MirrorQueue(reply.getPosition());
-                queue = waiting;
-            }
-            waiting.add(reply);
-            log.proceed();
-        }
-        return waiting;
-    }
-
-    /** Queues the next files that differ, and those that the other cluster does not have. */
-    private void comparePage(MirrorQueue waiting) {
-        ListFilesReply page = source.files(comparedTo);
-        long last = page.getEnd() ? -1 : page.getFiles(page.getFilesCount() - 1).getInode();
-        dropOthers(page, last, waiting);
-        for (FileAttributes file : page.getFilesList()) {
-            InodeId inode = new InodeId(file.getInode());
-            if (!MirrorFile.isCopyOf(store.attributes(inode), file)) {
-                waiting.add(inode, file.getSize(), time.epochNanos());
-            }
-        }
-        comparedTo = last;
-        if (page.getEnd()) {
-            compares = false;
-            LOG.info("finished comparing all files of cluster {} with this mirror", duty.getCopies());
-        }
-    }
-
-    /** Queues files here that are missing in the page, up to the inode {@code last}. */
-    private void dropOthers(ListFilesReply page, long last, MirrorQueue waiting) {
-        Set<Long> there =
-                page.getFilesList().stream().map(FileAttributes::getInode).collect(Collectors.toSet());
-        long after = comparedTo;
-        List<FileAttributes> here;
-        do {
-            here = store.files(after, PAGE_FILES);
-            for (FileAttributes file : here) {
-                after = file.getInode();
-                if (Long.compareUnsigned(after, last) > 0) {
-                    return;
-                }
-                if (!there.contains(after)) {
-                    waiting.add(new InodeId(after), 0, time.epochNanos());
+                ClusterDuty duty = duties.get();
+                IntConsumer bandwidth =
+                        duty.getAwaitsCopies() || duty.getChecksComplete() ? ports.charge() : ports.throttle();
+                bandwidth.accept(Math.min(left, THROTTLED_BYTES_MAX));
+                if (time.monotonicNanos() - renewedNanos >= RENEWAL_NANOS) {
+                    renew();
                 }
             }
-        } while (here.size() == PAGE_FILES);
+        }
+
+        private void renew() {
+            renewedNanos = time.monotonicNanos();
+            try {
+                ChangePosition unused = source.probe(true);
+            } catch (FsException failure) {
+                // The nodes serve chunks during an election, so a long copy need not start again.
+                LOG.info(
+                        "the source has not renewed its hold on the file that is being copied: {}",
+                        failure.getMessage());
+            }
+        }
     }
 
-    /** Records how far everything is copied, so that the next run goes on there. */
-    private void record(MirrorQueue waiting, boolean now) {
-        ChangePosition reached = waiting.reached();
-        boolean due = now || time.monotonicNanos() - recordedNanos >= POSITION_NANOS;
-        if (!compares && due && !reached.equals(recorded)) {
-            store.commit(ContentsCommand.newBuilder()
-                    .setSetMirrorPosition(SetMirrorPosition.newBuilder()
-                            .setEpoch(duty.getEpoch())
-                            .setPosition(reached))
-                    .build());
-            recorded = reached;
+    private void requestReply(MirrorQueue waiting) {
+        MirrorSources.Subscription following = log;
+        if (following != null && !waiting.isFull() && paused.getAndSet(false)) {
+            following.proceed().run();
+        }
+    }
+
+    /** Tells later runs, the supernode and the source that all files are copied up to a position. */
+    private void publish(ChangePosition reached, boolean isIdle) {
+        if (recordsPositions() && (isIdle || !hasAllFiles || time.monotonicNanos() - recordedNanos >= POSITION_NANOS)) {
+            save(SetMirrorPosition.newBuilder().setPosition(reached).setComplete(true));
+        }
+        if (pending != null && reached.getIndex() >= pending.lastChange()) {
+            passed = pending;
+            pending = null;
+        }
+        if (!hasAllFiles) {
+            hasAllFiles = true;
+            LOG.info("this cluster has all files of cluster {}", started.getCopies());
+        }
+        if (duties.get().getAwaitsCopies()) {
+            source.confirm(reached);
+        }
+    }
+
+    /** Below this level, a position cannot be told from one that an earlier release saved too early, so every run compares. */
+    private boolean recordsPositions() {
+        return ports.store().featureLevel() >= FeatureLevel.RELEASE_0_4;
+    }
+
+    private void save(SetMirrorPosition.Builder position) {
+        SetMirrorPosition command = position.setEpoch(started.getEpoch()).build();
+        if (!command.equals(recorded)) {
+            ports.store()
+                    .commit(ContentsCommand.newBuilder()
+                            .setSetMirrorPosition(command)
+                            .build());
+            recorded = command;
             recordedNanos = time.monotonicNanos();
         }
     }
 
     MirrorLag lag() {
+        boolean incomplete = !hasAllFiles;
+        Checkpoint copied = passed;
+        ClusterDuty duty = duties.get();
         MirrorQueue waiting = queue;
         MirrorLag.Builder lag = waiting == null ? MirrorLag.newBuilder() : waiting.lag(time.epochNanos()).toBuilder();
-        return lag.setCompares(compares).setComplete(complete).build();
+        // Without a number, the checkpoint may answer an earlier check.
+        boolean answers = copied.duty().equals(duty) && (duty.getCheck() != 0 || lag.getFiles() == 0);
+        return lag.setCompares(incomplete)
+                .setComplete(duty.getChecksComplete() && answers)
+                .setCheck(duty.getCheck())
+                .setCopiedNanos(copied.epochNanos())
+                .setCopiedIndex(copied.index())
+                .build();
     }
 
     @Override
     public void close() {
-        log.close();
+        Objects.requireNonNull(log).cancel().run();
     }
 }

@@ -24,4 +24,7 @@ public interface MirrorStore {
 
     /** Applies a command to the cluster's state. */
     void commit(ContentsCommand command);
+
+    /** Returns the cluster's feature level. */
+    int featureLevel();
 }

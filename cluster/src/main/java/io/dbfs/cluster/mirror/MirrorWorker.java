@@ -45,7 +45,7 @@ public final class MirrorWorker implements AutoCloseable {
     public void tick() {
         ClusterDuty duty = duties.get();
         MirrorRun current = run;
-        if (current != null && !current.follow(duty)) {
+        if (current != null && current.isOver()) {
             current.close();
             run = null;
             current = null;
@@ -57,11 +57,14 @@ public final class MirrorWorker implements AutoCloseable {
             if (current == null) {
                 Optional<MirrorRecord> record = comparesAgain ? Optional.empty() : records.get();
                 comparesAgain = false;
-                current = new MirrorRun(duty, record, ports, signal, () -> isOver(duty));
+                current = new MirrorRun(
+                        duty, () -> closed ? ClusterDuty.getDefaultInstance() : duties.get(), record, ports, signal);
                 run = current;
             }
-            current.work();
+            current.poll();
+            // Under constant writes, work() does not return.
             report("");
+            current.work();
         } catch (FsException failure) {
             if (failure.errno() == Errno.ERANGE || failure.errno() == Errno.ESTALE) {
                 restart();
@@ -69,10 +72,6 @@ public final class MirrorWorker implements AutoCloseable {
             }
             report(String.valueOf(failure.getMessage()));
         }
-    }
-
-    private boolean isOver(ClusterDuty duty) {
-        return closed || duties.get().getEpoch() != duty.getEpoch();
     }
 
     private void restart() {
@@ -97,9 +96,12 @@ public final class MirrorWorker implements AutoCloseable {
     /** How far the copies are behind; empty if this process copies nothing. */
     public Optional<MirrorLag> lag() {
         MirrorRun current = run;
-        return current == null
-                ? Optional.empty()
-                : Optional.of(current.lag().toBuilder().setTrouble(trouble).build());
+        if (current == null || current.isOver()) {
+            return Optional.empty();
+        }
+        MirrorLag lag = current.lag();
+        return Optional.of(
+                trouble.isEmpty() ? lag : lag.toBuilder().setTrouble(trouble).build());
     }
 
     @Override

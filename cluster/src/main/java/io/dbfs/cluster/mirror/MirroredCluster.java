@@ -14,6 +14,16 @@ public interface MirroredCluster {
     /** Attributes of files with inode ids above {@code after}, in order. */
     ListFilesReply files(long after);
 
+    /**
+     * Confirms that the cluster is the source, and returns the end of its change log. Releases before 0.4 return the default instance.
+     *
+     * @param copying whether the version that {@link #file} has last returned is still needed
+     */
+    ChangePosition probe(boolean copying);
+
+    /** Whether the namespace confirms that a file was deleted. */
+    boolean isDeleted(InodeId inode);
+
     /** A file's extents that end behind {@code offset}, in order. */
     ReadFileReply file(InodeId inode, long offset);
 
@@ -21,7 +31,7 @@ public interface MirroredCluster {
     long lastChange(ChangePosition since);
 
     /** Reports to the cluster that all changes before this position of its log are copied. */
-    void confirm(long epoch, ChangePosition position);
+    void confirm(ChangePosition position);
 
     /** A part of a chunk, from one of {@code nodes}. */
     ByteString read(ChunkInfo chunk, int offset, int length, List<NodeAddress> nodes);

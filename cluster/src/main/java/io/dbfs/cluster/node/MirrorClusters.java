@@ -40,22 +40,44 @@ final class MirrorClusters implements MirrorSources {
     }
 
     @Override
-    public MirroredCluster cluster(String name) {
+    public MirroredCluster cluster(String name, long epoch) {
         return new Remote(
                 ApiLocator.calls(channels, List.of(supernodes.locatorOf(name))),
-                new ChunkIo(channels.wire(), written -> {}));
+                new ChunkIo(channels.wire(), written -> {}),
+                supernodes,
+                epoch);
     }
 
     @Override
-    public LogFollower follow(String name, FollowRequest start, LogFollower.Consumer consumer) {
-        return new LogFollower(channels, () -> supernodes.nodesOf(name), timer, start, consumer);
+    public Subscription follow(String name, FollowRequest start, LogFollower.Consumer consumer) {
+        LogFollower log = new LogFollower(channels, () -> supernodes.nodesOf(name), timer, start, consumer);
+        log.start();
+        return new Subscription(log::proceed, log::close);
     }
 
-    private record Remote(GroupCalls leader, ChunkIo chunks) implements MirroredCluster {
+    private record Remote(GroupCalls leader, ChunkIo chunks, SupernodeRequests supernodes, long epoch)
+            implements MirroredCluster {
+        @Override
+        public ChangePosition probe(boolean copying) {
+            ListFilesRequest none = ListFilesRequest.newBuilder()
+                    .setAfter(-1)
+                    .setEpoch(epoch)
+                    .setCopying(copying)
+                    .build();
+            return leader.callOnce(MirrorSourceGrpc.getListFilesMethod(), none).getPosition();
+        }
+
+        @Override
+        public boolean isDeleted(InodeId inode) {
+            return supernodes.isDeleted(inode);
+        }
+
         @Override
         public ListFilesReply files(long after) {
-            ListFilesRequest request =
-                    ListFilesRequest.newBuilder().setAfter(after).build();
+            ListFilesRequest request = ListFilesRequest.newBuilder()
+                    .setAfter(after)
+                    .setEpoch(epoch)
+                    .build();
             return leader.callOnce(MirrorSourceGrpc.getListFilesMethod(), request);
         }
 
@@ -64,6 +86,7 @@ final class MirrorClusters implements MirrorSources {
             ReadFileRequest request = ReadFileRequest.newBuilder()
                     .setInode(inode.value())
                     .setOffset(offset)
+                    .setEpoch(epoch)
                     .build();
             return leader.callOnce(MirrorSourceGrpc.getReadFileMethod(), request);
         }
@@ -77,7 +100,7 @@ final class MirrorClusters implements MirrorSources {
         }
 
         @Override
-        public void confirm(long epoch, ChangePosition position) {
+        public void confirm(ChangePosition position) {
             ConfirmCopiesRequest request = ConfirmCopiesRequest.newBuilder()
                     .setEpoch(epoch)
                     .setPosition(position)

@@ -265,11 +265,11 @@ final class NodeProcess implements AutoCloseable {
                 () -> group.readNow(ContentsView::mirror),
                 new MirrorPorts(
                         new LocalMirrorStore(
-                                group,
-                                bytes -> place(calls, bytes),
-                                new ChunkIo(channels.wire(), parts.background().bandwidth()::charge)),
+                                group, bytes -> place(calls, bytes), new ChunkIo(channels.wire(), written -> {})),
                         new MirrorClusters(channels, supernodes, threads.reports),
                         threads.parts,
+                        parts.background().bandwidth()::take,
+                        parts.background().bandwidth()::charge,
                         parts.background().running(),
                         TimeSource.SYSTEM),
                 this::mirrorSoon);

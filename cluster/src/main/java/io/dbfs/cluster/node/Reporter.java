@@ -156,6 +156,22 @@ final class Reporter {
                 "dbfs_cluster_misplaced_chunks",
                 "Chunks whose replicas are on too few hosts or in too few zones.",
                 ClusterFigures::getChunksMisplaced);
+        describeMirror(metrics);
+    }
+
+    private void describeMirror(Metrics metrics) {
+        ofCluster(
+                metrics,
+                "dbfs_cluster_retained_files",
+                "File versions that were set aside because the other cluster of the mirror pair lacked them.",
+                ClusterFigures::getRetainedFiles);
+        metrics.gauges(
+                "dbfs_mirror_complete", "1 if this mirror has finished its initial copy, otherwise 0.", values -> {
+                    NodeReport current = last;
+                    if (current.hasLag()) {
+                        values.add(current.getLag().getCompares() ? 0 : 1, "cluster", cluster);
+                    }
+                });
         metrics.gauges(
                 "dbfs_mirror_lag_seconds", "Age of the oldest change that this mirror has not copied.", values -> {
                     if (last.hasLag()) {
@@ -323,7 +339,9 @@ final class Reporter {
                 .addAllMembers(
                         view.nodes().stream().map(node -> member(node, members)).toList())
                 .setFigures(ClusterFigures.newBuilder()
-                        .setFiles(record.getFiles())
+                        .setFiles(record.getFiles() - record.getRetainedFiles())
+                        .setRetainedFiles(record.getRetainedFiles())
+                        .setRetainedBytes(record.getRetainedBytes())
                         .setChunks(record.getChunks())
                         .setNodes(Math.max(founders, activeNodes(view)))
                         .setReferencedBytes(record.getReferencedBytes())

@@ -3,10 +3,13 @@ package io.dbfs.cluster.supernode;
 import io.dbfs.cluster.leader.group.ApiLocator;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.proto.CapabilitiesGrpc;
+import io.dbfs.proto.FindDeletedRequest;
 import io.dbfs.proto.GetCapabilityKeysRequest;
 import io.dbfs.proto.GetRoutesRequest;
+import io.dbfs.proto.NamespaceChecksGrpc;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.NodeReportReply;
@@ -54,6 +57,14 @@ public final class SupernodeRequests {
                 .stream()
                 .map(key -> new CapabilityKey(key.getNumber(), key.getSecret().toByteArray()))
                 .toList();
+    }
+
+    /** Whether a file is known to have been deleted. Fails as {@link #report}. */
+    public boolean isDeleted(InodeId inode) {
+        return call(
+                        NamespaceChecksGrpc.getFindDeletedMethod(),
+                        FindDeletedRequest.newBuilder().setInode(inode.value()).build())
+                .getDeleted();
     }
 
     /** Finds a cluster's leader; empty if the cluster is unknown or has none, or if no supernode answers. */

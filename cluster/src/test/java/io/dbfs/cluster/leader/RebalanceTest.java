@@ -220,7 +220,7 @@ class RebalanceTest {
         HeartbeatReply reply;
         try (ContentsView view = machine.view()) {
             work.finished(view, request);
-            reply = work.next(view, request);
+            reply = work.next(view, request, chunk -> false);
         }
         reply.getCopiesList().forEach(task -> assigned.add(task.getChunk().getId()));
         for (CopyTask task : stuck ? List.<CopyTask>of() : reply.getCopiesList()) {

@@ -162,7 +162,7 @@ class RepairPlanTest {
         HeartbeatRequest request =
                 HeartbeatRequest.newBuilder().setNodeId(node).setIdleWorkers(16).build();
         try (ContentsView view = view()) {
-            return work.next(view, request);
+            return work.next(view, request, chunk -> false);
         }
     }
 

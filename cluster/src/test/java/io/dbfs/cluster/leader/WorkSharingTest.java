@@ -267,7 +267,7 @@ class WorkSharingTest {
         HeartbeatRequest request = heartbeat.build();
         nodes.onHeartbeat(request);
         try (ContentsView view = machine.view()) {
-            return work.next(view, request);
+            return work.next(view, request, chunk -> false);
         }
     }
 }

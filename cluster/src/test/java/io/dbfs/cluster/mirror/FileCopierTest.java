@@ -6,15 +6,32 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.contents.operation.MirrorFile;
+import io.dbfs.cluster.contents.state.ContentsLimits;
+import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.task.ParallelParts;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.FeatureLevel;
+import io.dbfs.proto.ContentsCommand;
+import io.dbfs.proto.DiscardRetainedRequest;
+import io.dbfs.proto.RetainedFile;
 import io.dbfs.testing.Seeds;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,36 +51,117 @@ class FileCopierTest {
         threads.shutdown();
     }
 
-    /** Changes that were not copied are lost with a fail-over; the side that has them takes over what the other one has. */
+    /** The model is the set of changes that each side's file includes. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 20261224})
-    void aCopyIsWhatTheOtherSideHasWhateverHappenedBefore(long round) {
+    void aCopyEqualsItsSourceAndRetainsExactlyTheVersionsThatFailoversLeftOut(long round) {
         long seed = Seeds.ofRound(round);
         Random random = new Random(seed);
+        Map<MirrorSide, Set<Integer>> changes = Map.of(serving, new HashSet<>(), copying, new HashSet<>());
+        long copiedEpoch = 0;
         begin();
         for (int step = 0; step < STEPS; step++) {
-            String where = "seed " + seed + ", step " + step;
+            Set<Integer> there = Objects.requireNonNull(changes.get(serving));
+            Set<Integer> here = Objects.requireNonNull(changes.get(copying));
             switch (random.nextInt(10)) {
-                case 0 -> serving.truncate(INODE, random.nextInt(SPACE));
+                case 0 -> {
+                    serving.truncate(
+                            INODE, (serving.attributes(INODE).getSize() + 1 + random.nextInt(SPACE - 1)) % SPACE);
+                    there.add(step);
+                }
                 case 1 -> replace();
                 case 2, 3, 4 -> {
-                    new FileCopier(serving, copying, threads, epoch).copy(INODE, bytes -> {});
-                    assertArrayEquals(serving.bytes(INODE), copying.bytes(INODE), where);
-                    assertTrue(MirrorFile.isCopyOf(copying.attributes(INODE), serving.attributes(INODE)), where);
+                    copyAndCheck(
+                            copiedEpoch == epoch ? FileCopier.Cause.CHANGED : FileCopier.Cause.DIFFERS,
+                            !there.containsAll(here),
+                            "seed " + seed + ", step " + step);
+                    copiedEpoch = epoch;
+                    here.clear();
+                    here.addAll(there);
                 }
-                default -> serving.write(INODE, random, SPACE);
+                default -> {
+                    serving.write(INODE, random, SPACE);
+                    there.add(step);
+                }
             }
         }
+    }
+
+    private void copyAndCheck(FileCopier.Cause cause, boolean isAhead, String where) {
+        byte[] before = copying.bytes(INODE);
+        copier().copy(INODE, cause, bytes -> {});
+        assertArrayEquals(serving.bytes(INODE), copying.bytes(INODE), where);
+        assertTrue(MirrorFile.isCopyOf(copying.attributes(INODE), serving.attributes(INODE)), where);
+        assertEquals(isAhead && before.length > 0 ? 1 : 0, copying.retained().size(), where);
+        for (RetainedFile retained : copying.retained()) {
+            assertArrayEquals(before, copying.bytes(new InodeId(retained.getId())), where);
+            copying.commit(ContentsCommand.newBuilder()
+                    .setDiscardRetained(DiscardRetainedRequest.newBuilder().setId(retained.getId()))
+                    .build());
+        }
+    }
+
+    @Test
+    void belowFeatureLevelThreeAFileThatTheSourceLacksStaysInPlace() {
+        serving = new MirrorSide(0, FeatureLevel.RELEASE_0_3);
+        begin();
+        serving.write(INODE, new Random(3), SPACE);
+        replace();
+
+        FsException refused =
+                assertThrows(FsException.class, () -> copier().copy(INODE, FileCopier.Cause.DIFFERS, bytes -> {}));
+
+        assertEquals(Errno.EOPNOTSUPP, refused.errno());
+        assertTrue(copying.attributes(INODE).getExists());
+        copying.raise(FeatureLevel.RELEASE_0_4);
+        copyAndCheck(FileCopier.Cause.DIFFERS, true, "after the upgrade");
+        assertEquals(0, copying.query(ContentsView::cluster).getChunks());
+    }
+
+    @Test
+    void aSlowCopyStagesItsChunksBeforeTheyBecomeVoid() {
+        begin();
+        Random random = new Random(3);
+        IntStream.range(0, 10).forEach(i -> serving.write(INODE, random, SPACE));
+        AtomicLong nanos = new AtomicLong();
+        List<Long> committedChunks = new ArrayList<>();
+
+        new FileCopier(serving, copying, threads, epoch, new SourceLog(), nanos::get)
+                .copy(INODE, FileCopier.Cause.DIFFERS, bytes -> {
+                    nanos.addAndGet(TimeUnit.MINUTES.toNanos(3));
+                    committedChunks.add(copying.query(ContentsView::cluster).getChunks());
+                });
+
+        assertTrue(Collections.max(committedChunks) > 0);
+        assertArrayEquals(serving.bytes(INODE), copying.bytes(INODE));
+        assertEquals(1, copying.query(ContentsView::cluster).getFiles());
+    }
+
+    @Test
+    @Tag("slow")
+    void aFileWithMoreExtentsThanOneCommandHoldsIsCopied() {
+        begin();
+        serving.fragment(INODE, new Random(1), ContentsLimits.COMMIT_EXTENTS_MAX + 1);
+
+        new FileCopier(serving, copying, Runnable::run, epoch, new SourceLog(), () -> 0)
+                .copy(INODE, FileCopier.Cause.DIFFERS, bytes -> {});
+
+        assertArrayEquals(serving.bytes(INODE), copying.bytes(INODE));
+    }
+
+    private FileCopier copier() {
+        return new FileCopier(serving, copying, threads, epoch, new SourceLog(), () -> 0);
     }
 
     @Test
     void aCopyOfAnEarlierEpochIsRefused() {
         begin();
         serving.write(INODE, new Random(1), SPACE);
-        FileCopier late = new FileCopier(serving, copying, threads, epoch);
+        FileCopier late = copier();
         replace();
         replace();
-        FsException refused = assertThrows(FsException.class, () -> late.copy(INODE, bytes -> {}));
+        FsException refused =
+                assertThrows(FsException.class, () -> late.copy(INODE, FileCopier.Cause.DIFFERS, bytes -> {}));
         assertEquals(Errno.ESTALE, refused.errno());
     }
 
@@ -72,11 +170,12 @@ class FileCopierTest {
         begin();
         serving.write(INODE, new Random(3), SPACE);
         serving.write(INODE, new Random(4), SPACE);
-        FileCopier copier = new FileCopier(serving, copying, threads, epoch);
+        FileCopier copier = copier();
         copying.failOnce();
-        FsException failure = assertThrows(FsException.class, () -> copier.copy(INODE, bytes -> {}));
+        FsException failure =
+                assertThrows(FsException.class, () -> copier.copy(INODE, FileCopier.Cause.DIFFERS, bytes -> {}));
         assertEquals(Errno.EIO, failure.errno());
-        copier.copy(INODE, bytes -> {});
+        copier.copy(INODE, FileCopier.Cause.DIFFERS, bytes -> {});
         assertArrayEquals(serving.bytes(INODE), copying.bytes(INODE));
     }
 

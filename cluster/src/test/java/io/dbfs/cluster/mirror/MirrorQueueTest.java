@@ -7,6 +7,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.proto.Change;
 import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.FollowReply;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -22,11 +23,11 @@ class MirrorQueueTest {
         queue.add(reply(4));
         Map.Entry<InodeId, MirrorQueue.Waiting> first = take(10, 0);
         Map.Entry<InodeId, MirrorQueue.Waiting> second = take(11, 0);
-        queue.copied(second.getValue());
+        copied(second);
         assertEquals(1, queue.reached().getIndex());
-        queue.copied(first.getValue());
+        copied(first);
         assertEquals(2, queue.reached().getIndex());
-        queue.copied(take(12, 0).getValue());
+        copied(take(12, 0));
         assertEquals(4, queue.reached().getIndex());
     }
 
@@ -35,11 +36,11 @@ class MirrorQueueTest {
         queue.add(reply(2, 10));
         Map.Entry<InodeId, MirrorQueue.Waiting> first = take(10, 0);
         queue.add(reply(3, 10));
-        queue.copied(first.getValue());
+        copied(first);
         assertEquals(2, queue.reached().getIndex());
-        queue.copied(take(10, 0).getValue());
+        copied(take(10, 0));
         assertEquals(3, queue.reached().getIndex());
-        assertTrue(queue.isEmpty());
+        assertEquals(0, queue.lag(0).getFiles());
     }
 
     @Test
@@ -47,11 +48,11 @@ class MirrorQueueTest {
         queue.add(reply(2, 10, 11));
         Map.Entry<InodeId, MirrorQueue.Waiting> failing = take(10, 0);
         queue.add(reply(3, 10));
-        queue.failed(failing.getKey(), failing.getValue(), 0);
-        queue.copied(take(11, 0).getValue());
+        queue.failed(failing.getKey(), failing.getValue(), "unreadable", 0);
+        copied(take(11, 0));
         assertEquals(1, queue.reached().getIndex());
         assertTrue(queue.take(0).isEmpty());
-        queue.copied(take(10, RETRIED_NANOS).getValue());
+        copied(take(10, RETRIED_NANOS));
         assertEquals(3, queue.reached().getIndex());
     }
 
@@ -61,6 +62,19 @@ class MirrorQueueTest {
         assertEquals(2, queue.lag(5_000_000).getFiles());
         assertEquals(200, queue.lag(5_000_000).getBytes());
         assertEquals(5, queue.lag(5_000_000).getMillis());
+    }
+
+    @Test
+    void theFileThatIsBeingCopiedCountsAsLag() {
+        queue.add(reply(2, 10));
+        Map.Entry<InodeId, MirrorQueue.Waiting> file = take(10, 0);
+        assertEquals(List.of(10L), queue.lag(0).getInodesList());
+        copied(file);
+        assertEquals(0, queue.lag(0).getFiles());
+    }
+
+    private void copied(Map.Entry<InodeId, MirrorQueue.Waiting> file) {
+        queue.copied(file.getKey(), file.getValue());
     }
 
     private Map.Entry<InodeId, MirrorQueue.Waiting> take(long expected, long nowNanos) {

@@ -8,6 +8,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.refusal.Refusals;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.ChunkInfo;
@@ -22,6 +23,7 @@ import io.dbfs.proto.ListFilesReply;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.Placement;
 import io.dbfs.proto.ReadFileReply;
+import io.dbfs.proto.RetainedFile;
 import io.dbfs.proto.SetContentsOperation;
 import io.dbfs.proto.SetDuty;
 import java.util.ArrayList;
@@ -30,22 +32,63 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /** A cluster of a pair in memory: its state, and its chunks as arrays. */
 final class MirrorSide implements MirroredCluster, MirrorStore {
     private static final int CHUNK_BYTES = 1000;
     private static final int PAGE_EXTENTS = 5;
 
+    /** Orders the changes of all clusters. */
+    private static final AtomicLong CLOCK = new AtomicLong();
+
     private final Machine machine = new Machine();
     private final Map<Long, byte[]> chunks = new ConcurrentHashMap<>();
     private final int range;
     private long nextChunk;
+    private int level;
     private final AtomicInteger failures = new AtomicInteger();
 
     /** {@code range}: of the ids of its chunks. */
     MirrorSide(int range) {
+        this(range, FeatureLevel.NEWEST);
+    }
+
+    MirrorSide(int range, int level) {
+        raise(level);
         this.range = range;
         this.nextChunk = ChunkIdRange.first(range);
+    }
+
+    void raise(int newLevel) {
+        machine.raise(newLevel);
+        level = newLevel;
+    }
+
+    <T> T query(Function<ContentsView, T> query) {
+        try (ContentsView view = machine.view()) {
+            return query.apply(view);
+        }
+    }
+
+    List<RetainedFile> retained() {
+        return query(view -> view.retained(0, Integer.MAX_VALUE));
+    }
+
+    @Override
+    public int featureLevel() {
+        return level;
+    }
+
+    @Override
+    public ChangePosition probe(boolean copying) {
+        return query(ContentsView::position).orElseThrow();
+    }
+
+    @Override
+    public boolean isDeleted(InodeId inode) {
+        return false;
     }
 
     void follow(long epoch, boolean serves) {
@@ -67,7 +110,7 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
         chunks.put(chunk, bytes);
         CommitOperation.Builder commit = CommitOperation.newBuilder()
                 .setInode(inode.value())
-                .setTimeNanos(random.nextInt(1000))
+                .setTimeNanos(CLOCK.incrementAndGet())
                 .addNewChunks(Machine.chunk(chunk, bytes.length, 1, 2));
         for (int i = 1 + random.nextInt(4); i > 0; i--) {
             int length = 1 + random.nextInt(400);
@@ -85,6 +128,26 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
         Refusals.check(machine.commit(commit).getRefusal());
     }
 
+    /** Fills a file with extents of one byte that cannot be merged. */
+    void fragment(InodeId inode, Random random, int extents) {
+        for (int start = 0; start < extents; start += CHUNK_BYTES) {
+            byte[] bytes = new byte[CHUNK_BYTES];
+            random.nextBytes(bytes);
+            long chunk = nextChunk++;
+            chunks.put(chunk, bytes);
+            CommitOperation.Builder commit = CommitOperation.newBuilder()
+                    .setInode(inode.value())
+                    .addNewChunks(Machine.chunk(chunk, bytes.length, 1, 2));
+            for (int at = 0; at < CHUNK_BYTES; at++) {
+                commit.addExtents(Extent.newBuilder()
+                        .setOffset((long) start + at)
+                        .setLength(1)
+                        .setChunk(ChunkSlice.newBuilder().setChunkId(chunk).setChunkOffset(CHUNK_BYTES - 1 - at)));
+            }
+            Refusals.check(machine.commit(commit).getRefusal());
+        }
+    }
+
     /** The next chunk is not stored, for a reason that also a changed file gives. */
     void failOnce() {
         failures.set(1);
@@ -94,7 +157,8 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
         Refusals.check(machine.run(ContentsOperation.newBuilder()
                         .setSetContents(SetContentsOperation.newBuilder()
                                 .setInode(inode.value())
-                                .setSize(size))
+                                .setSize(size)
+                                .setTimeNanos(CLOCK.incrementAndGet()))
                         .build())
                 .getRefusal());
     }
@@ -141,11 +205,11 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
 
     @Override
     public long lastChange(ChangePosition since) {
-        return since.getIndex();
+        return query(view -> view.lastChange(since.getIndex()));
     }
 
     @Override
-    public void confirm(long epoch, ChangePosition position) {
+    public void confirm(ChangePosition position) {
         // Nobody waits for it.
     }
 

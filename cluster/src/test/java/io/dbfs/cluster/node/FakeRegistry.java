@@ -2,8 +2,11 @@ package io.dbfs.cluster.node;
 
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterDuty;
+import io.dbfs.proto.FindDeletedReply;
+import io.dbfs.proto.FindDeletedRequest;
 import io.dbfs.proto.GetRoutesReply;
 import io.dbfs.proto.GetRoutesRequest;
+import io.dbfs.proto.NamespaceChecksGrpc;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.NodeReportReply;
@@ -14,6 +17,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A fake supernode that only records the nodes' reports. */
@@ -24,10 +28,13 @@ final class FakeRegistry extends RegistryGrpc.RegistryImplBase implements AutoCl
     /** What clusters are to do in mirror pairs, by name. */
     final Map<String, ClusterDuty> duties = new ConcurrentHashMap<>();
 
+    /** The inodes whose deletion the namespace confirms. */
+    final Set<Long> deleted = ConcurrentHashMap.newKeySet();
+
     private final RpcServer server;
 
     FakeRegistry() throws IOException {
-        server = RpcServer.start("127.0.0.1:0", List.of(bindService()), Runnable::run);
+        server = RpcServer.start("127.0.0.1:0", List.of(bindService(), new Deletions().bindService()), Runnable::run);
     }
 
     String address() {
@@ -61,5 +68,15 @@ final class FakeRegistry extends RegistryGrpc.RegistryImplBase implements AutoCl
     @Override
     public void close() {
         server.close();
+    }
+
+    private final class Deletions extends NamespaceChecksGrpc.NamespaceChecksImplBase {
+        @Override
+        public void findDeleted(FindDeletedRequest request, StreamObserver<FindDeletedReply> observer) {
+            observer.onNext(FindDeletedReply.newBuilder()
+                    .setDeleted(deleted.contains(request.getInode()))
+                    .build());
+            observer.onCompleted();
+        }
     }
 }

@@ -3,14 +3,17 @@ package io.dbfs.cluster.node;
 import io.dbfs.cluster.chunk.store.MemoryChunkStore;
 import io.dbfs.cluster.contents.ContentsMachine;
 import io.dbfs.cluster.contents.state.FailureDomain;
+import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.cluster.scrub.ScrubProgress;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.config.ServerAddress;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
+import io.dbfs.proto.ContentsCommand;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.rpc.audit.AuditedCalls;
@@ -37,6 +40,8 @@ public final class MemoryCluster implements AutoCloseable {
 
     private final List<NodeProcess> nodes = new ArrayList<>();
     private final List<MemoryChunkStore> stores = new ArrayList<>();
+
+    private final List<LocalGroup> groups = new ArrayList<>();
 
     private MemoryCluster() {}
 
@@ -84,6 +89,11 @@ public final class MemoryCluster implements AutoCloseable {
         return stores.get(number - 1);
     }
 
+    /** Applies a command directly, to create a state that no client can. */
+    public void apply(ContentsCommand command) {
+        Refusals.check(new ContentsGroup(groups.get(0)).propose(command).join().getRefusal());
+    }
+
     /** Stops a node other than the leader abruptly, as a crash would. */
     public void kill(int number) {
         if (number == 1) {
@@ -114,6 +124,7 @@ public final class MemoryCluster implements AutoCloseable {
                 ? Optional.of(new LocalGroup(new ContentsMachine(), new MemoryKvStore(), InstantSource.system()))
                 : Optional.empty();
         stores.add(store);
+        group.ifPresent(groups::add);
         NodeProcess node = new NodeProcess(new NodeParts(
                 new NodeDescription(
                         name,

@@ -5,15 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.cluster.chunk.store.WritableChunk;
+import io.dbfs.common.ChunkId;
+import io.dbfs.common.Errno;
 import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.GetExtentsRequest;
+import io.dbfs.proto.ListFilesReply;
+import io.dbfs.proto.ListFilesRequest;
+import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.OpenRequest;
+import io.dbfs.proto.ReadFileReply;
+import io.dbfs.proto.ReadFileRequest;
 import io.dbfs.proto.SetContentsOperation;
+import io.dbfs.rpc.bulk.BlockChecksums;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,6 +110,101 @@ class MirrorTest {
         pair(4, false);
         assertArrayEquals(kept, client.read(home.leaderAddress(), INODE));
         assertArrayEquals(bytes, client.read(home.leaderAddress(), INODE + 1));
+    }
+
+    @Test
+    void aMirrorThatRestartsDuringItsInitialCopyCopiesTheRest() throws Exception {
+        client.write(home.leaderAddress(), INODE, bytes);
+        client.write(home.leaderAddress(), INODE + 1, bytes);
+        ChunkId unreadable = chunkOf(INODE);
+        home.store(1).delete(unreadable);
+        home.store(2).delete(unreadable);
+        pair(1, false);
+        awaitCopy(INODE + 1);
+        Await.until("the other file waits", () -> report("mirror").getLag().getFiles() == 1);
+        boolean wasIncomplete = report("mirror").getLag().getCompares();
+
+        registry.duties.put("mirror", duty(1, false, ""));
+        Await.until("nothing is copied", () -> isIdle("mirror", 1));
+        try (WritableChunk repaired = home.store(1).create(unreadable, bytes.length)) {
+            repaired.append(ByteBuffer.wrap(bytes), BlockChecksums.of(ByteBuffer.wrap(bytes)));
+            repaired.seal();
+        }
+        pair(1, false);
+
+        awaitCopy(INODE);
+        assertTrue(wasIncomplete);
+    }
+
+    @Test
+    void aReturningClusterKeepsTheDataThatTheMirrorLacksUnlessItWasDeleted() throws Exception {
+        client.write(home.leaderAddress(), INODE, bytes);
+        client.write(home.leaderAddress(), INODE + 1, bytes);
+        registry.deleted.add(INODE + 1);
+
+        pair(2, true);
+
+        Await.until(
+                "the cluster equals its mirror",
+                () -> report("home").hasLag() && report("home").getFigures().getFiles() == 0);
+        assertEquals(1, report("home").getFigures().getChunks());
+        assertEquals(1, report("home").getFigures().getRetainedFiles());
+    }
+
+    @Test
+    void allPagesOfABusyFileDescribeOneVersion() {
+        List<Integer> offsets = IntStream.range(0, 1500).map(i -> 2 * i).boxed().toList();
+        client.writeInline(home.leaderAddress(), INODE, offsets, ByteString.copyFromUtf8("a"));
+        ReadFileReply first = page(INODE, 0);
+
+        truncate(10);
+
+        ReadFileReply second = page(INODE, 2L * first.getExtentsCount());
+        assertEquals(first.getAttributes(), second.getAttributes());
+        assertEquals(offsets.size(), first.getExtentsCount() + second.getExtentsCount());
+    }
+
+    @Test
+    void theChunksOfAVersionStayUntilTheMirrorReadsAnotherFile() throws Exception {
+        client.write(home.leaderAddress(), INODE, bytes);
+        client.write(home.leaderAddress(), INODE + 1, new byte[1000]);
+        assertEquals(1, page(INODE, 0).getChunksCount());
+        long both = home.store(1).usage().bytes();
+
+        truncate(0);
+        client.drop(home.leaderAddress(), INODE + 1);
+
+        Await.until("the node has deleted a chunk", () -> home.store(1).usage().bytes() < both);
+        assertEquals(bytes.length, home.store(1).usage().bytes());
+        assertEquals(0, page(INODE + 1, 0).getChunksCount());
+        Await.until("the held chunk is deleted", () -> home.store(1).usage().bytes() == 0);
+    }
+
+    @Test
+    void aClusterThatHasStartedEmptyIsNoSource() {
+        ListFilesReply reply = client.mirrorSource(home.leaderAddress())
+                .listFiles(ListFilesRequest.newBuilder().setEpoch(1).build());
+
+        assertEquals(Errno.EAGAIN.code(), reply.getRefusal().getErrno());
+    }
+
+    private ReadFileReply page(long inode, long offset) {
+        return client.mirrorSource(home.leaderAddress())
+                .readFile(ReadFileRequest.newBuilder()
+                        .setInode(inode)
+                        .setOffset(offset)
+                        .build());
+    }
+
+    private ChunkId chunkOf(long inode) {
+        return new ChunkId(client.open(home.leaderAddress(), inode).getChunks(0).getId());
+    }
+
+    private NodeReport report(String cluster) {
+        return registry.reports.values().stream()
+                .filter(report -> report.getLeads() && report.getCluster().equals(cluster))
+                .findFirst()
+                .orElse(NodeReport.getDefaultInstance());
     }
 
     private boolean isIdle(String cluster, long epoch) {

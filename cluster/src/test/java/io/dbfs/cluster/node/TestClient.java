@@ -25,6 +25,7 @@ import io.dbfs.proto.ListLostRequest;
 import io.dbfs.proto.LostChunk;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.MembersGrpc.MembersBlockingStub;
+import io.dbfs.proto.MirrorSourceGrpc;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.OpenReply;
 import io.dbfs.proto.OpenRequest;
@@ -52,6 +53,10 @@ final class TestClient implements AutoCloseable {
 
     MembersBlockingStub members(String leader) {
         return MembersGrpc.newBlockingStub(channels.control(leader)).withDeadlineAfter(10, TimeUnit.SECONDS);
+    }
+
+    MirrorSourceGrpc.MirrorSourceBlockingStub mirrorSource(String leader) {
+        return MirrorSourceGrpc.newBlockingStub(channels.control(leader)).withDeadlineAfter(10, TimeUnit.SECONDS);
     }
 
     ScrubBlockingStub scrub(String node) {

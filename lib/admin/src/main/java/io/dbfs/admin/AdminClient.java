@@ -11,6 +11,7 @@ import io.dbfs.admin.node.SupernodeAdmin;
 import io.dbfs.admin.placement.MirrorAdmin;
 import io.dbfs.admin.placement.PolicyAdmin;
 import io.dbfs.admin.placement.ReplicaCountAdmin;
+import io.dbfs.admin.placement.RetainedAdmin;
 import io.dbfs.admin.quota.QuotaAdmin;
 import io.dbfs.admin.replica.ReplicaAdmin;
 import io.dbfs.admin.security.CertificateAdmin;
@@ -107,6 +108,10 @@ public record AdminClient(SystemAccess access) implements AutoCloseable {
 
     public MirrorAdmin mirrors() {
         return new MirrorAdmin(access);
+    }
+
+    public RetainedAdmin retained() {
+        return new RetainedAdmin(access);
     }
 
     public PolicyAdmin policies() {

@@ -14,4 +14,9 @@ public final class MirrorVersions {
         long steps = (received - known + STEP / 2) / STEP;
         return steps > 0 && received - steps * STEP < known;
     }
+
+    /** Returns the number of changes that led to a version, in whichever clusters they were made. */
+    public static long changes(long version) {
+        return version & (STEP - 1);
+    }
 }

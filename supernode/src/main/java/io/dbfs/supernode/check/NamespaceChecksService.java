@@ -9,12 +9,15 @@ import io.dbfs.machine.runtime.Timeline;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.AcceptRollbackReply;
 import io.dbfs.proto.AcceptRollbackRequest;
+import io.dbfs.proto.FindDeletedReply;
+import io.dbfs.proto.FindDeletedRequest;
 import io.dbfs.proto.ListHeldReply;
 import io.dbfs.proto.ListHeldReply.Held;
 import io.dbfs.proto.ListHeldRequest;
 import io.dbfs.proto.NamespaceChecksGrpc;
 import io.dbfs.proto.ReadTreeReply;
 import io.dbfs.proto.ReadTreeRequest;
+import io.dbfs.proto.RollbackStatus;
 import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.StrayReply;
 import io.dbfs.proto.StrayRequest;
@@ -112,6 +115,28 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
                                 .thenApply(done -> AcceptRollbackReply.getDefaultInstance()),
                         AcceptRollbackReply.getDefaultInstance(),
                         client);
+    }
+
+    @Override
+    public void findDeleted(FindDeletedRequest request, StreamObserver<FindDeletedReply> client) {
+        namespace
+                .replies()
+                .send(
+                        "find a deleted file",
+                        namespace.read(names -> FindDeletedReply.newBuilder()
+                                .setDeleted(isDeleted(names, namespace.rollback(), InodeId.of(request.getInode())))
+                                .build()),
+                        FindDeletedReply.getDefaultInstance(),
+                        client);
+    }
+
+    /** An inode was deleted if this namespace has issued its ID, no longer has it, and has not gone back in time. */
+    static boolean isDeleted(NamesReader names, RollbackStatus rollback, InodeId inode) {
+        return !rollback.getSuspected()
+                && rollback.getLostUntilNanos() == 0
+                && inode.value() <= names.namespace().getLastInode()
+                && names.inode(inode).isEmpty()
+                && !names.leases().isReserved(inode);
     }
 
     private static StrayReply reply(List<InodeId> strays) {

@@ -2,6 +2,7 @@ package io.dbfs.supernode.health;
 
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.health.HealthCode;
+import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.MirrorLag;
 import io.dbfs.proto.PairStatus;
@@ -16,6 +17,15 @@ final class MirrorRules {
 
     static void check(HealthSnapshot system, Consumer<Finding> found) {
         for (ClusterStatus cluster : system.status().getClustersList()) {
+            ClusterFigures figures = cluster.getFigures();
+            if (figures.getRetainedFiles() > 0) {
+                found.accept(new Finding(
+                        HealthCode.FILES_RETAINED,
+                        "cluster " + cluster.getName(),
+                        figures.getRetainedFiles()
+                                + (figures.getRetainedFiles() == 1 ? " file, " : " files, ")
+                                + Quantities.describeBytes(figures.getRetainedBytes())));
+            }
             PairStatus pair = cluster.getPair();
             if (pair.getPartner().isEmpty() || pair.getDetached()) {
                 continue;
@@ -36,6 +46,9 @@ final class MirrorRules {
         if (!pair.hasLag() || !lag.getTrouble().isEmpty()) {
             found.accept(new Finding(
                     HealthCode.MIRROR_STOPPED, subject, pair.hasLag() ? lag.getTrouble() : "has no leader"));
+        }
+        if (lag.getCompares()) {
+            found.accept(new Finding(HealthCode.MIRROR_INCOMPLETE, subject, "mirrors " + pair.getPartner()));
         }
         if (pair.getSync() && !pair.getInSync()) {
             found.accept(new Finding(HealthCode.MIRROR_OUT_OF_SYNC, subject, "mirrors " + pair.getPartner()));

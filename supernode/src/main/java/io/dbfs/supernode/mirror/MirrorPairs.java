@@ -3,6 +3,7 @@ package io.dbfs.supernode.mirror;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.TimeSource;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.state.ClusterNames;
 import io.dbfs.names.state.NamesReader;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +45,7 @@ public final class MirrorPairs {
     private final Namespace namespace;
     private final ClusterRegistry registry;
     private final LeaseRecords leases;
+    private final TimeSource time;
     private final Optional<Duration> deadAfter;
 
     /** Clusters that are lost and whose mirrors cannot replace them: said once. */
@@ -52,14 +53,13 @@ public final class MirrorPairs {
 
     /**
      * @param deadAfter for how long a cluster is silent before its mirror replaces it; empty: only when an administrator says so
-     * @param nanoTime monotonic clock
      */
-    public MirrorPairs(
-            Namespace namespace, ClusterRegistry registry, Optional<Duration> deadAfter, LongSupplier nanoTime) {
+    public MirrorPairs(Namespace namespace, ClusterRegistry registry, Optional<Duration> deadAfter, TimeSource time) {
+        this.time = time;
         this.deadAfter = deadAfter;
         this.namespace = namespace;
         this.registry = registry;
-        this.leases = new LeaseRecords(nanoTime);
+        this.leases = new LeaseRecords(time.monotonic());
     }
 
     /**
@@ -109,22 +109,23 @@ public final class MirrorPairs {
                         .orElse(CompletableFuture.completedFuture(Optional.empty())))
                 .thenApply(current -> current.flatMap(known -> namespace
                         .readHere(names -> names.cluster(cluster))
-                        .map(registered -> Pairs.duty(known, registered, renews ? LEASE : Duration.ZERO))));
+                        .map(registered -> Pairs.duty(
+                                known, registered, renews ? LEASE : Duration.ZERO, report.getFeatureLevel()))));
     }
 
     /** Records what the report confirms. */
     private CompletableFuture<Optional<ClusterPair>> learn(ClusterPair pair, NodeReport report) {
-        ClusterPair known = pair;
+        ClusterPair known =
+                pair.toBuilder().setSyncState(SyncPolicy.next(pair, report)).build();
         if (report.getDutyEpoch() == pair.getEpoch()) {
             boolean serves = Pairs.serves(pair, report.getCluster());
             boolean isStopped = serves
                     && pair.getStopping()
                     && !report.getServing()
                     && leases.isOnlyHolder(pair.getHome(), namespace.term(), report.getNodeId());
-            known = pair.toBuilder()
+            known = known.toBuilder()
                     .setLeased(pair.getLeased() || (serves && !pair.getDetached()))
                     .setStopped(pair.getStopped() || isStopped)
-                    .setSyncState(SyncPolicy.next(pair, report))
                     .build();
         }
         return known.equals(pair)
@@ -184,15 +185,15 @@ public final class MirrorPairs {
         long since = leases.sinceRenewalNanos(pair.getHome(), namespace.term());
         boolean isStopped = pair.getStopped() || since >= LEASE.plus(MARGIN).toNanos();
         String follower = Pairs.partner(pair, Pairs.server(pair));
-        boolean isReady = !pair.getPlanned()
-                || leaderOf(follower)
-                        .filter(report -> report.getDutyEpoch() == pair.getEpoch()
-                                && report.getLag().getComplete())
-                        .isPresent();
+        MirrorLag lag = lagOf(pair, follower).orElse(MirrorLag.getDefaultInstance());
+        boolean isReady = !pair.getPlanned() || Pairs.isComplete(pair, lag);
         if (isStopped && isReady) {
             LOG.info("cluster {} serves the files of {} from now on", follower, pair.getHome());
-            return put(Pairs.started(pair)
-                    .setEpoch(pair.getEpoch() + 1)
+            ClusterPair.Builder next = Pairs.started(pair);
+            if (namespace.featureLevel() >= FeatureLevel.RELEASE_0_4) {
+                next.clearGaps().addAllGaps(Pairs.gapsAfterFailover(pair, lag, time.epochNanos()));
+            }
+            return put(next.setEpoch(pair.getEpoch() + 1)
                     .setMirrorServes(!pair.getMirrorServes())
                     .setSyncState(MirrorSync.OUT_OF_SYNC)
                     .setLeased(false));
@@ -302,8 +303,12 @@ public final class MirrorPairs {
             return Optional.of(new FsException(Errno.ENOTCONN, "cluster " + follower + " has no leader"));
         }
         MirrorLag lag = report.get().getLag();
-        if ((lag.getCompares() || !report.get().hasLag()) && !request.getForce()) {
-            return Optional.of(new FsException(Errno.EBUSY, "cluster " + follower + " does not have all files yet"));
+        if ((lag.getCompares() || lagOf(pair, follower).isEmpty()) && !request.getForce()) {
+            String remedy = request.getChange() == MirrorChange.FAIL
+                    ? "; to fail over without the missing files, use --force"
+                    : "; dbfs cluster list shows its progress";
+            return Optional.of(
+                    new FsException(Errno.EBUSY, "cluster " + follower + " does not have all files yet" + remedy));
         }
         return request.getChange() == MirrorChange.RECOVER && lag.getMillis() > PLANNED_MAX.toMillis()
                 ? Optional.of(new FsException(
@@ -311,6 +316,13 @@ public final class MirrorPairs {
                         "cluster " + follower + " is " + lag.getMillis() / 1000 + " s behind (expected: at most "
                                 + PLANNED_MAX.toSeconds() + " s)"))
                 : Optional.empty();
+    }
+
+    /** Returns the lag that a cluster reports in the pair's epoch. */
+    private Optional<MirrorLag> lagOf(ClusterPair pair, String cluster) {
+        return leaderOf(cluster)
+                .filter(report -> report.getDutyEpoch() == pair.getEpoch() && report.hasLag())
+                .map(NodeReport::getLag);
     }
 
     private boolean servesNow(ClusterPair pair, String cluster) {
@@ -335,7 +347,10 @@ public final class MirrorPairs {
 
     private CompletableFuture<ClusterPair> put(ClusterPair.Builder changed) {
         ClusterPair pair = changed.build();
-        return namespace.putPair(pair).thenApply(done -> pair);
+        return namespace
+                .putPair(pair)
+                .thenApply(done ->
+                        pair.toBuilder().setRevision(pair.getRevision() + 1).build());
     }
 
     private static ChangeMirrorReply done(boolean done) {

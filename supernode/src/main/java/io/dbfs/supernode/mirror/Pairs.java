@@ -1,17 +1,26 @@
 package io.dbfs.supernode.mirror;
 
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.ContentsGap;
+import io.dbfs.proto.MirrorLag;
 import io.dbfs.proto.MirrorSync;
 import io.dbfs.proto.RegisteredCluster;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** What follows from the record of a mirror pair. Clusters are given by name. */
 public final class Pairs {
+    private static final int GAPS_MAX = 100;
+
+    /** Allows for the time between the creation of a file and its first commit, and for clock differences. */
+    private static final Duration FIRST_COMMIT = Duration.ofMinutes(1);
+
     private Pairs() {}
 
     /** The pair that a cluster belongs to. */
@@ -41,10 +50,28 @@ public final class Pairs {
         return pair.toBuilder().setStopping(false).setStopped(false).setPlanned(false);
     }
 
-    static ClusterDuty duty(ClusterPair pair, RegisteredCluster registered, Duration lease) {
+    /** Whether a report answers the pair's present check. Below feature level 3, checks have no numbers. */
+    static boolean isComplete(ClusterPair pair, MirrorLag lag) {
+        return lag.getComplete() && (lag.getCheck() == 0 || lag.getCheck() == pair.getRevision());
+    }
+
+    /** Returns the pair's gaps after a failover to a cluster with this lag. */
+    static List<ContentsGap> gapsAfterFailover(ClusterPair pair, MirrorLag lag, long nowNanos) {
+        List<ContentsGap> gaps = new ArrayList<>(pair.getGapsList());
+        if (!pair.getPlanned() && pair.getSyncState() != MirrorSync.IN_SYNC) {
+            gaps.add(ContentsGap.newBuilder()
+                    .setFromNanos(Math.max(0, lag.getCopiedNanos() - FIRST_COMMIT.toNanos()))
+                    .setToNanos(nowNanos)
+                    .build());
+        }
+        return gaps.subList(Math.max(0, gaps.size() - GAPS_MAX), gaps.size());
+    }
+
+    static ClusterDuty duty(ClusterPair pair, RegisteredCluster registered, Duration lease, int clusterLevel) {
         String cluster = registered.getName();
         boolean isMirror = pair.getMirror().equals(cluster);
         boolean serves = serves(pair, cluster);
+        boolean checks = !serves && (pair.getStopped() || pair.getSyncState() == MirrorSync.SYNC_AWAITED);
         return ClusterDuty.newBuilder()
                 .setEpoch(pair.getEpoch())
                 .setPartner(partner(pair, cluster))
@@ -56,7 +83,8 @@ public final class Pairs {
                         isMirror && registered.getChunkRange() == 0 ? registered.getId() : registered.getChunkRange())
                 .setAlone(serves && pair.getDetached())
                 .setAwaitsCopies(pair.getSyncState() != MirrorSync.OUT_OF_SYNC)
-                .setChecksComplete(!serves && (pair.getStopped() || pair.getSyncState() == MirrorSync.SYNC_AWAITED))
+                .setChecksComplete(checks)
+                .setCheck(checks && clusterLevel >= FeatureLevel.RELEASE_0_4 ? pair.getRevision() : 0)
                 .build();
     }
 
@@ -92,6 +120,7 @@ public final class Pairs {
                                 .setServes(serves(pair, cluster.getName()))
                                 .setDetached(pair.getDetached())
                                 .setSync(pair.getSync())
+                                .addAllGaps(pair.getGapsList())
                                 .setInSync(pair.getSyncState() == MirrorSync.IN_SYNC))
                         .build())
                 .orElse(cluster);

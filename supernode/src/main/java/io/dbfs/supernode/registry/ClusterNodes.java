@@ -20,6 +20,7 @@ final class ClusterNodes {
 
     private long listedNanos;
     private long listedTerm;
+    private String listedUuid = "";
 
     void onReport(NodeReport report, long nowNanos) {
         Entry before = nodes.get(report.getNodeId());
@@ -27,13 +28,17 @@ final class ClusterNodes {
                 ? nowNanos
                 : before.shrunkNanos;
         nodes.put(report.getNodeId(), new Entry(report, nowNanos, true, shrunkNanos));
-        if (report.getMembersCount() > 0 && report.getTerm() >= listedTerm) {
+        // A cluster that has started again with empty directories counts its terms from the beginning.
+        boolean isNewest =
+                report.getTerm() >= listedTerm || !report.getClusterUuid().equals(listedUuid);
+        if (report.getMembersCount() > 0 && isNewest) {
             list(report, nowNanos);
         }
     }
 
     private void list(NodeReport report, long nowNanos) {
         listedTerm = report.getTerm();
+        listedUuid = report.getClusterUuid();
         listedNanos = nowNanos;
         listed = report.getMembersList().stream()
                 .collect(Collectors.toUnmodifiableMap(

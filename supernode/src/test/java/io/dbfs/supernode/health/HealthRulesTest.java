@@ -160,6 +160,12 @@ class HealthRulesTest {
         faults.put(
                 HealthCode.MIRROR_LAGS,
                 system -> system.mirror().getLagBuilder().setMillis(11 * MINUTE));
+        faults.put(
+                HealthCode.MIRROR_INCOMPLETE,
+                system -> system.mirror().getLagBuilder().setCompares(true));
+        faults.put(
+                HealthCode.FILES_RETAINED,
+                system -> system.cluster().getFiguresBuilder().setRetainedFiles(1));
         faults.put(HealthCode.MIRROR_OUT_OF_SYNC, system -> system.mirror().setSync(true));
     }
 

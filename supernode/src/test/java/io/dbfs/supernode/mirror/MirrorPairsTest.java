@@ -10,6 +10,7 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.TimeSource;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
@@ -27,6 +28,7 @@ import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.replica.Namespace;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -47,7 +49,8 @@ class MirrorPairsTest {
     private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
     private long nanos;
     private final ClusterRegistry registry = new ClusterRegistry(() -> nanos, new SplittableRandom(1));
-    private final MirrorPairs pairs = new MirrorPairs(namespace, registry, Optional.of(DEAD_AFTER), () -> nanos);
+    private final TimeSource time = new TimeSource(InstantSource.fixed(Instant.ofEpochSecond(1)), () -> nanos);
+    private final MirrorPairs pairs = new MirrorPairs(namespace, registry, Optional.of(DEAD_AFTER), time);
 
     @BeforeEach
     void begin() {
@@ -158,6 +161,81 @@ class MirrorPairsTest {
         assertEquals(MirrorSync.OUT_OF_SYNC, sync());
     }
 
+    private void becomeInSync() {
+        assertTrue(pairs.change(
+                        request(MirrorChange.MIRROR).toBuilder().setSync(true).build())
+                .join()
+                .getDone());
+        report(MIRROR, 1, false, COPIED);
+        homeReports(true, false);
+        report(MIRROR, 1, false, MirrorLag.newBuilder().setComplete(true).build());
+        assertEquals(MirrorSync.IN_SYNC, sync());
+    }
+
+    @Test
+    void anIncompleteMirrorIsNotInSync() {
+        becomeInSync();
+        report(MIRROR, 1, false, MirrorLag.newBuilder().setCompares(true).build());
+        assertEquals(MirrorSync.OUT_OF_SYNC, sync());
+    }
+
+    @Test
+    void aMirrorThatHasStartedEmptyIsNotInSyncAndIsNotAwaited() {
+        becomeInSync();
+        report(report(MIRROR, 0, false));
+        assertEquals(MirrorSync.OUT_OF_SYNC, sync());
+        report(report(MIRROR, 1, false));
+        assertEquals(MirrorSync.OUT_OF_SYNC, sync());
+    }
+
+    @Test
+    void aClusterAcknowledgesNothingAloneOnceItsFailoverHasBegun() {
+        becomeInSync();
+        assertFalse(change(MirrorChange.FAIL));
+        assertTrue(homeReports(true, true).getAwaitsCopies());
+    }
+
+    @Test
+    void aReportFromAnEarlierEpochPermitsNoFailback() {
+        fail();
+        report(HOME, 1, false, COPIED);
+        assertEquals(Errno.EBUSY, refusal(request(MirrorChange.RECOVER)));
+    }
+
+    @Test
+    void theAnswerToAnEarlierCheckDoesNotFinishAFailback() {
+        fail();
+        report(HOME, 2, false, COPIED);
+        assertFalse(change(MirrorChange.RECOVER));
+        report(MIRROR, 2, false, COPIED);
+        long check = report(HOME, 2, false, COPIED).getCheck();
+        for (long answered : List.of(check - 1, check)) {
+            report(
+                    HOME,
+                    2,
+                    false,
+                    MirrorLag.newBuilder().setComplete(true).setCheck(answered).build());
+            pairs.tick();
+            assertEquals(answered == check, report(HOME, 2, false, COPIED).getServes());
+        }
+    }
+
+    @Test
+    void onlyAFailoverThatMayHaveLostDataIsRecordedAsAGap() {
+        becomeInSync();
+        fail();
+        assertEquals(0, namespace.readHere(NamesReader::clusterPairs).get(0).getGapsCount());
+        report(HOME, 2, false, COPIED);
+        assertFalse(pairs.change(request(MirrorChange.FAIL).toBuilder()
+                        .setCluster(MIRROR)
+                        .build())
+                .join()
+                .getDone());
+        report(MIRROR, 2, false, COPIED);
+        pairs.tick();
+        assertEquals(1, namespace.readHere(NamesReader::clusterPairs).get(0).getGapsCount());
+    }
+
     private MirrorSync sync() {
         return namespace.readHere(NamesReader::clusterPairs).get(0).getSyncState();
     }
@@ -208,7 +286,7 @@ class MirrorPairsTest {
             try (LocalGroup restored =
                     new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1))) {
                 Namespace older = new Namespace(restored, raftAddress -> "", Caller.ROOT);
-                MirrorPairs recalling = new MirrorPairs(older, registry, Optional.empty(), () -> nanos);
+                MirrorPairs recalling = new MirrorPairs(older, registry, Optional.empty(), time);
                 recalling.recall(recorded(HOME, first)).join();
                 assertFalse(older.readHere(NamesReader::clusterPairs).get(0).getMirrorServes());
                 recalling.recall(recorded(cluster, duty)).join();

@@ -43,6 +43,24 @@ class ClusterRegistryTest {
     }
 
     @Test
+    void aClusterThatHasStartedEmptyReplacesTheListOfItsNodes() {
+        NodeStatus.Builder member = NodeStatus.newBuilder().setNodeId(1);
+        registry.onReport(
+                ONE,
+                node(1, true, 9, 100)
+                        .setClusterUuid("lost")
+                        .addMembers(member.setHost("old"))
+                        .build());
+        registry.onReport(
+                ONE,
+                node(1, true, 1, 100)
+                        .setClusterUuid("new")
+                        .addMembers(member.setHost("new"))
+                        .build());
+        assertEquals("new", registry.status(ONE, "local").getNodes(0).getHost());
+    }
+
+    @Test
     void aNodesStatusHasWhatItsClusterSaysOfIt() {
         NodeStatus listed = NodeStatus.newBuilder()
                 .setNodeId(1)

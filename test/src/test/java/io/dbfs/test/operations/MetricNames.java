@@ -26,6 +26,7 @@ public final class MetricNames {
     /** Shown by mirrors alone, after the first failure or scrub, or while something is wrong. */
     private static final Set<String> RARE = Set.of(
             "dbfs_health",
+            "dbfs_mirror_complete",
             "dbfs_mirror_lag_seconds",
             "dbfs_quota_limit_bytes",
             "dbfs_quota_limit_inodes",

@@ -31,9 +31,14 @@ public final class Drop {
 
     /** Releases a file's contents, or begins to. */
     static void release(ContentsState state, InodeId inode) {
+        release(state, inode, ContentsLimits.RELEASE_EXTENTS_MAX);
+    }
+
+    /** The same with another limit for this command. */
+    static void release(ContentsState state, InodeId inode, int extentsMax) {
         state.file(inode).ifPresent(record -> {
             FileRecord.Builder file = record.toBuilder();
-            boolean done = new ExtentMap(state, file).release(ContentsLimits.RELEASE_EXTENTS_MAX);
+            boolean done = new ExtentMap(state, file).release(extentsMax);
             if (done) {
                 if (record.getPackable()) {
                     ContentsTables.PACKABLE.remove(state.changes(), inode);

@@ -18,6 +18,7 @@ import io.dbfs.proto.FileRecord;
 import io.dbfs.proto.LockHolderRecord;
 import io.dbfs.proto.MirrorRecord;
 import io.dbfs.proto.NodeRecord;
+import io.dbfs.proto.RetainedFile;
 
 /** The tables of the contents' state. */
 public final class ContentsTables {
@@ -76,6 +77,9 @@ public final class ContentsTables {
 
     /** Of a mirror: how far it has copied. */
     public static final Singleton<MirrorRecord> MIRROR = new Singleton<>(22, Codec.of(MirrorRecord.parser()));
+
+    /** Versions of files that the other cluster of a mirror pair lacked, by their internal inode ID. */
+    public static final Table<InodeId, RetainedFile> RETAINED = new Table<>(60, INODE, Codec.of(RetainedFile.parser()));
 
     /** Files with inline data that belongs in a pack. */
     public static final KeySet<InodeId> PACKABLE = new KeySet<>(23, INODE);

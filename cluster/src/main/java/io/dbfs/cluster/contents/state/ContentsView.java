@@ -8,11 +8,13 @@ import io.dbfs.cluster.contents.state.ContentsTables.RankedChunk;
 import io.dbfs.cluster.contents.state.ContentsTables.Sharer;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.InternalInodes;
 import io.dbfs.machine.StateReader;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.changes.ChangeLogReader;
 import io.dbfs.machine.runtime.Timeline;
 import io.dbfs.proto.ChangePin;
+import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ContentsRecord;
 import io.dbfs.proto.Extent;
@@ -24,6 +26,7 @@ import io.dbfs.proto.LockHolderRecord;
 import io.dbfs.proto.MirrorRecord;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.OwnedLock;
+import io.dbfs.proto.RetainedFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -125,17 +128,39 @@ public final class ContentsView implements AutoCloseable {
                 view, ExtentKey.beyond(inode, from), 1, (key, piece) -> visitor.test(piece.getExtent()));
     }
 
-    /** Visits the attributes of files with inode ids above {@code after}, in order, until {@code visitor} returns false. */
+    /** Visits the files with inode ids above {@code after}, in order, until {@code visitor} returns false. Skips retained versions. */
     public void files(long after, Predicate<FileAttributes> visitor) {
         if (after != -1) {
             ContentsTables.FILES.scan(
-                    view, new InodeId(after + 1), 0, (inode, file) -> visitor.test(file.getAttributes()));
+                    view,
+                    new InodeId(after + 1),
+                    0,
+                    (inode, file) -> InternalInodes.isRetained(inode.value()) || visitor.test(file.getAttributes()));
         }
     }
 
     /** How far a mirror has copied the other cluster. */
     public Optional<MirrorRecord> mirror() {
         return ContentsTables.MIRROR.get(view);
+    }
+
+    /** Returns up to {@code limit} retained files with IDs above {@code after}, in order. */
+    public List<RetainedFile> retained(long after, int limit) {
+        List<RetainedFile> files = new ArrayList<>();
+        if (after != -1) {
+            ContentsTables.RETAINED.scan(
+                    view, new InodeId(after + 1), 0, (id, file) -> files.add(file) && files.size() < limit);
+        }
+        return files;
+    }
+
+    public boolean isRetained(InodeId id) {
+        return ContentsTables.RETAINED.get(view, id).isPresent();
+    }
+
+    /** Returns the end of the change log; empty if the feature level has none. */
+    public Optional<ChangePosition> position() {
+        return ChangeLogReader.of(live).map(ChangeLogReader::newest);
     }
 
     /** A chunk's record. */

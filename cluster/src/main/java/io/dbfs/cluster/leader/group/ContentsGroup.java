@@ -169,8 +169,13 @@ public final class ContentsGroup {
 
     /** Reads this replica's current state, which may be stale. */
     public <T> T readNow(Function<ContentsView, T> query) {
-        try (ContentsView view = new ContentsView(group.view(KvStore.NEWEST))) {
+        try (ContentsView view = openView()) {
             return query.apply(view);
         }
+    }
+
+    /** Opens a view of this replica's current state, which the caller must close. */
+    public ContentsView openView() {
+        return new ContentsView(group.view(KvStore.NEWEST));
     }
 }

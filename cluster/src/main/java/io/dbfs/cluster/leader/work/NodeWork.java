@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -130,7 +131,8 @@ public final class NodeWork {
         return copies.dropFirst(report.getCopiedList());
     }
 
-    public HeartbeatReply next(ContentsView view, HeartbeatRequest report) {
+    /** Returns the next work of a node. The deletion of chunks for which {@code isHeld} is true is postponed. */
+    public HeartbeatReply next(ContentsView view, HeartbeatRequest report, Predicate<ChunkId> isHeld) {
         int node = report.getNodeId();
         HeartbeatReply.Builder reply = HeartbeatReply.newBuilder()
                 .addAllCopies(copies.plan(view, node, Math.min(COPIES_MAX, report.getIdleWorkers())))
@@ -148,7 +150,9 @@ public final class NodeWork {
             reply.addAllCompactions(compactions.plan(view, node, COMPACTIONS_MAX));
         }
         view.drops(node, chunk -> {
-            reply.addDrops(chunk.value());
+            if (!isHeld.test(chunk)) {
+                reply.addDrops(chunk.value());
+            }
             return reply.getDropsCount() < DROPS_MAX;
         });
         if (reply.getDropsCount() > 0 && view.timeline().rollback().getSuspected()) {

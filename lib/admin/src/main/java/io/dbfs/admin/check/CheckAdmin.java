@@ -1,6 +1,7 @@
 package io.dbfs.admin.check;
 
 import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.placement.MirrorAdmin;
 import io.dbfs.admin.tree.SystemTree;
 import io.dbfs.common.Progress;
 import io.dbfs.common.text.ByteText;
@@ -13,6 +14,7 @@ import io.dbfs.proto.ListHeldReply;
 import io.dbfs.proto.ListHeldRequest;
 import io.dbfs.proto.NamespaceChecksGrpc;
 import io.dbfs.proto.NodeStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,16 +24,21 @@ public record CheckAdmin(SystemAccess access) {
     /** Compares the namespace with the contents, and records the differences in {@code found}. With {@code repair}, deletes orphaned contents. */
     public CheckResult check(boolean repair, Inconsistencies found, Progress progress) {
         GetStatusReply status = access.statusFromLeader();
-        List<ClusterStatus> homes = access.allClusters().stream()
+        List<ClusterStatus> clusters = access.allClusters();
+        List<ClusterStatus> homes = clusters.stream()
                 .filter(cluster -> !cluster.getPair().getMirror())
                 .toList();
         Set<Integer> ids = homes.stream().map(ClusterStatus::getClusterId).collect(Collectors.toSet());
 
+        MissingContentsCheck missing = new MissingContentsCheck(access, found, homes);
+        missing.reportRetained(progress);
         NameCheck names;
         try (Progress.Step step = progress.start("names", status.getInodes())) {
-            names = new NameCheck(ids, found, step);
+            names = new NameCheck(ids, found, step, missing::visit);
             names.run(new SystemTree(access), SystemTree.find(access, "/"));
         }
+        missing.finish();
+        List<String> skipped = compareMirrors(homes, clusters, found, progress);
         new LinkCheck(access, found, progress).run(names.suspects());
         new RollbackAdmin(access)
                 .findEmptied(
@@ -45,10 +52,26 @@ public record CheckAdmin(SystemAccess access) {
             ContentsCheck contents = new ContentsCheck(access, found, step, repair);
             contents.run(homes, progress);
             if (status.getSnapshots().getCount() > 0) {
-                new SnapshotCheck(access, found).run(homes);
+                new SnapshotCheck(access, found, clusters).run(homes);
             }
-            return new CheckResult(names.names(), contents.files(), found.count(), found.listed());
+            return new CheckResult(names.names(), contents.files(), found.count(), found.listed(), skipped);
         }
+    }
+
+    private List<String> compareMirrors(
+            List<ClusterStatus> homes, List<ClusterStatus> clusters, Inconsistencies found, Progress progress) {
+        List<String> skipped = new ArrayList<>();
+        for (ClusterStatus home : homes) {
+            MirrorAdmin.standbyOf(home, clusters)
+                    .flatMap(standby -> new MirrorCheck(
+                                    access,
+                                    found,
+                                    MirrorAdmin.partnerOf(standby, clusters).orElseThrow(),
+                                    standby)
+                            .run(progress))
+                    .ifPresent(skipped::add);
+        }
+        return skipped;
     }
 
     /** Returns the deleted data that still uses space, and starts its collection unless this is a dry run. */

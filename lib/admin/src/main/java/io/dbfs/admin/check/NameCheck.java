@@ -11,6 +11,7 @@ import io.dbfs.proto.InodeType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
     private final Set<Integer> clusters;
     private final Inconsistencies found;
     private final Progress.Step step;
+    private final BiConsumer<Inode, Supplier<String>> files;
     /** Files with several names, until all are found. */
     private final Map<Long, LinkedFile> linked = new HashMap<>();
 
@@ -27,8 +29,16 @@ final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
     /** @param names that are still to be found */
     record LinkedFile(Supplier<String> path, int names) {}
 
-    /** @param clusters ids of those that exist */
-    NameCheck(Set<Integer> clusters, Inconsistencies found, Progress.Step step) {
+    /**
+     * @param clusters ids of those that exist
+     * @param files receives each regular file with its path
+     */
+    NameCheck(
+            Set<Integer> clusters,
+            Inconsistencies found,
+            Progress.Step step,
+            BiConsumer<Inode, Supplier<String>> files) {
+        this.files = files;
         this.clusters = clusters;
         this.found = found;
         this.step = step;
@@ -96,6 +106,8 @@ final class NameCheck implements TreeWalk.Visitor<CheckedDirectory> {
         }
         if (inode.getType() == InodeType.REGULAR && !clusters.contains(inode.getHomeCluster())) {
             found.add(path.get(), "has its contents in cluster " + inode.getHomeCluster() + ", which does not exist");
+        } else if (inode.getType() == InodeType.REGULAR) {
+            files.accept(inode, path);
         }
     }
 

@@ -2,6 +2,7 @@ package io.dbfs.admin.check;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.placement.MirrorAdmin;
 import io.dbfs.admin.snapshot.SnapshotAdmin;
 import io.dbfs.proto.CheckSavedExtentsReply;
 import io.dbfs.proto.CheckSavedExtentsRequest;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Checks that every cluster has its part of every snapshot, and that the data which only snapshots refer to exists. */
@@ -21,10 +23,12 @@ final class SnapshotCheck {
 
     private final SystemAccess system;
     private final Inconsistencies found;
+    private final List<ClusterStatus> clusters;
     private final Map<Damage, Long> damagedExtents = new LinkedHashMap<>();
     private final Map<Integer, Set<Long>> epochs = new HashMap<>();
 
-    SnapshotCheck(SystemAccess system, Inconsistencies found) {
+    SnapshotCheck(SystemAccess system, Inconsistencies found, List<ClusterStatus> clusters) {
+        this.clusters = clusters;
         this.system = system;
         this.found = found;
     }
@@ -65,9 +69,11 @@ final class SnapshotCheck {
                     && !epochs.getOrDefault(home.getClusterId(), Set.of()).contains(snapshot.getEpoch())) {
                 found.add(
                         subject,
-                        "its files in cluster " + home.getName()
-                                + " cannot be read, because a mirror serves them or the cluster was restored from an earlier backup"
-                                + remedy);
+                        "its files in cluster " + home.getName() + " cannot be read"
+                                + failback(snapshot, home)
+                                        .orElse(
+                                                ", because the cluster was restored from an earlier backup or has lost its data"
+                                                        + remedy));
             }
         }
         damagedExtents.forEach((damage, extents) -> {
@@ -81,5 +87,16 @@ final class SnapshotCheck {
                                 + remedy);
             }
         });
+    }
+
+    /** Returns the advice if the pair's other cluster has the snapshot, or is down and may have it. */
+    private Optional<String> failback(Snapshot snapshot, ClusterStatus home) {
+        return MirrorAdmin.partnerOf(home, clusters)
+                .map(partner -> home.getPair().getServes() ? partner : home)
+                .filter(other -> other.getLeader().isEmpty()
+                        ? !other.getPair().getDetached()
+                        : other.getFigures().getEpochsList().contains(snapshot.getEpoch()))
+                .map(other -> " until cluster " + other.getName() + " serves again with its data: dbfs cluster recover "
+                        + other.getName());
     }
 }

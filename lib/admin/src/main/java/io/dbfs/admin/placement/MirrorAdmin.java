@@ -7,9 +7,27 @@ import io.dbfs.proto.MirrorChange;
 import io.dbfs.proto.PairStatus;
 import io.dbfs.proto.RegistryGrpc;
 import java.util.List;
+import java.util.Optional;
 
 /** Asks the supernode to change a mirror. */
 public record MirrorAdmin(SystemAccess system) {
+    /** The feature level from which clusters retain files, and let an administrator compare them. */
+    public static final int RETAINING_LEVEL = 3;
+
+    /** Returns the other cluster of a cluster's pair. */
+    public static Optional<ClusterStatus> partnerOf(ClusterStatus cluster, List<ClusterStatus> all) {
+        return all.stream()
+                .filter(other -> other.getName().equals(cluster.getPair().getPartner()))
+                .findFirst();
+    }
+
+    /** Returns the cluster of this home's pair that does not serve, unless replication has ended. */
+    public static Optional<ClusterStatus> standbyOf(ClusterStatus home, List<ClusterStatus> all) {
+        return partnerOf(home, all)
+                .filter(partner -> !home.getPair().getDetached())
+                .map(partner -> home.getPair().getServes() ? partner : home);
+    }
+
     /** Starts replicating a cluster to a new one. */
     public void mirror(String cluster, String mirror, boolean sync) {
         change(ChangeMirrorRequest.newBuilder()

@@ -137,6 +137,7 @@ public record LossForecast(SystemAccess system, Progress progress) {
                 request.setAfter(page.getNext());
             } while (page.hasNext() && inodes.size() <= LossReport.FILES_MAX);
         }
+        Optional<ClusterStatus> mirror = mirror(cluster, left);
         return new LossReport(
                 cluster.getName(),
                 lost.stream().map(ClusterNode::name).sorted().toList(),
@@ -149,21 +150,45 @@ public record LossForecast(SystemAccess system, Progress progress) {
                 others.stream()
                         .mapToLong(node -> node.listed().getUsableFreeBytes())
                         .sum(),
-                mirror(cluster, left).orElse(null),
+                mirror.map(ClusterStatus::getName).orElse(null),
+                mirror.map(other -> other.getPair().getLag().getFiles()).orElse(0L),
                 supernodeKeepsQuorum);
     }
 
-    /** The name of a cluster that has copies of all files and would not be lost. */
-    private static Optional<String> mirror(ClusterStatus cluster, List<ClusterNode> left) {
+    /** Returns the cluster's partner if it has copies of all files, and would keep these and its quorum. */
+    private Optional<ClusterStatus> mirror(ClusterStatus cluster, List<ClusterNode> left) {
         return left.stream()
                 .filter(node -> node.listed().getHealth() == Health.HEALTHY)
                 .map(ClusterNode::cluster)
                 .filter(other -> other.getPair().getPartner().equals(cluster.getName())
                         && !other.getPair().getServes()
                         && other.getPair().hasLag()
-                        && !other.getPair().getLag().getCompares())
-                .map(ClusterStatus::getName)
-                .findFirst();
+                        && !other.getPair().getLag().getCompares()
+                        && other.getFigures().getChunksLost() == 0)
+                .findFirst()
+                .filter(other -> survives(other, left));
+    }
+
+    private boolean survives(ClusterStatus cluster, List<ClusterNode> left) {
+        Set<Integer> remaining = left.stream()
+                .filter(node -> node.cluster().getClusterId() == cluster.getClusterId())
+                .map(node -> node.listed().getRecord().getNodeId())
+                .collect(Collectors.toSet());
+        AssessLossRequest.Builder request = AssessLossRequest.newBuilder();
+        system.nodes(cluster).stream()
+                .map(node -> node.getRecord().getNodeId())
+                .filter(node -> !remaining.contains(node))
+                .forEach(request::addNodes);
+        boolean isMore = request.getNodesCount() > 0;
+        while (isMore) {
+            AssessLossReply page = system.cluster(cluster, ContentsGrpc.getAssessLossMethod(), request.build());
+            if (!page.getKeepsMajority() || page.getLostCount() > 0) {
+                return false;
+            }
+            isMore = page.hasNext();
+            request.setAfter(page.getNext());
+        }
+        return true;
     }
 
     /** An unlinked file that is still open is shown by its number. */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytesToCopy that would have to be copied for as many copies as before
  * @param freeBytes that the other nodes have room for
  * @param mirror a cluster that has copies of all files and can replace this one; null: there is none
+ * @param mirrorLagFiles the files whose latest changes that mirror lacks
  * @param supernodeKeepsQuorum whether a majority of the supernode processes would remain
  */
 // Not grouped: one component per JSON field.
@@ -31,6 +32,7 @@ public record LossReport(
         long bytesToCopy,
         long freeBytes,
         @Nullable String mirror,
+        long mirrorLagFiles,
         boolean supernodeKeepsQuorum) {
     static final int FILES_MAX = 1000;
 

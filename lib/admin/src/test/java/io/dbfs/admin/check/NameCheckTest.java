@@ -73,7 +73,7 @@ final class NameCheckTest {
                 throw new AssertionError("names alone are checked");
             }
         };
-        NameCheck check = new NameCheck(Set.of(1), found, Progress.SILENT.start("items", 0));
+        NameCheck check = new NameCheck(Set.of(1), found, Progress.SILENT.start("items", 0), (file, path) -> {});
         check.run(servers, ROOT);
         return check;
     }

@@ -63,6 +63,16 @@ public enum HealthCode {
             Duration.ofMinutes(1),
             "replication to a mirror has stopped",
             "start the mirror's nodes, and check the network between the two clusters"),
+    MIRROR_INCOMPLETE(
+            Severity.SEVERITY_WARNING,
+            Duration.ofMinutes(1),
+            "a mirror has not copied all files yet, so it cannot take over",
+            "wait for the copy to finish; for its progress, run: dbfs cluster list"),
+    FILES_RETAINED(
+            Severity.SEVERITY_WARNING,
+            Duration.ZERO,
+            "a cluster has versions of files that a failover or a restore left out",
+            "run dbfs retained save DIRECTORY, copy back what you need, then run: dbfs retained discard"),
     MIRROR_LAGS(
             Severity.SEVERITY_WARNING,
             Duration.ofMinutes(1),

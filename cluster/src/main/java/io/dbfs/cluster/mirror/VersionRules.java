@@ -1,0 +1,63 @@
+package io.dbfs.cluster.mirror;
+
+import io.dbfs.cluster.contents.operation.MirrorFile;
+import io.dbfs.common.MirrorVersions;
+import io.dbfs.proto.FileAttributes;
+
+/** Relates a file in the cluster that copies ({@code here}) to the same file in its source. */
+final class VersionRules {
+    private VersionRules() {}
+
+    /** Whether nothing has to be copied. Versions alone do not prove that, because they repeat after a failover or a restore. */
+    static boolean isCurrent(FileAttributes here, FileAttributes source) {
+        return MirrorFile.isCopyOf(here, source)
+                && hasSameStamp(here, source)
+                && here.getFlags() == source.getFlags()
+                && (!source.hasStorageClass() || here.getStorageClass().equals(source.getStorageClass()));
+    }
+
+    /** Whether the file here has changes that the source's version does not include. Both must exist. */
+    static boolean isAhead(FileAttributes here, FileAttributes source) {
+        if (isEitherCopy(here, source)
+                && here.getSize() == source.getSize()
+                && here.getMtimeNanos() == source.getMtimeNanos()) {
+            return false;
+        }
+        if (source.getCtimeNanos() < here.getCtimeNanos()
+                || MirrorVersions.changes(source.getVersion()) < MirrorVersions.changes(here.getVersion())) {
+            return true;
+        }
+        if (isUnchangedCopy(here)) {
+            return source.getVersion() < here.getMirroredVersion();
+        }
+        // Clients wrote this version here, so the source has it only if it has copied it.
+        long copied = source.hasOriginVersion() ? source.getOriginVersion() : source.getVersion() - MirrorVersions.STEP;
+        return copied < here.getVersion();
+    }
+
+    /**
+     * Returns the version of the source up to which both have the same data, or 0 if that is unknown.
+     *
+     * @param followed whether the source's change log has been followed since the file here was copied or compared
+     */
+    static long sameUpTo(FileAttributes here, FileAttributes source, boolean followed) {
+        if (isEitherCopy(here, source) && hasSameStamp(here, source)) {
+            return source.getVersion();
+        }
+        return followed && isUnchangedCopy(here) && !isAhead(here, source) ? here.getMirroredVersion() : 0;
+    }
+
+    private static boolean isUnchangedCopy(FileAttributes file) {
+        return file.getVersion() == file.getMirroredVersion() + MirrorVersions.STEP;
+    }
+
+    private static boolean isEitherCopy(FileAttributes one, FileAttributes other) {
+        return MirrorFile.isCopyOf(one, other) || MirrorFile.isCopyOf(other, one);
+    }
+
+    private static boolean hasSameStamp(FileAttributes one, FileAttributes other) {
+        return one.getSize() == other.getSize()
+                && one.getMtimeNanos() == other.getMtimeNanos()
+                && one.getCtimeNanos() == other.getCtimeNanos();
+    }
+}

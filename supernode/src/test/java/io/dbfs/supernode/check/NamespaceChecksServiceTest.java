@@ -1,0 +1,39 @@
+package io.dbfs.supernode.check;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.common.Caller;
+import io.dbfs.common.InodeId;
+import io.dbfs.machine.memory.LocalGroup;
+import io.dbfs.machine.memory.MemoryKvStore;
+import io.dbfs.names.NamesMachine;
+import io.dbfs.proto.RollbackStatus;
+import io.dbfs.supernode.replica.Namespace;
+import java.time.InstantSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class NamespaceChecksServiceTest {
+    private final LocalGroup group = new LocalGroup(new NamesMachine(), new MemoryKvStore(), InstantSource.system());
+    private final Namespace namespace = new Namespace(group, raft -> raft, Caller.ROOT);
+
+    @AfterEach
+    void close() {
+        group.close();
+    }
+
+    @Test
+    void aMissingInodeCountsAsDeletedOnlyIfItsIdWasIssuedAndNoRollbackIsOpen() {
+        RollbackStatus none = RollbackStatus.getDefaultInstance();
+        assertFalse(isDeleted(none));
+        namespace.skipInodes(1000).join();
+        assertTrue(isDeleted(none));
+        assertFalse(isDeleted(RollbackStatus.newBuilder().setSuspected(true).build()));
+        assertFalse(isDeleted(RollbackStatus.newBuilder().setLostUntilNanos(1).build()));
+    }
+
+    private boolean isDeleted(RollbackStatus rollback) {
+        return namespace.readHere(names -> NamespaceChecksService.isDeleted(names, rollback, new InodeId(500)));
+    }
+}
