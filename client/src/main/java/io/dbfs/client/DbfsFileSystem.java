@@ -82,6 +82,9 @@ public final class DbfsFileSystem implements FileSystem {
         MountServices services = connection.services(config, budget);
         MountParts parts = new MountParts(services, config);
         parts.inheriting = store.newest(RecordKind.SESSION).isPresent();
+        if (!parts.inheriting) {
+            parts.notices.newMount(parts.tree.root());
+        }
         connection.start(config, parts);
         return new DbfsFileSystem(connection, parts, new Takeover(config, connection, services, parts));
     }
@@ -193,7 +196,6 @@ public final class DbfsFileSystem implements FileSystem {
     public void attach(KernelCache cache) {
         parts.notices.attach(cache);
         parts.nameNotices.attach(cache);
-        parts.locks.attach(cache);
         // Only a successor has open files by now. It does not know which changes of them the kernel has missed.
         parts.open.forEach(file -> parts.notices.pages(file.inode()));
     }
@@ -287,7 +289,7 @@ public final class DbfsFileSystem implements FileSystem {
 
     @Override
     public void readAnswered(InodeId inode) {
-        parts.notices.answered(inode);
+        parts.notices.gate().answered(inode);
     }
 
     @Override

@@ -125,7 +125,7 @@ final class MountParts {
         KernelPages kernelPages = new KernelPages();
         this.flusher =
                 new Flusher(threads.workers(), threads.retries(), threads.timer(), nanoTime, config.commitDelay());
-        this.notices = new KernelNotices(threads.notices(), threads.urgentNotices());
+        this.notices = new KernelNotices(threads.notices(), threads.urgentNotices(), nanoTime);
         this.nameNotices = new NameNotices(threads.notices(), threads.urgentNotices(), nanoTime);
         EofPageGuard eofPages = new EofPageGuard(notices, nanoTime);
         this.stats = new AttributeService(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.AttributeChange;
+import io.dbfs.common.Caller;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
@@ -183,11 +185,17 @@ final class CoherenceTest {
         here.fileSystem.attach(kernel);
         List<String> notices = kernel.notices;
         here.put("own", bytes("y"));
+        Fd reader = here.open("file", 0);
         Fd fd = there.open("file", TestMount.READ_WRITE);
         there.write(fd, 0, bytes("z"));
         there.close(fd);
         assertTrue(notices.contains(inode.toString()), "attributes are invalidated before the writer continues");
         Await.until("the pages are dropped", () -> notices.contains(inode + "@0"));
+        here.close(reader);
+        Await.until("the kernel caches the root", () -> {
+            here.fileSystem.getAttributes(Caller.ROOT, InodeId.ROOT, Optional.empty());
+            return here.fileSystem.attributesValidNanos(InodeId.ROOT) > 0;
+        });
         there.rename("file", "renamed");
         Await.until("the names are dropped", () -> notices.containsAll(List.of("#1/file", "#1/renamed", "#1")));
         assertFalse(notices.contains("#1/own"), notices::toString);

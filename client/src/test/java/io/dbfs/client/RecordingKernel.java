@@ -3,6 +3,7 @@ package io.dbfs.client;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.KernelCache;
+import io.dbfs.common.fs.ReplyReceipt;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -14,6 +15,9 @@ import java.util.concurrent.CountDownLatch;
 public final class RecordingKernel implements KernelCache {
     public final List<String> notices = new CopyOnWriteArrayList<>();
     private volatile CountDownLatch pages = new CountDownLatch(0);
+
+    /** The reply to the request that the test is making. */
+    public volatile ReplyReceipt reply = ReplyReceipt.NONE;
 
     /** Blocks page invalidations. */
     public void holdPages() {
@@ -39,6 +43,16 @@ public final class RecordingKernel implements KernelCache {
             return;
         }
         notices.add(inode + "@" + offset);
+    }
+
+    @Override
+    public void invalidatePermissions(InodeId inode) {
+        invalidateAttributes(inode);
+    }
+
+    @Override
+    public ReplyReceipt currentReply() {
+        return reply;
     }
 
     @Override

@@ -229,7 +229,7 @@ public final class AttributeService {
 
     /** How long the kernel may cache the attributes now reported, in nanoseconds. */
     public long forKernelNanos(InodeId inode) {
-        return eofPages.isContested(inode) ? 0 : cache.forKernelNanos(inode);
+        return eofPages.cacheableNanos(inode, cache.forKernelNanos(inode));
     }
 
     /** Caches what a cluster returned to a request made at {@code stamp}. */

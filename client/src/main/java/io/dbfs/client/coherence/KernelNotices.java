@@ -1,76 +1,81 @@
 package io.dbfs.client.coherence;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.KernelCache;
+import io.dbfs.common.fs.ReplyReceipt;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Invalidates attributes and pages in the kernel's cache; {@link NameNotices} does the same for names. Attributes are invalidated
- * at once, so that a file opened after a remote change has its new size. Pages are invalidated from a separate thread, because
- * the kernel needs a lock that a pending request may hold. These notices make changes visible quickly; correctness does not
- * depend on them, because the kernel's cache entries expire. Thread-safe; never blocks, except where a method says that it waits.
+ * Invalidates attributes and pages in the kernel's cache; {@link NameNotices} does the same for names. Pages are invalidated from
+ * a separate thread, because the kernel needs a lock that a pending request may hold.
+ *
+ * <p>Each notice also makes the kernel discard the attributes and short reads that it has requested and not applied yet
+ * (fs/fuse/inode.c, fuse_change_attributes). It then continues with the earlier mode and size. Therefore a notice is sent only if
+ * the kernel may have cached something ({@link KernelInode}), and waits for the replies that matter ({@link NoticeGate}).
+ * Thread-safe; never blocks, except where a method says that it waits.
  */
 public final class KernelNotices {
     private static final Logger LOG = LoggerFactory.getLogger(KernelNotices.class);
 
-    /** Limit of {@link #hold}: the kernel repeats the read at once, or never if it was read-ahead. */
-    private static final Duration HELD = Duration.ofMillis(500);
+    /** How long the kernel may not cache attributes after the identity has changed, because more changes are likely. */
+    static final Duration UNCACHED = Duration.ofMillis(100);
 
-    /**
-     * The kernel applies a short read in the thread of the program, which may run long after the reply on a busy host. An
-     * earlier notice would make it keep the larger size, and return zeros up to it.
-     */
-    private static final Duration WAKE_UP = Duration.ofMillis(100);
+    /** How long a notice about attributes can be paused. Another mount waits for it, and servers allow 0.85 s. */
+    static final Duration ATTRIBUTES_DELAY_MAX = Duration.ofMillis(500);
 
-    /** How long {@link #changedPages} waits for a read after a larger size was reported. */
-    private static final Duration UNREAD_MAX = Duration.ofSeconds(1);
-
-    private static final long POLL_NANOS = 200_000;
-
+    private static final Duration RETRY = Duration.ofMillis(1);
+    private static final long INODES_MAX = 16_384;
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
-    private final ConcurrentMap<InodeId, Held> held = new ConcurrentHashMap<>();
+    private final Cache<InodeId, KernelInode> inodes = Caffeine.newBuilder()
+            .maximumSize(INODES_MAX)
+            .executor(Runnable::run)
+            .build();
 
-    /** See {@link #reportingGrowth}. */
-    private final ConcurrentMap<InodeId, CompletableFuture<Void>> growing = new ConcurrentHashMap<>();
-
-    /** The number of notices per inode that have passed the check for a delay, and may not have reached the kernel yet. */
-    private final ConcurrentMap<InodeId, Integer> sending = new ConcurrentHashMap<>();
-
-    private final AtomicLong pauses = new AtomicLong();
-    private final UnreadGrowth unread;
+    private final NoticeGate gate;
+    private final NoticeTimer timer;
     private final Executor thread;
     private final Executor urgent;
     private volatile @Nullable KernelCache kernel;
+
+    /** Kept apart from {@link #inodes}, so that it is not evicted. */
+    private volatile Map<InodeId, KernelInode> root = Map.of();
 
     /**
      * {@code thread} runs one notice at a time, in order. {@code urgent} runs several at once. Both may reject tasks when
      * overloaded.
      */
-    public KernelNotices(Executor thread, Executor urgent) {
-        this(
-                thread,
-                urgent,
-                CompletableFuture.delayedExecutor(UNREAD_MAX.toNanos(), TimeUnit.NANOSECONDS, Runnable::run));
+    public KernelNotices(Executor thread, Executor urgent, LongSupplier nanoTime) {
+        this(nanoTime::getAsLong, thread, urgent);
     }
 
-    KernelNotices(Executor thread, Executor urgent, Executor growthExpiry) {
-        this.unread = new UnreadGrowth(growthExpiry);
+    KernelNotices(NoticeTimer timer, Executor thread, Executor urgent) {
         this.thread = thread;
         this.urgent = urgent;
+        this.timer = timer;
+        this.gate = new NoticeGate(timer, () -> {
+            KernelCache cache = kernel;
+            return cache == null ? ReplyReceipt.NONE : cache.currentReply();
+        });
+    }
+
+    /** Declares that no earlier daemon has served the mount, so that the kernel has no attributes of its root. */
+    public void newMount(InodeId rootInode) {
+        root = Map.of(rootInode, KernelInode.newRoot(timer.nowNanos()));
     }
 
     /** Starts sending notices to this kernel. */
@@ -89,158 +94,64 @@ public final class KernelNotices {
         return kernel != null;
     }
 
-    /**
-     * Delays notices about the inode until the kernel has repeated a read and it was {@link #answered}, for {@link #HELD} at
-     * most. Used when the kernel must read a page once more without an invalidation in between.
-     *
-     * @param shrinks whether the kernel has to learn a smaller size from that read
-     * @return see {@link #pause}
-     */
-    public long hold(InodeId inode, boolean shrinks) {
-        return renew(inode, shrinks, null).pause;
+    public NoticeGate gate() {
+        return gate;
     }
 
-    /** As {@link #hold}, called by the thread that is about to reply to the read. */
-    public void answering(InodeId inode, boolean shrinks) {
-        Held unused = renew(inode, shrinks, Thread.currentThread());
+    /** Must be called for each reply with attributes, which are valid for this long. Returns how long the kernel may cache them. */
+    public long cacheableNanos(InodeId inode, long validNanos) {
+        KernelInode known = find(inode);
+        if (known == null) {
+            return validNanos;
+        }
+        if (known.reportsPermissions()) {
+            gate.reportingPermissions(inode);
+        }
+        return known.cacheableNanos(validNanos, timer.nowNanos());
     }
 
-    /** Replaces an earlier hold without a gap, because that one may be about to time out. */
-    private Held renew(InodeId inode, boolean shrinks, @Nullable Thread answering) {
-        Held hold = held.compute(
-                inode,
-                (key, earlier) -> earlier == null || earlier.end.isDone()
-                        ? new Held(pauses.incrementAndGet(), shrinks, answering, null)
-                        : new Held(earlier.pause, shrinks || earlier.shrinks, answering, earlier.end));
-        CompletableFuture<Void> unused = hold.end
-                .completeOnTimeout(null, HELD.toNanos(), TimeUnit.NANOSECONDS)
-                .whenComplete((done, failure) -> {
-                    held.remove(inode, hold);
-                    hold.replied.complete(null);
-                    if (hold.replaced != null) {
-                        hold.replaced.complete(null);
-                    }
-                });
-        return hold;
-    }
-
-    /** Identifies the current period without notices about the inode, which {@link #hold} has begun; 0 if there is none. */
-    public long pause(InodeId inode) {
-        Held hold = held.get(inode);
-        return hold == null || hold.end.isDone() ? 0 : hold.pause;
-    }
-
-    /** Waits until another thread's reply has reached the kernel, for a few milliseconds at most. */
-    public void awaitAnswered(InodeId inode) {
-        Held hold = held.isEmpty() ? null : held.get(inode);
-        if (hold != null && hold.answering != null && !Thread.currentThread().equals(hold.answering)) {
-            hold.replied.join();
+    /** Must be called before each read or write that may leave pages in the kernel. */
+    public void pagesUsed(InodeId inode) {
+        KernelInode known = inodes.getIfPresent(inode);
+        if (known != null) {
+            known.pagesUsed();
         }
     }
 
-    /**
-     * Called before a read is refused. If the kernel has to learn a smaller size, waits for notices that began before the {@link
-     * #hold}. One that is blocked by the pages of this read has had its effect long before {@link #WAKE_UP} has passed.
-     */
-    public void awaitEarlierNotices(InodeId inode) {
-        Held hold = held.get(inode);
-        if (hold != null && hold.shrinks) {
-            awaitSent(inode);
-        }
-    }
-
-    private void awaitSent(InodeId inode) {
-        for (long waited = 0; sending.containsKey(inode) && waited < WAKE_UP.toNanos(); waited += POLL_NANOS) {
-            LockSupport.parkNanos(POLL_NANOS);
-        }
-    }
-
-    /**
-     * Called before a larger size is reported. The kernel may ignore this reply because of an earlier notice, and then asks again
-     * before the next read. To make sure that it accepts that second reply, this waits for notices in progress, and delays others until the file is read, for {@link
-     * #WAKE_UP} at most. Those of {@link #changedPages} wait longer.
-     */
-    public void reportingGrowth(InodeId inode, long size) {
-        if (!isAttached()) {
-            return;
-        }
-        unread.reported(inode, size);
-        CompletableFuture<Void> end = growing.compute(
-                inode, (key, running) -> running == null || running.isDone() ? new CompletableFuture<>() : running);
-        CompletableFuture<Void> unused = end.completeOnTimeout(null, WAKE_UP.toNanos(), TimeUnit.NANOSECONDS)
-                .whenComplete((done, failure) -> growing.remove(inode, end));
-        awaitSent(inode);
-    }
-
-    /** Called when the kernel requests pages of the file up to {@code wanted}. */
-    public void reading(InodeId inode, long wanted) {
-        unread.requested(inode, wanted);
-    }
-
-    /** Called by the thread that has replied to a read of the file. */
-    public void answered(InodeId inode) {
-        CompletableFuture<Void> growth = growing.isEmpty() ? null : growing.get(inode);
-        if (growth != null) {
-            growth.complete(null);
-        }
-        Held hold = held.isEmpty() ? null : held.get(inode);
-        if (hold != null && Thread.currentThread().equals(hold.answering)) {
-            hold.replied.complete(null);
-            if (hold.shrinks) {
-                CompletableFuture<Void> unused =
-                        hold.end.completeOnTimeout(null, WAKE_UP.toNanos(), TimeUnit.NANOSECONDS);
-            } else {
-                hold.end.complete(null);
-            }
-        }
-    }
-
-    /** Completes when notices about the inode may be sent. */
-    private CompletableFuture<Void> free(InodeId inode) {
-        Held hold = held.get(inode);
-        return hold == null || hold.end.isDone() ? growing.getOrDefault(inode, DONE) : hold.end;
-    }
-
-    /** Sends a notice unless notices about the inode are being delayed; returns whether it did. */
-    private boolean trySend(InodeId inode, Runnable notice) {
-        sending.merge(inode, 1, Integer::sum);
-        try {
-            boolean isFree = free(inode).isDone();
-            if (isFree) {
-                notice.run();
-            }
-            return isFree;
-        } finally {
-            sending.computeIfPresent(inode, (key, count) -> count == 1 ? null : count - 1);
-        }
-    }
-
-    /** A period without notices about an inode. */
-    private static final class Held {
-        private final CompletableFuture<Void> end = new CompletableFuture<>();
-        private final CompletableFuture<Void> replied = new CompletableFuture<>();
-        private final long pause;
-        private final boolean shrinks;
-        private final @Nullable Thread answering;
-
-        /** The end of the hold that this one has replaced, for which notices may be waiting. */
-        private final @Nullable CompletableFuture<Void> replaced;
-
-        Held(long pause, boolean shrinks, @Nullable Thread answering, @Nullable CompletableFuture<Void> replaced) {
-            this.pause = pause;
-            this.shrinks = shrinks;
-            this.answering = answering;
-            this.replaced = replaced;
-        }
-    }
-
-    /** Invalidates attributes after the identity changed. Completes when the kernel has done so. */
+    /** Invalidates attributes after a change that does not affect permissions. Completes when the kernel has done so. */
     @CanIgnoreReturnValue
     public CompletableFuture<Void> identity(InodeId inode) {
-        KernelCache cache = kernel;
-        return cache == null || trySend(inode, () -> cache.invalidateAttributes(inode))
-                ? DONE
-                : free(inode).thenCompose(freed -> identity(inode));
+        return attributes(inode, UNCACHED);
+    }
+
+    /** As {@link #identity}, and keeps the kernel from caching the attributes for some time. */
+    public CompletableFuture<Void> attributes(InodeId inode, Duration uncached) {
+        long untilNanos = timer.nowNanos() + uncached.toNanos();
+        return invalidate(
+                inode, notice -> track(inode).changed(notice, untilNanos), cache -> cache.invalidateAttributes(inode));
+    }
+
+    /** As {@link #identity}, after a change of the mode, the owner or the ACL. */
+    public CompletableFuture<Void> permissions(InodeId inode) {
+        long untilNanos = timer.nowNanos() + UNCACHED.toNanos();
+        return invalidate(
+                inode,
+                notice -> track(inode).permissionsChanged(notice, untilNanos),
+                cache -> cache.invalidatePermissions(inode));
+    }
+
+    private CompletableFuture<Void> invalidate(
+            InodeId inode, UnaryOperator<CompletableFuture<Void>> covering, Consumer<KernelCache> notice) {
+        if (!isAttached()) {
+            return DONE;
+        }
+        CompletableFuture<Void> own = new CompletableFuture<>();
+        CompletableFuture<Void> awaited = covering.apply(own);
+        if (awaited == own) {
+            CompletableFuture<Void> unused = submit(Runnable::run, inode, ATTRIBUTES_DELAY_MAX, notice)
+                    .whenComplete((done, failure) -> own.complete(null));
+        }
+        return awaited;
     }
 
     /** Invalidates attributes and pages after the contents changed. Completes when the attributes are invalidated. */
@@ -256,34 +167,27 @@ public final class KernelNotices {
     }
 
     /**
-     * Drops all pages of a file that another mount is writing. Mainly memory mappings need this: before a read, the kernel fetches
-     * the attributes of such a file, and drops its pages if they have changed. So this notice can wait until the kernel has accepted
-     * a larger size, even if the program is slow to read.
+     * Drops the pages of an open file that another mount is writing. Mainly memory mappings need this: before a read, the kernel
+     * fetches the attributes of such a file, and drops its pages if they have changed.
      */
     public void changedPages(InodeId inode) {
-        KernelCache cache = kernel;
-        if (cache == null) {
+        if (!isAttached()) {
             return;
         }
-        CompletableFuture<Void> unused = free(inode)
-                .thenCompose(freed -> send(thread, () -> {
-                    if (!trySend(inode, () -> dropUnlessUnread(cache, inode))) {
-                        changedPages(inode);
-                    }
-                    return DONE;
-                }));
-    }
-
-    private void dropUnlessUnread(KernelCache cache, InodeId inode) {
-        boolean isDeferred = unread.defer(inode, end -> {
-            switch (end) {
-                case READ -> changedPages(inode);
-                case EXPIRED -> pages(inode);
-            }
+        KernelInode known = track(inode);
+        known.pagesChanged(timer.nowNanos()).ifPresent(delay -> {
+            CompletableFuture<Void> unused = (delay.isZero() ? DONE : timer.after(delay))
+                    .thenCompose(due -> submit(thread, inode, ProtectedReplies.PROTECTION_MAX, cache -> {
+                        if (known.hasStalePages()) {
+                            dropPages(cache, inode, Span.ALL);
+                        }
+                    }))
+                    .whenComplete((done, failure) -> {
+                        if (failure != null) {
+                            known.pageNoticeFailed();
+                        }
+                    });
         });
-        if (!isDeferred) {
-            cache.invalidateInode(inode, Span.ALL.offset(), Span.ALL.length());
-        }
     }
 
     /** Drops valid pages that are no longer needed. */
@@ -298,17 +202,63 @@ public final class KernelNotices {
 
     @CanIgnoreReturnValue
     private CompletableFuture<Void> drop(Executor executor, InodeId inode, Span span) {
-        KernelCache cache = kernel;
-        return free(inode).thenCompose(freed -> cache == null ? DONE : dropFree(executor, cache, inode, span));
+        return submit(executor, inode, ProtectedReplies.PROTECTION_MAX, cache -> dropPages(cache, inode, span));
     }
 
-    private CompletableFuture<Void> dropFree(Executor executor, KernelCache cache, InodeId inode, Span span) {
-        // A delay may begin while this notice is queued.
-        return send(
+    /** Drops all pages despite a pause, and waits for that. No notice of {@link #changedPages} for an earlier change follows. */
+    public void dropNow(InodeId inode) {
+        KernelCache cache = kernel;
+        if (cache != null) {
+            boolean unused = gate.trySend(inode, true, () -> dropPages(cache, inode, Span.ALL));
+            gate.awaitSent(inode);
+        }
+    }
+
+    private void dropPages(KernelCache cache, InodeId inode, Span span) {
+        KernelInode known = find(inode);
+        if (known != null && span.equals(Span.ALL)) {
+            known.droppingPages(timer.nowNanos());
+        }
+        cache.invalidateInode(inode, span.offset(), span.length());
+    }
+
+    private @Nullable KernelInode find(InodeId inode) {
+        KernelInode known = root.get(inode);
+        return known != null ? known : inodes.getIfPresent(inode);
+    }
+
+    private KernelInode track(InodeId inode) {
+        KernelInode known = root.get(inode);
+        return known != null ? known : inodes.get(inode, key -> new KernelInode(timer.nowNanos()));
+    }
+
+    /** Sends a notice when the gate is open, or after {@code delayMax}. */
+    private CompletableFuture<Void> submit(
+            Executor executor, InodeId inode, Duration delayMax, Consumer<KernelCache> notice) {
+        KernelCache cache = kernel;
+        return cache == null
+                ? DONE
+                : attempt(executor, inode, timer.nowNanos() + delayMax.toNanos(), () -> notice.accept(cache));
+    }
+
+    private CompletableFuture<Void> attempt(Executor executor, InodeId inode, long deadlineNanos, Runnable notice) {
+        CompletableFuture<Void> open = new CompletableFuture<>();
+        completeWhenOpen(open, inode, deadlineNanos);
+        // Another pause may begin while the notice is queued.
+        return open.thenCompose(opened -> send(
                 executor,
-                () -> trySend(inode, () -> cache.invalidateInode(inode, span.offset(), span.length()))
+                () -> gate.trySend(inode, timer.nowNanos() - deadlineNanos >= 0, notice)
                         ? DONE
-                        : drop(executor, inode, span));
+                        : attempt(executor, inode, deadlineNanos, notice)));
+    }
+
+    private void completeWhenOpen(CompletableFuture<Void> open, InodeId inode, long deadlineNanos) {
+        if (gate.isOpen(inode) || timer.nowNanos() - deadlineNanos >= 0) {
+            open.complete(null);
+        } else {
+            CompletableFuture<Void> unused =
+                    timer.after(RETRY).thenRun(() -> completeWhenOpen(open, inode, deadlineNanos));
+        }
     }
 
     /** Completes with the future that the notice returns. */

@@ -31,13 +31,8 @@ import java.util.Set;
  * them to the anonymous user wherever no request reaches the supernode, which checks every change of names and attributes.
  */
 public final class SquashedFileSystem extends ForwardingFileSystem {
-    private static final int ACCESS_MODE = 03;
-    private static final int READ_ONLY = 0;
-    private static final int WRITE_ONLY = 1;
     private static final int TRUNCATE = 01000;
     private static final int EXCLUSIVE = 0200;
-    /** The kernel adds this flag (FMODE_EXEC) when execve(2) opens a program. */
-    private static final int EXECUTE = 040;
     /** Limits how long a cached name outlives the permission to search its directory. */
     private static final long NAME_VALID_NANOS_MAX = 1_000_000_000;
 
@@ -128,7 +123,7 @@ public final class SquashedFileSystem extends ForwardingFileSystem {
 
     @Override
     public Opened open(Caller caller, InodeId inode, int flags) {
-        require(caller, inode, wanted(flags));
+        require(caller, inode, AccessRules.wantedByOpen(flags));
         if ((flags & TRUNCATE) != 0) {
             clearSetId(caller, inode, Optional.empty());
         }
@@ -264,18 +259,6 @@ public final class SquashedFileSystem extends ForwardingFileSystem {
             throw new FsException(Errno.EOPNOTSUPP, "a squashed user cannot remove capabilities");
         }
         super.removeXattr(caller, inode, name);
-    }
-
-    private static int wanted(int flags) {
-        if ((flags & EXECUTE) != 0) {
-            return AccessRules.EXECUTE;
-        }
-        int access = switch (flags & ACCESS_MODE) {
-            case READ_ONLY -> AccessRules.READ;
-            case WRITE_ONLY -> AccessRules.WRITE;
-            default -> AccessRules.READ | AccessRules.WRITE;
-        };
-        return (flags & TRUNCATE) == 0 ? access : access | AccessRules.WRITE;
     }
 
     private void require(Caller caller, InodeId inode, int wanted) {

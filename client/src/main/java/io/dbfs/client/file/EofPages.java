@@ -1,7 +1,7 @@
 package io.dbfs.client.file;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.client.coherence.KernelNotices;
+import io.dbfs.client.coherence.NoticeGate;
 import io.dbfs.common.InodeId;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -61,7 +61,7 @@ public final class EofPages {
      * @param remoteChanges number of remote changes when the read arrived
      */
     public boolean admitsShortRead(
-            ShortReads.Read read, long end, boolean contested, int remoteChanges, KernelNotices kernel) {
+            ShortReads.Read read, long end, boolean contested, int remoteChanges, NoticeGate gate) {
         synchronized (lock) {
             int now = contents.remoteChanges();
             if (ShortReads.isOrdinary(read, end, contested || now != remoteChanges)) {
@@ -69,12 +69,12 @@ public final class EofPages {
             }
             long nowNanos = nanoTime.getAsLong();
             boolean shrinks = largestShown > end || ShortReads.isBeyond(read, end);
-            boolean admitted = shortReads.admits(read, end, now, kernel.pause(inode), nowNanos);
+            boolean admitted = shortReads.admits(read, end, now, gate.pause(inode), nowNanos);
             if (admitted) {
-                kernel.answering(inode, shrinks);
+                gate.answering(inode, shrinks);
                 largestShown = Math.min(largestShown, end);
             } else {
-                shortReads.refuse(read, now, kernel.hold(inode, shrinks), nowNanos);
+                shortReads.refuse(read, now, gate.hold(inode, shrinks), nowNanos);
             }
             return admitted;
         }

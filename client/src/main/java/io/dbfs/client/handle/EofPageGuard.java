@@ -3,11 +3,13 @@ package io.dbfs.client.handle;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.dbfs.client.coherence.KernelNotices;
+import io.dbfs.client.coherence.Span;
 import io.dbfs.client.file.ShortReads;
 import io.dbfs.client.file.ZeroFilledTail;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -28,24 +30,18 @@ import org.slf4j.LoggerFactory;
 public final class EofPageGuard {
     private static final Logger LOG = LoggerFactory.getLogger(EofPageGuard.class);
     /** How long a file counts as contested after a remote change, because more changes are likely. */
-    private static final long CONTESTED_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    /** A change this close to the end of a contested period begins a new one, because a concurrent reply may have seen that end. */
-    private static final long GAP_NANOS = CONTESTED_NANOS / 2;
+    private static final Duration CONTESTED = Duration.ofSeconds(1);
 
     /** As many files as a mount gets invalidations for. */
     private static final long CONTESTED_MAX = 65_536;
 
     private final KernelNotices kernel;
     private final LongSupplier nanoTime;
-    /** The last remote change per file, also of closed ones: a program may reopen the file for each read. */
-    private final Cache<InodeId, RemoteChange> changes = Caffeine.newBuilder()
+    /** The time of the last remote change per file, also of closed ones: a program may reopen the file for each read. */
+    private final Cache<InodeId, Long> changes = Caffeine.newBuilder()
             .maximumSize(CONTESTED_MAX)
             .executor(Runnable::run)
             .build();
-
-    /** @param invalidated completes when the kernel has no attributes from before the file became contested */
-    private record RemoteChange(long nanos, boolean isFirst, CompletableFuture<Void> invalidated) {}
 
     public EofPageGuard(KernelNotices kernel, LongSupplier nanoTime) {
         this.kernel = kernel;
@@ -62,11 +58,13 @@ public final class EofPageGuard {
 
     /** Whether another mount has just changed the file. The kernel must not cache its attributes then. */
     public boolean isContested(InodeId inode) {
-        return isRecent(changes.getIfPresent(inode), nanoTime.getAsLong());
+        Long changedNanos = changes.getIfPresent(inode);
+        return changedNanos != null && nanoTime.getAsLong() - changedNanos < CONTESTED.toNanos();
     }
 
-    private static boolean isRecent(@Nullable RemoteChange change, long nowNanos) {
-        return change != null && nowNanos - change.nanos() < CONTESTED_NANOS;
+    /** As {@link KernelNotices#cacheableNanos}. */
+    public long cacheableNanos(InodeId inode, long validNanos) {
+        return kernel.cacheableNanos(inode, isContested(inode) ? 0 : validNanos);
     }
 
     /**
@@ -94,10 +92,10 @@ public final class EofPageGuard {
         InodeId inode = file.inode();
         boolean contested = isContested(inode);
         // One reply at a time, because the kernel uses the size from the first one.
-        kernel.awaitAnswered(inode);
-        boolean admitted = file.eofPages().admitsShortRead(read, end, contested, remoteChanges, kernel);
+        kernel.gate().awaitAnswered(inode);
+        boolean admitted = file.eofPages().admitsShortRead(read, end, contested, remoteChanges, kernel.gate());
         if (!admitted) {
-            kernel.awaitEarlierNotices(inode);
+            kernel.gate().awaitEarlierNotices(inode);
             throw new FsException(Errno.EAGAIN, "the kernel may assume that " + inode + " is longer than " + end);
         }
     }
@@ -108,38 +106,39 @@ public final class EofPageGuard {
     }
 
     /**
-     * Invalidates the kernel's cache after another mount has changed the file; pages with zeros are dropped first. Completes when
+     * Invalidates the kernel's cache after another mount has changed the file; pages with zeros are dropped urgently. Completes when
      * the kernel does not use the old size any more.
      */
     public CompletableFuture<Void> changedElsewhere(OpenFile file) {
         file.contentsChangedRemotely();
-        dropBefore(file, Long.MAX_VALUE);
-        return changedElsewhere(file.inode());
+        ZeroFilledTail.@Nullable Leaving leaving = file.eofPages().leave(Long.MAX_VALUE);
+        CompletableFuture<Void> invalidated = changedElsewhere(file.inode());
+        if (leaving != null) {
+            whenDropped(kernel.drop(file.inode(), Span.ALL), file, leaving);
+        } else {
+            kernel.changedPages(file.inode());
+        }
+        return invalidated;
     }
 
-    /** The same for a file that is not open. */
+    /** The same for a file that is not open. Its pages are dropped when it is opened. */
     public CompletableFuture<Void> changedElsewhere(InodeId inode) {
-        CompletableFuture<Void> first = new CompletableFuture<>();
-        RemoteChange change = changes.asMap().compute(inode, (key, last) -> {
-            long now = nanoTime.getAsLong();
-            return last != null && isRecent(last, now + GAP_NANOS)
-                    ? new RemoteChange(now, false, last.invalidated())
-                    : new RemoteChange(now, true, first);
-        });
-        if (change.isFirst()) {
-            CompletableFuture<Void> unused =
-                    kernel.identity(inode).whenComplete((done, failure) -> first.complete(null));
-        }
-        kernel.changedPages(inode);
-        return change.invalidated();
+        changes.put(inode, nanoTime.getAsLong());
+        return kernel.attributes(inode, CONTESTED);
+    }
+
+    /** As {@link KernelNotices#dropNow}. */
+    public void dropAllPages(InodeId inode) {
+        kernel.dropNow(inode);
     }
 
     /** The size to report to the kernel for a file of this size. May wait briefly for notices in progress. */
     public long reportableSize(OpenFile file, long size) {
         dropBefore(file, size);
         long reportable = file.eofPages().reportableSize(size);
-        if (file.eofPages().show(reportable) && isContested(file.inode())) {
-            kernel.reportingGrowth(file.inode(), reportable);
+        boolean grows = file.eofPages().show(reportable);
+        if (kernel.isAttached() && isContested(file.inode())) {
+            kernel.gate().reportingSize(file.inode(), reportable, grows);
         }
         return reportable;
     }
@@ -188,8 +187,7 @@ public final class EofPageGuard {
                 LOG.warn("dropping the kernel's page at the former end of {} failed", file.inode(), failure);
             }
             if (file.eofPages().left(leaving)) {
-                // It may have ignored the full size if it requested attributes while dropping pages, so make it ask
-                // again.
+                // The kernel may have cached the smaller size.
                 kernel.identity(file.inode());
             }
             leaving.gone().complete(null);

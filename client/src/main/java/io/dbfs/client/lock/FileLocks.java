@@ -16,7 +16,6 @@ import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.HandleId;
-import io.dbfs.common.fs.KernelCache;
 import io.dbfs.common.fs.RequestOrder;
 import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.common.kept.KeptStore;
@@ -35,7 +34,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * File locks, kept by the files' home clusters. A new owner sees everything the previous one wrote, because data is committed
@@ -52,8 +50,6 @@ public final class FileLocks {
     private final ConcurrentMap<ClusterId, ClusterLocks> clusters = new ConcurrentHashMap<>();
     private final OwnerLocks owners;
     private final KeptStore store;
-
-    private volatile @Nullable KernelCache kernel;
 
     /** {@code keepers} creates the threads that renew leases; one runs per cluster while files there are locked. */
     // Not grouped: each is a service of the mount that other operations share.
@@ -75,11 +71,6 @@ public final class FileLocks {
         this.kernelPages = kernelPages;
         this.eofPages = eofPages;
         this.owners = new OwnerLocks(workers, store.firstNumber());
-    }
-
-    /** Starts invalidating this kernel's pages. */
-    public void attach(KernelCache cache) {
-        kernel = cache;
     }
 
     /** Sets the order in which the kernel sent its requests. */
@@ -243,9 +234,8 @@ public final class FileLocks {
         InodeId inode = file.inode();
         stats.update(contents, stamp);
         eofPages.free(file);
-        KernelCache cache = kernel;
-        if (!kernelPages.keepAt(inode, contents.version()) && cache != null) {
-            cache.invalidateInode(inode, 0, 0);
+        if (!kernelPages.keepAt(inode, contents.version())) {
+            eofPages.dropAllPages(inode);
         }
     }
 

@@ -43,6 +43,8 @@ public final class FileTransfers {
         if (handle.file().lacksMap()) {
             files.loadMap(handle.file());
         }
+        // A handle for direct I/O also fills pages if it is mapped.
+        kernel.notices().pagesUsed(handle.file().inode());
         int count = handle.usesPages(handle.flags())
                 ? readPages(handle, offset, target)
                 : readCurrent(handle, offset, target);
@@ -57,7 +59,7 @@ public final class FileTransfers {
         OpenFile file = handle.file();
         int start = target.position();
         long wanted = offset + target.remaining();
-        kernel.notices().reading(file.inode(), wanted);
+        kernel.notices().gate().reading(file.inode(), wanted);
         int changesBefore = file.remoteChanges();
         int changes;
         long end = offset;
@@ -145,6 +147,7 @@ public final class FileTransfers {
     }
 
     private void write(FileHandle handle, long offset, ByteBuffer source, WriteMode mode) {
+        kernel.notices().pagesUsed(handle.file().inode());
         locks.requireKept(handle.file());
         handle.file().errors().reportToWrite(handle.errors());
         handle.file().writer().write(offset, source, mode);

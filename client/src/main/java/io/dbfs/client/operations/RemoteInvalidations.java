@@ -71,7 +71,9 @@ public final class RemoteInvalidations {
 
     /** Any name and identity may have changed. The kernel's names, and its attributes of closed files, expire within a second. */
     public void allNames() {
-        open.forEach(file -> identityChanged(file.inode()));
+        open.forEach(file -> {
+            CompletableFuture<Void> unused = permissionsChanged(file.inode());
+        });
     }
 
     /** The listener for changes of a cluster's files. */
@@ -99,7 +101,7 @@ public final class RemoteInvalidations {
     private CompletableFuture<Void> permissionsChanged(InodeId inode) {
         outdateOpenFile(inode);
         List<CompletableFuture<Void>> notices = new ArrayList<>();
-        notices.add(kernel.identity(inode));
+        notices.add(kernel.permissions(inode));
         names.namesOf(inode).forEach(name -> notices.add(nameNotices.expired(name.parent(), name.name())));
         if (squashes) {
             // The anonymous user's permission to search a directory is checked only when a name is looked up.

@@ -7,114 +7,204 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.RecordingKernel;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.fs.ReplyReceipt;
+import java.time.Duration;
 import java.util.List;
-import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Order and delay of notices to the kernel, on a thread controlled by the test. */
+/** Which notices reach the kernel, and when, on a clock that the test controls. */
 final class KernelNoticesTest {
-    private static final InodeId DIRECTORY = new InodeId(7);
     private static final InodeId FILE = new InodeId(8);
+    private static final List<String> ATTRIBUTES = List.of(FILE.toString());
+    private static final List<String> PAGES = List.of(FILE + "@0");
+    private static final Duration STARVED = Duration.ofSeconds(3);
+    private static final Duration MOMENT = Duration.ofMillis(2);
+    private static final long VALID_NANOS = 1_000_000_000;
 
     private final RecordingKernel kernel = new RecordingKernel();
-    private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
-    private final Queue<Runnable> expiries = new ConcurrentLinkedQueue<>();
-    private final KernelNotices notices = new KernelNotices(waiting::add, Runnable::run, expiries::add);
+    private final SteppedTimer timer = new SteppedTimer();
+    private final KernelNotices notices = new KernelNotices(timer, Runnable::run, Runnable::run);
+    private final NoticeGate gate = notices.gate();
 
     KernelNoticesTest() {
         notices.attach(kernel);
     }
 
-    private void runWaiting() {
-        for (Runnable next = waiting.poll(); next != null; next = waiting.poll()) {
-            next.run();
+    @Test
+    void attributesAreInvalidatedAgainOnlyAfterTheyWereCacheable() {
+        notices.identity(FILE);
+        assertEquals(0, notices.cacheableNanos(FILE, VALID_NANOS));
+        assertTrue(notices.identity(FILE).isDone());
+        assertEquals(ATTRIBUTES, sentWithin(KernelNotices.UNCACHED));
+
+        assertEquals(VALID_NANOS, notices.cacheableNanos(FILE, VALID_NANOS));
+        notices.identity(FILE);
+        assertEquals(ATTRIBUTES, sentWithin(Duration.ZERO));
+    }
+
+    @Test
+    void everyChangeOfPermissionsIsSent() {
+        for (int i = 0; i < 2; i++) {
+            assertTrue(notices.permissions(FILE).isDone());
+            assertEquals(ATTRIBUTES, sentWithin(Duration.ZERO));
         }
     }
 
-    /** Reports a size, and then completes a read that the kernel had sent before. */
-    private void growBeforeALateRead(long size) {
-        notices.reportingGrowth(FILE, size);
-        notices.reading(FILE, 4096);
-        notices.answered(FILE);
-    }
-
-    private List<String> sent() {
-        runWaiting();
-        return kernel.notices;
+    @Test
+    void aReplyWithNewPermissionsIsNotOvertaken() {
+        assertTrue(notices.permissions(FILE).isDone());
+        assertEquals(ATTRIBUTES, sentWithin(STARVED));
+        AtomicBoolean processed = request(1);
+        assertEquals(0, notices.cacheableNanos(FILE, 0));
+        assertPagesWaitFor(processed);
     }
 
     @Test
-    void remoteCommitsCauseOneNoticeAfterTheKernelHasReadUpToTheReportedSize() {
+    void theFirstReplyAboutTheRootIsNotOvertaken() {
+        notices.newMount(FILE);
+        assertTrue(notices.permissions(FILE).isDone());
+        AtomicBoolean processed = request(1);
+        assertEquals(0, notices.cacheableNanos(FILE, VALID_NANOS));
+        assertFalse(notices.permissions(FILE).isDone());
+        assertEquals(List.of(), sentWithin(MOMENT));
+
+        processed.set(true);
+        assertEquals(ATTRIBUTES, sentWithin(MOMENT));
+    }
+
+    @Test
+    void aSmallerSizeIsProtectedUntilItsReaderHasRun() {
+        request(1).set(true);
+        assertNotEquals(0, gate.hold(FILE, true));
+        AtomicBoolean processed = request(1);
+        gate.answering(FILE, false);
+        gate.answered(FILE);
+        assertPagesWaitFor(processed);
+    }
+
+    @Test
+    void aLargerSizeIsProtectedUntilOneThreadHasProcessedItTwice() {
+        request(1).set(true);
+        gate.reportingSize(FILE, 5000, true);
+        AtomicBoolean processed = request(1);
+        gate.reportingSize(FILE, 5000, false);
+        assertPagesWaitFor(processed);
+    }
+
+    @Test
+    void aLargerSizeStaysProtectedUntilEachThreadThatSawItReadsUpToIt() {
+        request(1).set(false);
+        gate.reportingSize(FILE, 5000, true);
+        request(2).set(false);
+        gate.reportingSize(FILE, 5000, false);
+        gate.reading(FILE, 4096);
+        request(1).set(false);
+        gate.reading(FILE, 8192);
         notices.changedPages(FILE);
-        growBeforeALateRead(5000);
+        assertEquals(List.of(), sentWithin(STARVED));
+
+        request(2).set(false);
+        gate.reading(FILE, 8192);
+        assertEquals(PAGES, sentWithin(MOMENT));
+    }
+
+    @Test
+    void aThreadThatNeverRunsDelaysNoticesForALimitedTime() {
+        request(1).set(false);
+        assertNotEquals(0, gate.hold(FILE, true));
+        CompletableFuture<Void> first = notices.contents(FILE);
+        CompletableFuture<Void> second = notices.identity(FILE);
+        assertFalse(first.isDone() || second.isDone());
+
+        assertEquals(ATTRIBUTES, sentWithin(KernelNotices.ATTRIBUTES_DELAY_MAX));
+        assertTrue(first.isDone() && second.isDone());
+        assertEquals(PAGES, sentWithin(ProtectedReplies.PROTECTION_MAX));
+        assertEquals(0, gate.pause(FILE));
+    }
+
+    @Test
+    void aPauseEndsIfTheReadIsNotRepeatedAndDoesNotAffectOtherInodes() {
+        assertNotEquals(0, gate.hold(FILE, false));
+        assertTrue(notices.identity(new InodeId(7)).isDone());
+        timer.advance(Duration.ofSeconds(1));
+        assertEquals(0, gate.pause(FILE));
+    }
+
+    @Test
+    void frequentCommitsShareANoticeForMappings() {
+        for (int i = 0; i < 10; i++) {
+            notices.pagesUsed(FILE);
+            notices.changedPages(FILE);
+        }
+        assertEquals(PAGES, sentWithin(MOMENT));
+        assertEquals(PAGES, sentWithin(KernelInode.PAGE_NOTICE_PERIOD));
+        assertEquals(List.of(), sentWithin(STARVED));
+    }
+
+    @Test
+    void noDelayedNoticeFollowsTheGrantOfALock() {
         notices.changedPages(FILE);
-        assertEquals(List.of(), sent());
-
-        notices.reading(FILE, 8192);
-        assertEquals(List.of(FILE + "@0"), sent());
-    }
-
-    @Test
-    void aDeferredNoticeAlsoWaitsForTheNextGrowthDespiteTheTimerOfTheFirst() {
-        growBeforeALateRead(5000);
+        notices.pagesUsed(FILE);
         notices.changedPages(FILE);
-        runWaiting();
-        notices.reading(FILE, 8192);
-        growBeforeALateRead(10_000);
-        expiries.remove().run();
-        assertEquals(List.of(), sent());
+        assertEquals(PAGES, sentWithin(MOMENT));
 
-        notices.reading(FILE, 12_288);
-        assertEquals(List.of(FILE + "@0"), sent());
+        notices.dropNow(FILE);
+        notices.pagesUsed(FILE);
+        assertEquals(PAGES, sentWithin(STARVED));
     }
 
-    @Test
-    void thePagesOfAFileThatKeepsGrowingAreDroppedEvenIfItIsNeverRead() {
-        growBeforeALateRead(5000);
+    private void assertPagesWaitFor(AtomicBoolean processed) {
         notices.changedPages(FILE);
-        growBeforeALateRead(10_000);
-        assertEquals(List.of(), sent());
-
-        expiries.remove().run();
-        growBeforeALateRead(15_000);
-        assertEquals(List.of(FILE + "@0"), sent());
+        assertEquals(List.of(), sentWithin(STARVED));
+        processed.set(true);
+        assertEquals(PAGES, sentWithin(MOMENT));
     }
 
-    @Test
-    void unreadGrowthDoesNotDelayANoticeAboutPermissions() {
-        growBeforeALateRead(5000);
-        assertTrue(notices.identity(FILE).isDone());
+    /** Begins a request of a thread. The result says whether that thread has processed the reply. */
+    private AtomicBoolean request(int thread) {
+        AtomicBoolean processed = new AtomicBoolean();
+        kernel.reply = new Receipt(thread, processed);
+        return processed;
     }
 
-    @Test
-    void noNoticeMeetsAReadThatIsAskedForAgain() {
-        CompletableFuture<Void> before = notices.contents(FILE);
-        assertTrue(before.isDone());
+    private List<String> sentWithin(Duration time) {
+        timer.advance(time);
+        List<String> sent = List.copyOf(kernel.notices);
         kernel.notices.clear();
-
-        assertNotEquals(0, notices.hold(FILE, false));
-        CompletableFuture<Void> during = notices.contents(FILE);
-        runWaiting();
-        CompletableFuture<Void> other = notices.contents(DIRECTORY);
-        boolean told = during.isDone() || kernel.notices.contains(FILE.toString());
-        assertFalse(notices.pause(FILE) != 0 && told, "as long as it is held, which is not for long on a slow machine");
-        assertTrue(other.isDone());
-        notices.answering(FILE, false);
-        notices.answered(FILE);
-        assertTrue(during.isDone());
-        runWaiting();
-        assertTrue(kernel.notices.contains(FILE.toString()), kernel.notices::toString);
-        assertTrue(kernel.notices.contains(FILE + "@0"), kernel.notices::toString);
-        assertEquals(0, notices.pause(FILE));
+        return sent;
     }
 
-    @Test
-    void aReadThatIsNotAskedForAgainHoldsNoticesUpForAMomentOnly() throws Exception {
-        assertNotEquals(0, notices.hold(FILE, false));
-        notices.contents(FILE).get(1, TimeUnit.MINUTES);
-        assertEquals(FILE.toString(), kernel.notices.get(0));
+    private record Receipt(int thread, AtomicBoolean processed) implements ReplyReceipt {
+        @Override
+        public boolean isProcessed() {
+            return processed.get();
+        }
+    }
+
+    private static final class SteppedTimer implements NoticeTimer {
+        private final TreeMap<Long, CompletableFuture<Void>> due = new TreeMap<>();
+        private long nowNanos;
+
+        @Override
+        public long nowNanos() {
+            return nowNanos;
+        }
+
+        @Override
+        public CompletableFuture<Void> after(Duration delay) {
+            return due.computeIfAbsent(nowNanos + delay.toNanos(), time -> new CompletableFuture<>());
+        }
+
+        void advance(Duration time) {
+            long end = nowNanos + time.toNanos();
+            while (!due.isEmpty() && due.firstKey() <= end) {
+                nowNanos = due.firstKey();
+                due.pollFirstEntry().getValue().complete(null);
+            }
+            nowNanos = end;
+        }
     }
 }

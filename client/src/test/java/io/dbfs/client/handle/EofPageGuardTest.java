@@ -62,12 +62,12 @@ final class EofPageGuardTest {
         soonAfter(start, () -> assertEquals(5, here.stat(reader).sizeBytes()));
         soonAfter(start, () -> assertEquals(5L, here.list().get("log")));
         assertEquals("12345more", text(reader), "a page that is read now has what is there now");
-        kernel.notices.clear();
+        soonAfter(
+                start,
+                () -> assertEquals(
+                        0, here.fileSystem.attributesValidNanos(reader.inode()), "the smaller size is not cached"));
         kernel.dropPages();
         Await.until("the size is visible", () -> here.stat(reader).sizeBytes() == 9);
-        Await.until(
-                "the kernel drops the smaller size",
-                () -> kernel.notices.contains(reader.inode().toString()));
         here.close(reader);
     }
 

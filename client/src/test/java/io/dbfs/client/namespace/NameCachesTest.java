@@ -61,7 +61,7 @@ final class NameCachesTest {
             },
             new InodeCache(validity),
             new OpenFiles(),
-            new EofPageGuard(new KernelNotices(Runnable::run, Runnable::run), () -> 0L),
+            new EofPageGuard(new KernelNotices(Runnable::run, Runnable::run, () -> 0L), () -> 0L),
             InstantSource.system(),
             new AtimePolicy(AccessTimes.NEVER, AccessTimes.NEVER));
     private final NameCaches caches =

@@ -5,9 +5,12 @@ import com.kenai.jffi.MemoryIO;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.KernelCache;
+import io.dbfs.common.fs.ReplyReceipt;
+import io.dbfs.fuse.kernel.handler.ChangedPermissions;
 import io.dbfs.fuse.kernel.protocol.Negotiation;
 import io.dbfs.fuse.kernel.protocol.NodeIds;
 import io.dbfs.fuse.kernel.protocol.Outlet;
+import io.dbfs.fuse.kernel.protocol.Requests;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Queue;
@@ -47,12 +50,22 @@ final class DeviceKernelCache implements KernelCache {
 
     private final Predicate<Negotiation.Flag> agreed;
     private final NodeIds nodes;
+    private final Requests requests;
+    private final ChangedPermissions permissions;
 
     /**
      * @param blockingOutlet for the notices that wait for a lock in the kernel
      * @param agreed the negotiated flags
      */
-    DeviceKernelCache(Outlet outlet, Outlet blockingOutlet, Predicate<Negotiation.Flag> agreed, NodeIds nodes) {
+    DeviceKernelCache(
+            Outlet outlet,
+            Outlet blockingOutlet,
+            Predicate<Negotiation.Flag> agreed,
+            NodeIds nodes,
+            Requests requests,
+            ChangedPermissions permissions) {
+        this.requests = requests;
+        this.permissions = permissions;
         this.nodes = nodes;
         this.outlet = outlet;
         this.blockingOutlet = blockingOutlet;
@@ -67,6 +80,17 @@ final class DeviceKernelCache implements KernelCache {
     @Override
     public void invalidateAttributes(InodeId inode) {
         invalidateInode(inode, ATTRIBUTES_ALONE, 0);
+    }
+
+    @Override
+    public void invalidatePermissions(InodeId inode) {
+        permissions.add(inode);
+        invalidateAttributes(inode);
+    }
+
+    @Override
+    public ReplyReceipt currentReply() {
+        return requests.currentReply();
     }
 
     /** Sends {@code struct fuse_notify_inval_inode_out}. */

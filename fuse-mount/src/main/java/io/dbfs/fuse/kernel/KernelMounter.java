@@ -20,6 +20,7 @@ import io.dbfs.fuse.kernel.device.ProcThreadStates;
 import io.dbfs.fuse.kernel.device.TakenRequests;
 import io.dbfs.fuse.kernel.device.Workers;
 import io.dbfs.fuse.kernel.handler.AttributeHandlers;
+import io.dbfs.fuse.kernel.handler.ChangedPermissions;
 import io.dbfs.fuse.kernel.handler.DirectoryHandlers;
 import io.dbfs.fuse.kernel.handler.FileHandlers;
 import io.dbfs.fuse.kernel.handler.FlagHandlers;
@@ -128,20 +129,22 @@ public final class KernelMounter {
         NodeIds nodes = new NodeIds(fileSystem.root());
         KilledDaemons.Mark mark = KilledDaemons.mark(directory);
         IsolatedSenders senders = new IsolatedSenders(device, mark.descriptor());
-        DeviceKernelCache cache =
-                new DeviceKernelCache(device, channel.store().isKept() ? senders : device, beginning::agreed, nodes);
-        fileSystem.attach(cache);
-        fileSystem.attach(taken);
         Requests requests = new Requests(
                 device,
                 new ProcSignals(),
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("fuse-interrupts")),
                 operations,
                 new SplittableRandom().nextLong());
+        ChangedPermissions permissions =
+                new ChangedPermissions(fileSystem, () -> beginning.agreed(Negotiation.Flag.POSIX_ACL));
+        DeviceKernelCache cache = new DeviceKernelCache(
+                device, channel.store().isKept() ? senders : device, beginning::agreed, nodes, requests, permissions);
+        fileSystem.attach(cache);
+        fileSystem.attach(taken);
         Workers workers = new Workers(
                 device,
                 taken,
-                dispatcher(fileSystem, cache, options, beginning, requests),
+                dispatcher(fileSystem, cache, options, beginning, requests, permissions),
                 nodes,
                 channel.store(),
                 MAX_THREADS);
@@ -165,16 +168,17 @@ public final class KernelMounter {
             KernelCache cache,
             MountOptions options,
             SessionHandlers beginning,
-            Requests requests) {
+            Requests requests,
+            ChangedPermissions permissions) {
         AttributesWire wire = new AttributesWire(
                 options.attributesValidNanos(), options.entryValidNanos(), new NodeIds(fileSystem.root()));
         Privileges privileges = new Privileges(fileSystem);
         Dispatcher dispatcher = new Dispatcher(requests);
         beginning.register(dispatcher);
         new NameHandlers(fileSystem, wire).register(dispatcher);
-        new AttributeHandlers(fileSystem, wire, privileges).register(dispatcher);
-        new FileHandlers(fileSystem, wire, privileges, cache).register(dispatcher);
-        new DirectoryHandlers(fileSystem, wire).register(dispatcher);
+        new AttributeHandlers(fileSystem, wire, privileges, permissions).register(dispatcher);
+        new FileHandlers(fileSystem, wire, privileges, cache, permissions).register(dispatcher);
+        new DirectoryHandlers(fileSystem, wire, permissions).register(dispatcher);
         new XattrHandlers(fileSystem, privileges, beginning).register(dispatcher);
         new FlagHandlers(fileSystem, beginning).register(dispatcher);
         if (fileSystem.keepsLocks()) {

@@ -8,6 +8,7 @@ import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem.Created;
 import io.dbfs.fuse.MemoryFileSystem;
 import io.dbfs.fuse.Privileges;
+import io.dbfs.fuse.kernel.handler.ChangedPermissions;
 import io.dbfs.fuse.kernel.handler.DirectoryHandlers;
 import io.dbfs.fuse.kernel.handler.FileHandlers;
 import io.dbfs.fuse.kernel.handler.NameHandlers;
@@ -39,15 +40,22 @@ final class UndeliveredReplyTest {
     void makeFile() {
         AttributesWire wire = new AttributesWire(OptionalLong.empty(), OptionalLong.empty(), NodeIds.SAME);
         Privileges privileges = new Privileges(fileSystem);
+        ChangedPermissions permissions = new ChangedPermissions(fileSystem, () -> true);
         new NameHandlers(fileSystem, wire).register(dispatcher);
         new FileHandlers(
                         fileSystem,
                         wire,
                         privileges,
                         new DeviceKernelCache(
-                                (address, length) -> false, (address, length) -> false, flag -> true, NodeIds.SAME))
+                                (address, length) -> false,
+                                (address, length) -> false,
+                                flag -> true,
+                                NodeIds.SAME,
+                                IdleRequests.create(),
+                                permissions),
+                        permissions)
                 .register(dispatcher);
-        new DirectoryHandlers(fileSystem, wire).register(dispatcher);
+        new DirectoryHandlers(fileSystem, wire, permissions).register(dispatcher);
         Created created = fileSystem.create(Caller.ROOT, InodeId.ROOT, Name.of("file"), 0644, 0);
         inode = created.entry().attributes().inode().value();
         fileSystem.release(new InodeId(inode), created.opened().handle());

@@ -2,16 +2,12 @@ package io.dbfs.test.permissions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
 import io.dbfs.test.harness.MountProcess;
-import io.dbfs.test.posix.libc.User;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -53,18 +49,6 @@ record ExportMount(String name, Path exported, MountProcess process) implements 
         Path log = Path.of(host + ".log");
         MountProcess process = MountProcess.start(
                 DbfsCommand.DAEMONS, system.supernodeAddresses(), Path.of(host + "-mount"), all, log);
-        // The mount table lists a mount before it is ready, and until then the kernel may refuse users other than root.
-        Await.until(
-                "the mount is ready",
-                Duration.ofMinutes(1),
-                () -> Files.readString(log).contains("mounted from"));
-        // The kernel drops the reply to its first request for the root's attributes if an invalidation overtakes it,
-        // and then refuses that call.
-        UserOperation list = new UserOperation(UserOperation.Action.LIST, User.ALICE, "", "", 0, User.ALICE, 0, false);
-        Await.until(
-                "the kernel knows the mode of the root",
-                Duration.ofMinutes(1),
-                () -> new SystemCallTree(process.path()).perform(list).equals(TreeAccess.OK));
         return new ExportMount(name, exported, process);
     }
 

@@ -37,11 +37,16 @@ final class SharedRewriteTest {
     private static final int NOT_OPEN = -1;
     private static final int FAILURES_SHOWN = 20;
 
-    /** Not in the gate: on an overloaded host, the page of zeros that docs/limits.md describes can also occur here. */
     @Test
     @Tag("slow")
     void whoOpensTheFileForEachReadSeesOldBytesOrNewBytesOrAShorterFile(Pair pair) throws Exception {
         readWhileRewritten(pair, 20_000, 30, false);
+    }
+
+    @Test
+    @Tag("slow")
+    void aReaderThatKeepsTheFileOpenSeesOldBytesOrNewBytesOrAShorterFile(Pair pair) throws Exception {
+        readWhileRewritten(pair, 20_000, 30, true);
     }
 
     @Test
@@ -50,7 +55,6 @@ final class SharedRewriteTest {
         readWhileRewritten(pair, 100_000, 200, false);
     }
 
-    /** docs/limits.md: on an overloaded host, one in several hundred thousand of these reads still fails. */
     @Test
     @Tag("long")
     void aHundredThousandReadsOfFilesHeldOpenSeeOldBytesOrNewBytesOrAShorterFile(Pair pair) throws Exception {

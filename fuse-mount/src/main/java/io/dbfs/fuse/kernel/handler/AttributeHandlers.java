@@ -3,6 +3,7 @@ package io.dbfs.fuse.kernel.handler;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Name;
+import io.dbfs.common.access.AccessRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.Statistics;
 import io.dbfs.common.fs.HandleId;
@@ -24,11 +25,14 @@ public final class AttributeHandlers {
     private final FileSystem fileSystem;
     private final AttributesWire wire;
     private final Privileges privileges;
+    private final ChangedPermissions permissions;
 
-    public AttributeHandlers(FileSystem fileSystem, AttributesWire wire, Privileges privileges) {
+    public AttributeHandlers(
+            FileSystem fileSystem, AttributesWire wire, Privileges privileges, ChangedPermissions permissions) {
         this.fileSystem = fileSystem;
         this.wire = wire;
         this.privileges = privileges;
+        this.permissions = permissions;
     }
 
     public void register(Dispatcher dispatcher) {
@@ -58,6 +62,9 @@ public final class AttributeHandlers {
 
     private void setAttributes(Request in, Reply reply) {
         AttributesWire.Change wanted = AttributesWire.Change.read(in);
+        if (wanted.change().sizeBytes().isPresent() && wanted.handle().isEmpty()) {
+            permissions.require(in.caller(), in.inode(), AccessRules.WRITE);
+        }
         // Root may be writing to a file with capabilities, which keeps set-user-id.
         boolean clears =
                 wanted.clearsPrivileges() || (wanted.empty() && in.caller().uid() != 0);

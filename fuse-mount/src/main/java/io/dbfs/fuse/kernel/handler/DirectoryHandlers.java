@@ -1,6 +1,7 @@
 package io.dbfs.fuse.kernel.handler;
 
 import io.dbfs.common.FsException;
+import io.dbfs.common.access.AccessRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.fuse.kernel.protocol.AttributesWire;
@@ -17,10 +18,12 @@ public final class DirectoryHandlers {
 
     private final FileSystem fileSystem;
     private final AttributesWire wire;
+    private final ChangedPermissions permissions;
 
-    public DirectoryHandlers(FileSystem fileSystem, AttributesWire wire) {
+    public DirectoryHandlers(FileSystem fileSystem, AttributesWire wire, ChangedPermissions permissions) {
         this.fileSystem = fileSystem;
         this.wire = wire;
+        this.permissions = permissions;
     }
 
     public void register(Dispatcher dispatcher) {
@@ -33,6 +36,7 @@ public final class DirectoryHandlers {
     }
 
     private void open(Request in, Reply reply) {
+        permissions.require(in.caller(), in.inode(), AccessRules.READ);
         HandleId handle = fileSystem.openDirectory(in.caller(), in.inode());
         if (!reply.u64(handle.value()).u64(0).send()) {
             fileSystem.releaseDirectory(in.inode(), handle);

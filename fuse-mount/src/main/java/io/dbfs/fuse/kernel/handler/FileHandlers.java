@@ -5,6 +5,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
+import io.dbfs.common.access.AccessRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.Created;
 import io.dbfs.common.fs.FileSystem.FileRange;
@@ -41,12 +42,19 @@ public final class FileHandlers {
     private final AttributesWire wire;
     private final Privileges privileges;
     private final KernelCache cache;
+    private final ChangedPermissions permissions;
 
-    public FileHandlers(FileSystem fileSystem, AttributesWire wire, Privileges privileges, KernelCache cache) {
+    public FileHandlers(
+            FileSystem fileSystem,
+            AttributesWire wire,
+            Privileges privileges,
+            KernelCache cache,
+            ChangedPermissions permissions) {
         this.fileSystem = fileSystem;
         this.wire = wire;
         this.privileges = privileges;
         this.cache = cache;
+        this.permissions = permissions;
     }
 
     public void register(Dispatcher dispatcher) {
@@ -102,6 +110,7 @@ public final class FileHandlers {
     private void open(Request in, Reply reply) {
         int flags = in.u32();
         boolean killsPrivileges = (in.u32() & OPEN_KILL_PRIVILEGES) != 0;
+        permissions.require(in.caller(), in.inode(), AccessRules.wantedByOpen(flags));
         if (killsPrivileges) {
             clearPrivileges(in.caller(), in.inode(), Optional.empty());
         }

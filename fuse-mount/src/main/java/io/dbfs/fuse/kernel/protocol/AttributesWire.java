@@ -35,7 +35,7 @@ public final class AttributesWire {
 
     public Reply putEntry(Reply reply, Entry entry) {
         long entryNanos = entryValidNanos.orElse(entry.entryValidNanos());
-        long attributesNanos = attributesValidNanos.orElse(entry.attributesValidNanos());
+        long attributesNanos = cacheableNanos(entry.attributesValidNanos());
         reply.u64(nodes.node(entry.attributes().inode())).u64(generation(entry.attributes()));
         reply.u64(entryNanos / NANOS_IN_SECOND).u64(attributesNanos / NANOS_IN_SECOND);
         reply.u32((int) (entryNanos % NANOS_IN_SECOND)).u32((int) (attributesNanos % NANOS_IN_SECOND));
@@ -59,19 +59,24 @@ public final class AttributesWire {
     }
 
     public Reply putAttributes(Reply reply, Attributes attributes, long validNanos) {
-        long nanos = attributesValidNanos.orElse(validNanos);
+        long nanos = cacheableNanos(validNanos);
         reply.u64(nanos / NANOS_IN_SECOND).u32((int) (nanos % NANOS_IN_SECOND)).u32(0);
         return put(reply, attributes);
     }
 
     /** Writes {@code struct fuse_statx_out}. */
     public Reply putStatx(Reply reply, Attributes attributes, long validNanos) {
-        long nanos = attributesValidNanos.orElse(validNanos);
+        long nanos = cacheableNanos(validNanos);
         reply.u64(nanos / NANOS_IN_SECOND)
                 .u32((int) (nanos % NANOS_IN_SECOND))
                 .u32(0)
                 .zeros(STATX_SPARE_BYTES);
         return StatxWire.put(reply, attributes);
+    }
+
+    /** The mount option does not apply to attributes that must not be cached, because no invalidation would follow. */
+    private long cacheableNanos(long validNanos) {
+        return validNanos == 0 ? 0 : attributesValidNanos.orElse(validNanos);
     }
 
     /** st_blocks. */

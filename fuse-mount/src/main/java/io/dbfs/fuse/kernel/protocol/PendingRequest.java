@@ -2,7 +2,9 @@ package io.dbfs.fuse.kernel.protocol;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.common.Errno;
+import io.dbfs.common.fs.ReplyReceipt;
 import io.dbfs.common.metrics.CallTimes;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ public final class PendingRequest {
     private volatile @Nullable Runnable onAbandon;
     private volatile boolean delivered;
     private volatile @Nullable Runnable afterAnswer;
+    private @Nullable ReplyReceipt receipt;
 
     PendingRequest(long unique, int pid, CallTimes.Call operation, long beganNanos, Requests requests) {
         this.unique = unique;
@@ -83,12 +86,24 @@ public final class PendingRequest {
     @CanIgnoreReturnValue
     private boolean deliver(Optional<Errno> failure) {
         boolean accepted = requests.send(unique, failure);
-        delivered = true;
+        markDelivered();
         Runnable action = afterAnswer;
         if (action != null) {
             action.run();
         }
         return accepted;
+    }
+
+    void markDelivered() {
+        delivered = true;
+    }
+
+    /** Must be called by the thread that serves the request. */
+    ReplyReceipt receipt() {
+        if (receipt == null) {
+            receipt = new ProcReceipt(Path.of("/proc"), pid, () -> delivered, requests::nowNanos);
+        }
+        return receipt;
     }
 
     /** Sets the action to run when a request that is answered later has been answered, or at once if it has been. May run twice. */

@@ -138,6 +138,10 @@ public final class Reply {
         }
         int length = bytes.position();
         bytes.putInt(0, length).putInt(4, failure == null ? 0 : -failure.code()).putLong(8, unique);
-        return outlet.send(memory.replyAddress(), length);
+        boolean accepted = outlet.send(memory.replyAddress(), length);
+        if (request != null) {
+            request.markDelivered();
+        }
+        return accepted;
     }
 }

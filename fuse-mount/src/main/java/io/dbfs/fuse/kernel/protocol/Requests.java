@@ -3,6 +3,7 @@ package io.dbfs.fuse.kernel.protocol;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.kenai.jffi.MemoryIO;
 import io.dbfs.common.Errno;
+import io.dbfs.common.fs.ReplyReceipt;
 import io.dbfs.common.metrics.CallTimes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -30,6 +31,8 @@ public final class Requests {
     private static final long LOOK_MILLIS = 100;
     /** How long a terminated program waits for each file, so that its data is normally committed when it has exited. */
     private static final long EXIT_FLUSH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final ThreadLocal<PendingRequest> SERVED = new ThreadLocal<>();
 
     private final ConcurrentMap<Long, PendingRequest> pending = new ConcurrentHashMap<>();
     private final AtomicBoolean flushCheckScheduled = new AtomicBoolean();
@@ -74,10 +77,17 @@ public final class Requests {
             request.markAsFlush();
         }
         pending.put(unique, request);
+        SERVED.set(request);
         if (request.isFlush()) {
             scheduleFlushCheck();
         }
         return request;
+    }
+
+    /** Follows the reply to the request that the calling thread is serving. */
+    public ReplyReceipt currentReply() {
+        PendingRequest request = SERVED.get();
+        return request == null ? ReplyReceipt.NONE : request.receipt();
     }
 
     /** The id of a request in the log lines of all processes. */

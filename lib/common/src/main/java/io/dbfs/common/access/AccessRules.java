@@ -24,7 +24,27 @@ public final class AccessRules {
     private static final int GROUP_SHIFT = 3;
     private static final int OWNER_SHIFT = 6;
 
+    private static final int O_ACCMODE = 03;
+    private static final int O_RDONLY = 0;
+    private static final int O_WRONLY = 1;
+    private static final int O_TRUNC = 01000;
+    /** The kernel adds this flag when execve(2) opens a program. */
+    private static final int FMODE_EXEC = 040;
+
     private AccessRules() {}
+
+    /** Returns the permissions that open(2) needs with these flags. */
+    public static int wantedByOpen(int flags) {
+        if ((flags & FMODE_EXEC) != 0) {
+            return EXECUTE;
+        }
+        int access = switch (flags & O_ACCMODE) {
+            case O_RDONLY -> READ;
+            case O_WRONLY -> WRITE;
+            default -> READ | WRITE;
+        };
+        return (flags & O_TRUNC) == 0 ? access : access | WRITE;
+    }
 
     /** Returns whether the user has all the {@code wanted} permissions: {@link #READ}, {@link #WRITE} and {@link #EXECUTE}. */
     public static boolean allows(FileUser user, InodeAccess inode, int wanted) {

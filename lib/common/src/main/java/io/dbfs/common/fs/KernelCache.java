@@ -14,11 +14,17 @@ public interface KernelCache {
      */
     void invalidateAttributes(InodeId inode);
 
+    /** As {@link #invalidateAttributes}, after a change of the mode, the owner or the ACL. */
+    void invalidatePermissions(InodeId inode);
+
     /**
      * Drops an inode's attributes and its pages from {@code offset} (at least 0) on; {@code lengthBytes} 0 means to the end.
      * Waits for pages that are being read or written. An inode that the kernel has not cached is no error.
      */
     void invalidateInode(InodeId inode, long offset, long lengthBytes);
+
+    /** Follows the reply to the request that the calling thread is serving. May be called anywhere. */
+    ReplyReceipt currentReply();
 
     /** Whether a file opened for direct I/O ({@link FileSystem.Opened#directIo}) supports shared mappings. */
     boolean mapsDirectFiles();
