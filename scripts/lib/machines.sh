@@ -22,7 +22,7 @@ finish() {
   done
   [[ $status -eq 0 ]] || echo "journals: $logs/*.log" >&2
   for host in "${!machine[@]}"; do power_off "$host"; done
-  umount -l "$place"/*/root 2>/dev/null || true
+  umount -l "$place"/*/root "$place"/*.data 2>/dev/null || true
   rm -rf --one-file-system "$place"
   exit "$status"
 }
@@ -43,9 +43,9 @@ private_cgroups() {
   umount -l /sys/fs/cgroup && mount -t cgroup2 none /sys/fs/cgroup
 }
 
-# power_on HOST: starts a machine with its existing disk, or a new one.
+# power_on HOST: starts a machine with its existing disk, or a new one. A data disk in $place/HOST.data appears as /srv/dbfs.
 power_on() {
-  local disk=$place/$1 host
+  local disk=$place/$1 host binds=(--bind=/dev/fuse)
   mkdir -p "$disk"/{written,work,root}
   mount -t overlay overlay -o "lowerdir=$tree,upperdir=$disk/written,workdir=$disk/work" "$disk/root"
   # Journals outlive a reboot.
@@ -55,8 +55,9 @@ power_on() {
   for host in "${!address[@]}"; do printf '%s %s\n' "${address[$host]}" "$host" >>"$disk/root/etc/hosts"; done
   # As created by Debian's installer.
   [[ $1 != b ]] || sed -i 's/^.* b$/127.0.1.1 b/' "$disk/root/etc/hosts"
+  [[ ! -d $place/$1.data ]] || binds+=("--bind=$place/$1.data:/srv/dbfs")
   systemd-nspawn -q --register=no --keep-unit --link-journal=no --boot --console=pipe -D "$disk/root" --machine="dbfsh-$1" \
-    --hostname="$1" --network-namespace-path="/run/netns/$1" --bind=/dev/fuse </dev/null >"$place/$1.console" 2>&1 &
+    --hostname="$1" --network-namespace-path="/run/netns/$1" "${binds[@]}" </dev/null >"$place/$1.console" 2>&1 &
   machine[$1]=$!
   await 90 "machine $1 is up" is_up "$1"
 }

@@ -105,6 +105,7 @@ missing_packages() {
         command -v debootstrap >/dev/null || echo debootstrap
         command -v systemd-nspawn >/dev/null || echo systemd-container
         command -v ip >/dev/null || echo iproute2
+        command -v mkfs.ext4 >/dev/null || [[ -x /usr/sbin/mkfs.ext4 ]] || echo e2fsprogs
         ;;
       containers)
         command -v debootstrap >/dev/null || echo debootstrap

@@ -2,6 +2,7 @@ package io.dbfs.host.encryption;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.DataDirectoryException;
+import io.dbfs.common.SharedDirectory;
 import io.dbfs.common.crypto.RecoveryKey;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Role;
@@ -18,7 +19,6 @@ import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.authority.RestoredCertificates;
 import io.dbfs.supernode.encryption.NodeKeys;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -56,7 +56,7 @@ public record BackupSecrets(SecurityReader security, ByteString groupKey) {
     /** Gives a host the certificate of a role if it has none, and a supernode process its file group.key. */
     public void equip(SecurityDirectory host, Role role, String name, Instant now) throws IOException {
         if (!host.has(role)) {
-            Files.createDirectories(host.path());
+            SharedDirectory.create(host.path());
             new RestoredCertificates(security, groupKey).issue(host, role, name, now);
         } else if (!Credentials.load(host.of(role))
                 .identity()

@@ -2,9 +2,11 @@ package io.dbfs.host.encryption;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.DataDirectoryException;
+import io.dbfs.common.SharedDirectory;
 import io.dbfs.common.crypto.RecoveryKey;
 import io.dbfs.common.file.DurableFiles;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -31,6 +33,9 @@ public record EncryptionMark(Path directory) {
             }
         } catch (NoSuchFileException plain) {
             return ByteString.EMPTY;
+        } catch (AccessDeniedException e) {
+            String cause = SharedDirectory.describeClosedParent(directory).orElseThrow(() -> e);
+            throw new DataDirectoryException(file() + " cannot be read: " + cause);
         } catch (IllegalArgumentException e) {
             throw damaged();
         }

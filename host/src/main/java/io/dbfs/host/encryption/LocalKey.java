@@ -2,6 +2,7 @@ package io.dbfs.host.encryption;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.DataDirectoryException;
+import io.dbfs.common.SharedDirectory;
 import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.security.Sha256;
@@ -47,7 +48,12 @@ public record LocalKey(Kind kind, String source) implements KeyCustody {
     @Override
     public List<byte[]> keys(boolean create) throws IOException {
         if (create && kind != Kind.COMMAND && Files.notExists(Path.of(source))) {
-            Files.createDirectories(Path.of(source).resolveSibling(".").normalize());
+            Path directory = Path.of(source).resolveSibling(".").normalize();
+            if (kind == Kind.FILE) {
+                SharedDirectory.create(directory);
+            } else {
+                Files.createDirectories(directory);
+            }
             write(List.of(newLine()));
         }
         return lines().stream().map(LocalKey::key).toList();
@@ -86,8 +92,10 @@ public record LocalKey(Kind kind, String source) implements KeyCustody {
         } catch (NoSuchFileException e) {
             throw new DataDirectoryException(name() + " is missing; put it back, or run: dbfs encryption recover");
         } catch (AccessDeniedException e) {
-            throw new DataDirectoryException(name() + " cannot be read by the user " + System.getProperty("user.name")
-                    + "; make that user its owner");
+            throw new DataDirectoryException(SharedDirectory.describeClosedParent(Path.of(source))
+                    .map(cause -> name() + " cannot be read: " + cause)
+                    .orElse(name() + " cannot be read by the user " + System.getProperty("user.name")
+                            + "; make that user its owner"));
         }
     }
 

@@ -2,6 +2,7 @@ package io.dbfs.host.setup;
 
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DataDirectory;
+import io.dbfs.common.SharedDirectory;
 import io.dbfs.daemon.process.User;
 import io.dbfs.host.local.Servers;
 import io.dbfs.host.service.ServerUnit;
@@ -44,10 +45,11 @@ public final class DataPreparation {
             throw CommandFailure.failed(
                     "only root can prepare a data directory; run: sudo dbfs config prepare " + file);
         }
-        HostFiles.directory(Objects.requireNonNullElse(data.getParent(), data));
+        SharedDirectory.create(Objects.requireNonNullElse(data.getParent(), data));
         Files.createDirectories(data);
         requireUnusedByOthers(data);
         if (backups.isPresent()) {
+            SharedDirectory.create(Objects.requireNonNullElse(backups.get().getParent(), backups.get()));
             requireUnusedByOthers(Files.createDirectories(backups.get()));
             UnitUser.give(backups.get());
         }

@@ -15,17 +15,6 @@ final class HostFiles {
         this.out = out;
     }
 
-    /** Creates a directory and its missing parents so that other users can enter them. */
-    static void directory(Path path) throws IOException {
-        Path parent = path.getParent();
-        if (parent != null && Files.notExists(path)) {
-            directory(parent);
-            Files.createDirectories(path);
-            // Not with the creation, where the umask would count.
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
-        }
-    }
-
     /** Writes a file unless there is one: somebody may have changed it. */
     void write(Path file, String text) throws IOException {
         if (Files.exists(file)) {

@@ -3,6 +3,7 @@ package io.dbfs.host.setup;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.SharedDirectory;
 import io.dbfs.common.crypto.RecoveryKey;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
@@ -92,7 +93,7 @@ public final class HostSetup {
         } else if (!encrypt && key.isGiven()) {
             throw CommandFailure.usage("--key-file and --key-command need --encrypt");
         }
-        HostFiles.directory(plan.security().path());
+        SharedDirectory.create(plan.security().path());
         if (plan.security().has(Role.ADMIN)) {
             out.println("kept     " + plan.security().path());
         } else if (Files.exists(plan.clientFile())) {
@@ -147,7 +148,7 @@ public final class HostSetup {
         if (stores || token.roles().contains(Role.SUPERNODE)) {
             requireUsableData();
         }
-        HostFiles.directory(plan.security().path());
+        SharedDirectory.create(plan.security().path());
         Enrollment.enrollMissing(token, plan.security(), plan.name(), true, out);
         boolean runsSupernode = token.roles().contains(Role.SUPERNODE)
                 || (stores && plan.security().has(Role.SUPERNODE));
@@ -253,7 +254,7 @@ public final class HostSetup {
     private void mount() throws IOException {
         Path directory = mountPoint;
         if (directory != null) {
-            HostFiles.directory(Objects.requireNonNullElse(directory.getParent(), directory));
+            SharedDirectory.create(Objects.requireNonNullElse(directory.getParent(), directory));
             new PersistentMountSetup(directory, out)
                     .run(Optional.empty(), List.of(), (source, options) -> HostMounts.plan(source, directory, options));
         }

@@ -2,6 +2,7 @@ package io.dbfs.host.setup;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.SharedDirectory;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
@@ -61,8 +62,8 @@ public final class SecurityMigration {
         Path directory = config.toAbsolutePath().normalize();
         SecurityDirectory certificates = new SecurityDirectory(directory.resolve("security"));
         HostFiles files = new HostFiles(out);
-        HostFiles.directory(directory);
-        HostFiles.directory(certificates.path());
+        SharedDirectory.create(directory);
+        SharedDirectory.create(certificates.path());
         List<ServiceFile> services = ServiceFile.find(directory);
         List<String> supernodes;
         if (token != null) {

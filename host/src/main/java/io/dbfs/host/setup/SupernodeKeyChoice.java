@@ -33,7 +33,6 @@ public record SupernodeKeyChoice(
             ServerUnit.requireVisible("--key-file", file);
         }
         if (file != null) {
-            HostFiles.directory(file.resolveSibling(".").normalize());
             List<byte[]> unused = new LocalKey(LocalKey.Kind.FILE, file.toString()).keys(true);
             if (supernode.unit().isPresent()) {
                 UnitUser.give(file);
