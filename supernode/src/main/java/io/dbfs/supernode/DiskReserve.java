@@ -1,5 +1,8 @@
 package io.dbfs.supernode;
 
+import io.dbfs.proto.SupernodeStatus;
+import io.dbfs.raft.jraft.ReplicaSpace;
+import java.util.List;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,6 +17,7 @@ final class DiskReserve {
     private final long reserveBytes;
     private final LongSupplier usableBytes;
     private volatile boolean exhausted;
+    private volatile boolean votersFull;
 
     /**
      * @param reserveBytes free space to keep
@@ -41,6 +45,19 @@ final class DiskReserve {
     /** Whether free space is below the reserve. */
     boolean exhausted() {
         return exhausted;
+    }
+
+    /** Records the status of all processes, which only the leader knows. */
+    void observe(List<SupernodeStatus> processes) {
+        List<SupernodeStatus> voters =
+                processes.stream().filter(SupernodeStatus::getVotes).toList();
+        votersFull = ReplicaSpace.isQuorumAtRisk(
+                voters.stream().filter(SupernodeStatus::getDiskFull).count(), voters.size());
+    }
+
+    /** Whether operations that grow the namespace are refused, for the sake of this disk or of the quorum. */
+    boolean refusesGrowth() {
+        return exhausted || votersFull;
     }
 
     /** Whether less than twice the reserve is left. */

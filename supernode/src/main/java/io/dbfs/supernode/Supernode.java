@@ -9,6 +9,7 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.ReplicatedGroup.Leadership;
 import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.SupernodeRecord;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.raft.backup.BackupService;
@@ -164,7 +165,8 @@ final class Supernode implements AutoCloseable {
         releases = new ReleaseWorker(namespace, registry, dropper);
         owners = new SessionOwners(namespace);
         subscribers = new InvalidationSubscribers(nanoTime);
-        directoryLeases = new LeasesService(namespace, registry, subscribers, disk::exhausted, InstantSource.system());
+        directoryLeases =
+                new LeasesService(namespace, registry, subscribers, disk::refusesGrowth, InstantSource.system());
         watching = new WatchService(
                 subscribers,
                 session -> owners.require(session).thenCompose(own -> group.readBarrier()),
@@ -268,7 +270,7 @@ final class Supernode implements AutoCloseable {
         return List.of(
                 new ExportedNames(
                                 namespace,
-                                new NamesService(namespace, registry, orphans, subscribers, disk::exhausted),
+                                new NamesService(namespace, registry, orphans, subscribers, disk::refusesGrowth),
                                 new ExportBackstop(usage)::admit)
                         .bindService(),
                 new QuotasService(namespace, usage).bindService(),
@@ -325,6 +327,8 @@ final class Supernode implements AutoCloseable {
         departure.tick(leaderContact.lostMillis());
         peers.tick(leadership.leads());
         health.check();
+        disk.observe(
+                health.checkedStatus().map(GetStatusReply::getSupernodesList).orElse(List.of()));
         health.checkedStatus().ifPresent(checked -> history.add(namespace.readHere(activity::ofAllMounts), checked));
     }
 

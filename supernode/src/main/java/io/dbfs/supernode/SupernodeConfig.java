@@ -1,6 +1,7 @@
 package io.dbfs.supernode;
 
 import io.dbfs.common.Caller;
+import io.dbfs.raft.jraft.ReplicaSpace;
 import io.dbfs.supernode.backup.BackupPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,6 +71,7 @@ public record SupernodeConfig(
         if (reserveBytes < 0) {
             throw new IllegalArgumentException("reserve: " + reserveBytes + " (expected: >= 0)");
         }
+        reserveBytes = ReplicaSpace.reserveBytes(reserveBytes);
     }
 
     /** The defaults for one process of a group, without scheduled backups. The API listens on the address that others use. */

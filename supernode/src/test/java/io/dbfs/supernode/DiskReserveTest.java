@@ -3,6 +3,8 @@ package io.dbfs.supernode;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.proto.SupernodeStatus;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DiskReserveTest {
@@ -10,6 +12,18 @@ class DiskReserveTest {
 
     private long usable = RESERVE_BYTES;
     private final DiskReserve reserve = new DiskReserve(RESERVE_BYTES, () -> usable);
+
+    @Test
+    void growthIsRefusedIfTheVotersWithSpaceAreNoQuorum() {
+        SupernodeStatus free = SupernodeStatus.newBuilder().setVotes(true).build();
+        SupernodeStatus full = free.toBuilder().setDiskFull(true).build();
+        reserve.observe(List.of(free, full, full));
+        assertTrue(reserve.refusesGrowth());
+        assertFalse(reserve.exhausted());
+        reserve.observe(
+                List.of(free, free, full, full.toBuilder().setVotes(false).build()));
+        assertFalse(reserve.refusesGrowth());
+    }
 
     @Test
     void isExhaustedOnlyBelowTheReserveAndRecovers() {

@@ -87,6 +87,7 @@ public final class ClusterLeader implements AutoCloseable {
     private final ChunkAudits audits;
     private final Packer packer;
     private volatile boolean closed;
+    private volatile boolean votersFull;
     private final NodeKeeper keeper;
     private final Maintenance maintenance;
     private final SpreadKeeper spread;
@@ -214,10 +215,12 @@ public final class ClusterLeader implements AutoCloseable {
         backup.tick();
         held.expire();
         if (!ready()) {
+            votersFull = false;
             onLeadership(group.group().leadership());
             return;
         }
         refreshNodes();
+        votersFull = nodes.areVotersFull(group.group().members());
         spread.tick();
         replicaChanges.tick();
         maintenance.tick();
@@ -274,7 +277,7 @@ public final class ClusterLeader implements AutoCloseable {
 
     /** Whether commands that grow the state are accepted. */
     boolean hasRoom() {
-        return room.getAsBoolean();
+        return !votersFull && room.getAsBoolean();
     }
 
     /** Has a node verify its replica of a chunk, if that is recorded as intact. */

@@ -194,7 +194,8 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
         }
         if (growsTheState(request) && !hasRoom) {
             return CompletableFuture.completedFuture(ContentsOutcome.newBuilder()
-                    .setRefusal(Refusals.of(Errno.ENOSPC, "the leader's disk is full except for its reserve"))
+                    .setRefusal(Refusals.of(
+                            Errno.ENOSPC, "only the reserve is left on the disk of the leader or of too many voters"))
                     .build());
         }
         return group.execute(request);

@@ -12,7 +12,7 @@ import java.util.List;
  * Configuration of a storage node.
  *
  * @param leading settings for when it leads the cluster; the numbers of replicas count only when the cluster is formed
- * @param reserveBytes free disk space that chunks never use; negative: 2 % of the disk, at most 1 GiB
+ * @param reserveBytes free disk space that chunks never use, raised to the minimum of a replica; negative: 2 % of the disk, at most 1 GiB
  * @param directIo whether large reads and writes of chunks bypass the page cache
  */
 // Not grouped: independent settings.

@@ -20,6 +20,7 @@ import io.dbfs.raft.GroupNames;
 import io.dbfs.raft.backup.BackupReader;
 import io.dbfs.raft.jraft.GroupConfig;
 import io.dbfs.raft.jraft.JRaftGroups;
+import io.dbfs.raft.jraft.ReplicaSpace;
 import io.dbfs.raft.jraft.ReplicaSpec;
 import io.dbfs.raft.jraft.RestoredReplica;
 import io.dbfs.raft.rocksdb.RocksKvStore;
@@ -320,9 +321,9 @@ public final class NodeServer implements AutoCloseable {
 
     private static long reserveBytes(NodeConfig config) throws IOException {
         if (config.reserveBytes() >= 0) {
-            return config.reserveBytes();
+            return ReplicaSpace.reserveBytes(config.reserveBytes());
         }
         long diskBytes = DiskSpace.of(config.dataDirectory()).totalBytes();
-        return Math.min(RESERVE_BYTES_MAX, diskBytes / RESERVE_DISK_SHARE);
+        return ReplicaSpace.reserveBytes(Math.min(RESERVE_BYTES_MAX, diskBytes / RESERVE_DISK_SHARE));
     }
 }

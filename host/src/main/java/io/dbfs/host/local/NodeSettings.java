@@ -90,7 +90,7 @@ public final class NodeSettings {
             "reserve",
             SettingType.optional(SettingType.size("0B", "1PiB")),
             "",
-            "Disk space that is never used for chunks. Defaults to 2 % of the disk, at most 1GiB.");
+            "Disk space that is never used for chunks. Defaults to 2 % of the disk, at most 1GiB. At least 64MiB is always reserved.");
     static final Setting<Duration> SUSPECT_AFTER = Setting.of(
             "suspect_after",
             SettingType.duration("1s", "1h"),

@@ -75,7 +75,7 @@ public final class SupernodeSettings {
             SettingType.size("0B", "1PiB"),
             Quantities.text(SupernodeConfig.DEFAULT_RESERVE_BYTES),
             "If free disk space falls below this value, creating files and extended attributes fails"
-                    + " with ENOSPC. Deleting always works.");
+                    + " with ENOSPC. Deleting always works. At least 64MiB is always reserved.");
     static final Setting<String> READS = Setting.of(
             "reads",
             SettingType.oneOf("lease", "quorum"),

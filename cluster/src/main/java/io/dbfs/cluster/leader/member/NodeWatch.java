@@ -2,6 +2,7 @@ package io.dbfs.cluster.leader.member;
 
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.common.ChunkId;
+import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.HeartbeatRequest;
@@ -10,6 +11,7 @@ import io.dbfs.proto.ListedNode;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;
+import io.dbfs.raft.jraft.ReplicaSpace;
 import io.dbfs.rpc.host.FilesystemShares;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -149,6 +151,16 @@ public final class NodeWatch {
                 .filter(node -> health(node) == Health.HEALTHY)
                 .flatMap(node -> Stream.ofNullable(node.report))
                 .toList();
+    }
+
+    /** Whether so many voters have only their reserve left that more metadata could halt the cluster. */
+    public synchronized boolean areVotersFull(List<Member> members) {
+        long full = nodes.values().stream()
+                .filter(node -> members.contains(new Member(node.record.getRaftAddress(), true)))
+                .filter(node -> node.report != null && node.report.getUsableFreeBytes() <= 0)
+                .count();
+        return ReplicaSpace.isQuorumAtRisk(
+                full, members.stream().filter(Member::votes).count());
     }
 
     /** Charges placed bytes to a node until its reports include them. */

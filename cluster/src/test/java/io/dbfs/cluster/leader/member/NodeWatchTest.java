@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.FsException;
+import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.HeartbeatRequest;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +43,21 @@ class NodeWatchTest {
         assertTrue(hear(1, 5));
         assertEquals(Health.HEALTHY, watch.health(1));
         assertEquals(5, watch.candidates().get(0).freeBytes());
+    }
+
+    @Test
+    void votersAreFullIfThoseWithSpaceAreNoQuorum() {
+        watch.update(List.of(record(1), record(2), record(3), record(4)));
+        List<Member> members = IntStream.rangeClosed(1, 4)
+                .mapToObj(id -> new Member(record(id).getRaftAddress(), id <= 3))
+                .toList();
+        hear(3, 0);
+        hear(4, 0);
+        assertFalse(watch.areVotersFull(members));
+        hear(2, 0);
+        assertTrue(watch.areVotersFull(members));
+        hear(2, 1);
+        assertFalse(watch.areVotersFull(members));
     }
 
     @Test
@@ -182,6 +199,7 @@ class NodeWatchTest {
                 .setNodeId(id)
                 .setName("node-" + id)
                 .setAddress("host-" + id + ":1")
+                .setRaftAddress("host-" + id + ":2")
                 .setState(NodeState.ACTIVE)
                 .build();
     }

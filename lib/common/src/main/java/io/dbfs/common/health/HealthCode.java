@@ -47,7 +47,7 @@ public enum HealthCode {
             Severity.SEVERITY_ERROR,
             Duration.ofSeconds(10),
             "a cluster has no space for new data",
-            "delete files, or add nodes or disks"),
+            "delete files and the snapshots that contain them, or add nodes or disks"),
     CLUSTER_WITHOUT_SPARE_SPACE(
             Severity.SEVERITY_WARNING,
             Duration.ofMinutes(10),
@@ -127,7 +127,7 @@ public enum HealthCode {
             Severity.SEVERITY_WARNING,
             Duration.ofMinutes(1),
             "less than 10 % of a node's disk is free",
-            "delete files, or add nodes or disks"),
+            "delete files and the snapshots that contain them, or add nodes or disks"),
     DISK_SLOW(
             Severity.SEVERITY_WARNING,
             Duration.ofMinutes(1),
@@ -217,7 +217,7 @@ public enum HealthCode {
     SUPERNODE_DISK_FULL(
             Severity.SEVERITY_ERROR,
             Duration.ZERO,
-            "a supernode process is out of disk space; files cannot be created while it is the leader",
+            "a supernode process is out of disk space; files cannot be created while this affects the leader or a quorum",
             "free some space on the disk that holds its data directory"),
     BACKUP_OVERDUE(
             Severity.SEVERITY_WARNING,

@@ -90,7 +90,8 @@ final class ReplicaSnapshots {
         followTransfer(node, applied);
         long newest = store.getLastSnapshotIndex();
         Duration since = Duration.ofNanos(nanoTime.getAsLong() - attemptNanos);
-        if (policy.isDue(since, hasSucceeded ? storages.logBytesAfter(newest) : 0) && !postpones(newest, applied)) {
+        if (policy.isDue(since, hasSucceeded ? storages.logBytesAfter(newest) : 0, usableBytes.getAsLong())
+                && !postpones(newest, applied)) {
             attemptNanos = nanoTime.getAsLong();
             hasSucceeded = false;
             // A failure is logged where it occurs.

@@ -7,7 +7,7 @@ import java.time.Duration;
  * while a member still needs that part of the log, or the entries that follow the snapshot that it is copying.
  *
  * @param interval a snapshot is due this long after the last one
- * @param logBytes a snapshot is due when the log has grown by this much
+ * @param logBytes a snapshot is due when the log has grown by this much, or by 1/8 of the free space if that is less
  * @param retainedBytes how large the log may become for a member, or twice the size of the snapshot if that is more
  */
 public record SnapshotPolicy(Duration interval, long logBytes, long retainedBytes) {
@@ -21,6 +21,10 @@ public record SnapshotPolicy(Duration interval, long logBytes, long retainedByte
     /** Retained log never takes more than half of the free space beyond this amount. */
     static final long SPARE_BYTES = 256L << 20;
 
+    /** Snapshots become more frequent on a full disk, so that the log of many deletions fits into the reserve. */
+    private static final int FREE_SPACE_DIVISOR = 8;
+
+    private static final long LOG_BYTES_MIN = 2L << 20;
     private static final int ABSENCE_INTERVALS = 10;
     private static final int ABANDON_INTERVALS = 60;
     private static final int CHECKS_PER_INTERVAL = 60;
@@ -32,8 +36,9 @@ public record SnapshotPolicy(Duration interval, long logBytes, long retainedByte
         }
     }
 
-    boolean isDue(Duration sinceLast, long bytesSinceLast) {
-        return sinceLast.compareTo(interval) >= 0 || bytesSinceLast >= logBytes;
+    boolean isDue(Duration sinceLast, long bytesSinceLast, long usableBytes) {
+        long limit = Math.min(logBytes, Math.max(LOG_BYTES_MIN, usableBytes / FREE_SPACE_DIVISOR));
+        return sinceLast.compareTo(interval) >= 0 || bytesSinceLast >= limit;
     }
 
     /**

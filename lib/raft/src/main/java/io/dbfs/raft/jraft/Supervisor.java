@@ -9,6 +9,7 @@ import io.dbfs.raft.DamagedStorageException;
 import io.dbfs.raft.jraft.peer.VoteGate;
 import io.dbfs.raft.jraft.storage.ReplicaFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -34,8 +35,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
-    /** Minimum free space for an attempt: log segments, and flushed memtables of the state. */
-    static final long SPACE_BYTES_MIN = 32L << 20;
+    /** The time between attempts with less than {@link ReplicaSpace#WORKING_BYTES}. */
+    private static final Duration SHORT_OF_SPACE_RETRY = Duration.ofSeconds(30);
 
     private static final Duration SPACE_POLL = Duration.ofSeconds(1);
     private static final Duration REFILL_POLL = Duration.ofMillis(200);
@@ -63,6 +64,7 @@ final class Supervisor {
     private @Nullable JRaftGroup open;
     private @Nullable CommitIndexQuery query;
     private long openedNanos;
+    private long nextShortAttemptNanos;
     private boolean waitsForSpace;
     private volatile boolean closed;
 
@@ -73,6 +75,7 @@ final class Supervisor {
         this.opener = opener;
         this.files = new ReplicaFiles(spec.config().directory(), spec.state(), clock);
         this.nanoTime = nanoTime;
+        this.nextShortAttemptNanos = nanoTime.getAsLong();
         this.released = released;
         this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("raft-supervisor-" + name));
     }
@@ -114,9 +117,12 @@ final class Supervisor {
     /** Opens the replica, or first starts to refill it. */
     private void open() throws IOException {
         long usable = spec.usableBytes().getAsLong();
-        if (usable < SPACE_BYTES_MIN) {
+        if (usable < ReplicaSpace.WORKING_BYTES) {
+            if (tryOpenShortOfSpace()) {
+                return;
+            }
             halted("the file system of " + spec.config().directory() + " has " + (usable >> 20)
-                    + " MiB left (expected: " + (SPACE_BYTES_MIN >> 20) + " MiB or more)");
+                    + " MiB left (expected: " + (ReplicaSpace.WORKING_BYTES >> 20) + " MiB or more)");
             if (!waitsForSpace) {
                 LOG.error(
                         "replica {} is waiting for disk space: {}",
@@ -134,6 +140,31 @@ final class Supervisor {
         }
         openWith(spec.config().initialMembers());
         group.setHealth(ReplicaHealth.RUNNING);
+    }
+
+    /**
+     * Deleting files may be the only way to free space, and needs this replica. Its log segments are preallocated, so it can run
+     * on a disk that is almost full. A failure is attributed to the lack of space, and neither ends the process nor sets data aside.
+     */
+    private boolean tryOpenShortOfSpace() {
+        if (files.isRefilling() || nanoTime.getAsLong() - nextShortAttemptNanos < 0) {
+            return false;
+        }
+        postponeShortAttempt();
+        try {
+            openWith(spec.config().initialMembers());
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("replica {} cannot be opened while its disk is almost full: {}", name, e.toString());
+            closeOpen();
+            return false;
+        }
+        waitsForSpace = false;
+        group.setHealth(ReplicaHealth.RUNNING);
+        return true;
+    }
+
+    private void postponeShortAttempt() {
+        nextShortAttemptNanos = nanoTime.getAsLong() + SHORT_OF_SPACE_RETRY.toNanos();
     }
 
     private void openWith(List<Member> initialMembers) throws IOException {
@@ -179,7 +210,24 @@ final class Supervisor {
             damaged(damage);
             return;
         }
-        retry(rootMessage(what, cause), ran, cause);
+        postponeShortAttempt();
+        if (isShortOfSpace()) {
+            // This does not count as an attempt, because ending the process would not help.
+            halted(rootMessage(what, cause));
+            LOG.error("replica {} has halted: {}", name, group.health().detail());
+            later(SPACE_POLL, this::tryOpen);
+        } else {
+            retry(rootMessage(what, cause), ran, cause);
+        }
+    }
+
+    private boolean isShortOfSpace() {
+        try {
+            return spec.usableBytes().getAsLong() < ReplicaSpace.WORKING_BYTES;
+        } catch (UncheckedIOException e) {
+            LOG.warn("cannot read the free space of replica {}: {}", name, e.toString());
+            return false;
+        }
     }
 
     private void retry(String what, Duration ran, @Nullable Throwable cause) {

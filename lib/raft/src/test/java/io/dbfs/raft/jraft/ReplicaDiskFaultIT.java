@@ -86,6 +86,19 @@ final class ReplicaDiskFaultIT {
             replicas.start(victim);
             replicas.awaitSameDigest();
             Path ballast = home.resolve("ballast");
+            replicas.stop(victim);
+            fill(ballast);
+            replicas.start(victim);
+            assertEquals(State.HALTED, replicas.group(victim).health().state());
+
+            // An earlier release has left this much on a small disk.
+            replicas.stop(victim);
+            run("truncate", "-s", "-3M", ballast.toString());
+            replicas.start(victim);
+            assertEquals(State.RUNNING, replicas.group(victim).health().state());
+            proposeMany(3);
+            replicas.awaitSameDigest();
+
             fill(ballast);
             String value = "v".repeat(60_000);
             TestReplicas.await("a replica that halts", () -> {

@@ -13,9 +13,16 @@ final class SnapshotPolicyTest {
 
     @Test
     void aSnapshotIsDueByTimeOrBySize() {
-        assertFalse(POLICY.isDue(Duration.ofSeconds(59), 255 * MIB));
-        assertTrue(POLICY.isDue(Duration.ofSeconds(60), 0));
-        assertTrue(POLICY.isDue(Duration.ZERO, 256 * MIB));
+        assertFalse(POLICY.isDue(Duration.ofSeconds(59), 255 * MIB, Long.MAX_VALUE));
+        assertTrue(POLICY.isDue(Duration.ofSeconds(60), 0, Long.MAX_VALUE));
+        assertTrue(POLICY.isDue(Duration.ZERO, 256 * MIB, Long.MAX_VALUE));
+    }
+
+    @Test
+    void theLogOfAFullDiskIsDiscardedBeforeItExhaustsTheReserve() {
+        assertFalse(POLICY.isDue(Duration.ZERO, 7 * MIB, ReplicaSpace.RESERVE_BYTES_MIN));
+        assertTrue(POLICY.isDue(Duration.ZERO, 8 * MIB, ReplicaSpace.RESERVE_BYTES_MIN));
+        assertFalse(POLICY.isDue(Duration.ZERO, 0, 0));
     }
 
     @Test
