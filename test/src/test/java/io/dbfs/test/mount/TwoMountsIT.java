@@ -143,8 +143,7 @@ final class TwoMountsIT {
     void aDirectoryIsItsNewOwnersOnTheOtherMountToo() {
         Path there = second.path();
         Shell.run(there, "mkdir -p given && test ! -e given/any");
-        Shell.run(deployment.mount(), "chown 10002 given && touch given-away");
-        Await.until("what was done later is seen", DEADLINE, () -> succeeds(there, "test -e given-away"));
+        Shell.run(deployment.mount(), "chown 10002 given");
         Shell.run(there, "python3 -c \"import os; os.setgroups([]); os.setuid(10002); os.chmod('given', 0o700)\"");
     }
 

@@ -143,7 +143,7 @@ final class Supervisor {
     }
 
     /**
-     * Deleting files may be the only way to free space, and needs this replica. Its log segments are preallocated, so it can run
+     * Deleting files may be the only way to free space, and needs this replica. It can run for a while
      * on a disk that is almost full. A failure is attributed to the lack of space, and neither ends the process nor sets data aside.
      */
     private boolean tryOpenShortOfSpace() {

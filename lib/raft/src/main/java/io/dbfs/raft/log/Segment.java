@@ -79,6 +79,13 @@ final class Segment implements Closeable {
         channel().force(false);
     }
 
+    /** Frees the preallocated space behind its records. Only for a segment that has a successor. */
+    void trim() throws IOException {
+        try (FileChannel writable = FileChannel.open(path, StandardOpenOption.WRITE)) {
+            writable.truncate(offsets[count]);
+        }
+    }
+
     boolean isEmpty() {
         return count == 0;
     }

@@ -33,6 +33,8 @@ final class SegmentFiles {
     /** Each snapshot frees about what the next minute needs. Without a spare, a segment is filled with zeros first. */
     private static final int SPARES_MAX = 8;
 
+    private static final long PREALLOCATION_SPACE_MIN = 4L * CAPACITY_BYTES;
+
     private static final ByteBuffer ZEROS = SegmentWriter.buffer(256 << 10);
 
     private final Path directory;
@@ -102,7 +104,7 @@ final class SegmentFiles {
 
     /** Prepares a file for the next segment in the background. */
     synchronized void prepare() {
-        if (!spares.isEmpty() || isPreparing) {
+        if (!spares.isEmpty() || isPreparing || isShortOfSpace()) {
             return;
         }
         isPreparing = true;
@@ -131,7 +133,12 @@ final class SegmentFiles {
     }
 
     private Path makeSpare() throws IOException {
-        return fill(spareName());
+        return isShortOfSpace() ? Files.createFile(spareName()) : fill(spareName());
+    }
+
+    /** Whether new segments grow with their records, because preallocation would take the last free space. */
+    boolean isShortOfSpace() {
+        return directory.toFile().getUsableSpace() < PREALLOCATION_SPACE_MIN;
     }
 
     private synchronized Path reserveName() {

@@ -333,6 +333,12 @@ public final class SegmentLog implements AutoCloseable {
         } finally {
             writeLock.unlock();
         }
+        if (files.isShortOfSpace()) {
+            // Each restart begins a segment, so the earlier ones can be almost empty.
+            for (Segment earlier : segments.subList(0, segments.size() - 1)) {
+                earlier.trim();
+            }
+        }
         SegmentWriter opened = SegmentWriter.open(segment, buffer);
         writer = opened;
         return opened;

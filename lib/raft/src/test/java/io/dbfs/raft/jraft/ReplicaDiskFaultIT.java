@@ -91,13 +91,15 @@ final class ReplicaDiskFaultIT {
             replicas.start(victim);
             assertEquals(State.HALTED, replicas.group(victim).health().state());
 
-            // An earlier release has left this much on a small disk.
-            replicas.stop(victim);
+            // This is less than one log segment.
             run("truncate", "-s", "-3M", ballast.toString());
-            replicas.start(victim);
-            assertEquals(State.RUNNING, replicas.group(victim).health().state());
-            proposeMany(3);
-            replicas.awaitSameDigest();
+            for (int restart = 0; restart < 3; restart++) {
+                replicas.stop(victim);
+                replicas.start(victim);
+                assertEquals(State.RUNNING, replicas.group(victim).health().state());
+                proposeMany(3);
+                replicas.awaitSameDigest();
+            }
 
             fill(ballast);
             String value = "v".repeat(60_000);
