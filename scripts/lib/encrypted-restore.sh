@@ -66,7 +66,7 @@ encrypted_restore() {
   follow 'start restored servers' a b c
   await_healthy 3 3
   follow 'restored mount'
-  run_on a 'dbfs status --lost'
+  run_on a 'dbfs status --lost -0 --timeout 10m'
   check_files restored b b
 
   power_off b

@@ -60,7 +60,8 @@ final class StarvedReadersTest {
         Shell.Result result = Shell.tryRun(
                 Path.of("/"),
                 Duration.ofMinutes(3),
-                "python3 - '" + pair.here().directory() + "' '" + pair.there().directory() + "' <<'END'\n" + PROGRAM + "END\n");
+                "python3 - '" + pair.here().directory() + "' '" + pair.there().directory() + "' <<'END'\n" + PROGRAM
+                        + "END\n");
         assertEquals(0, result.status(), result.output());
     }
 }

@@ -97,7 +97,7 @@ public record FileCopyReport(
     public String verdict() {
         int tolerated = toleratedHosts();
         if (tolerated < 0) {
-            return "part of the file is unreadable: start the dead nodes, or restore the file from a backup";
+            return "part of the file is unreadable: start the dead nodes, or restore the file from a copy outside DBFS";
         }
         String losses = fatalLosses().stream()
                 .filter(hosts -> hosts.size() == tolerated + 1)
