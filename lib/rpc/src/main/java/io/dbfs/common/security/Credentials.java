@@ -2,10 +2,12 @@ package io.dbfs.common.security;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.PrivateDirectory;
+import io.dbfs.common.SharedDirectory;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.proto.Trust;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
@@ -74,12 +76,17 @@ public record Credentials(
      * @throws IOException if one is missing or damaged; the message names it, and never its contents
      */
     public static Credentials load(Path directory) throws IOException {
-        return new Credentials(
-                Pem.key(directory.resolve(KEY_FILE)),
-                certificates(directory.resolve(CHAIN_FILE)),
-                certificates(directory.resolve(AUTHORITIES_FILE)),
-                serials(directory.resolve(REVOKED_FILE)),
-                allowsPlain(directory));
+        try {
+            return new Credentials(
+                    Pem.key(directory.resolve(KEY_FILE)),
+                    certificates(directory.resolve(CHAIN_FILE)),
+                    certificates(directory.resolve(AUTHORITIES_FILE)),
+                    serials(directory.resolve(REVOKED_FILE)),
+                    allowsPlain(directory));
+        } catch (AccessDeniedException e) {
+            String cause = SharedDirectory.describeClosedParent(directory).orElseThrow(() -> e);
+            throw new IOException("the certificate in " + directory + " cannot be read: " + cause, e);
+        }
     }
 
     /**

@@ -1,10 +1,8 @@
 package io.dbfs.common.security;
 
-import io.dbfs.common.SharedDirectory;
 import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.SettingType;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -69,9 +67,6 @@ public record SecurityDirectory(Path path) {
             throw new IOException(
                     "no certificate of a " + role.text() + ": " + e.getFile() + " is missing (see: dbfs join --help)",
                     e);
-        } catch (AccessDeniedException e) {
-            String cause = SharedDirectory.describeClosedParent(of(role)).orElseThrow(() -> e);
-            throw new IOException("the certificate in " + of(role) + " cannot be read: " + cause, e);
         }
     }
 
