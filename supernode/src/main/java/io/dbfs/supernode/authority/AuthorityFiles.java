@@ -52,7 +52,7 @@ public final class AuthorityFiles {
      * Stores a new authority, which this process takes into the state when it leads.
      *
      * @param issued certificates of the system's first processes, with different serial numbers. If the system has had an authority
-     *     before, they are higher than all that it has used, such as the time in seconds
+     *     before, they are higher than all that it has used or skipped
      */
     public void found(CertificateAuthority authority, List<X509Certificate> issued) throws IOException {
         PrivateDirectory.prepare(directory);
