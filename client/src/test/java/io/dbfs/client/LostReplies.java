@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class LostReplies implements ClientInterceptor {
     private final AtomicInteger executed = new AtomicInteger();
     private volatile int period;
+    private volatile boolean once;
     private volatile String refusedMethod = "";
     private volatile Errno refusal = Errno.EIO;
 
@@ -31,14 +32,24 @@ final class LostReplies implements ClientInterceptor {
 
     /** From now on calls of this method fail with {@code errno}, as if the server had refused them; "": none. */
     void refuse(String method, Errno errno) {
+        once = false;
         refusal = errno;
         refusedMethod = method;
+    }
+
+    /** As {@link #refuse}, for the next call only. */
+    void refuseOnce(String method, Errno errno) {
+        refuse(method, errno);
+        once = true;
     }
 
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
         ClientCall<Q, A> call = next.newCall(method, options);
         if (!refusedMethod.isEmpty() && method.getFullMethodName().endsWith(refusedMethod)) {
+            if (once) {
+                refusedMethod = "";
+            }
             return replaced(call);
         }
         boolean lose = period > 0

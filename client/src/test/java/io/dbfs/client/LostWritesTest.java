@@ -77,7 +77,9 @@ final class LostWritesTest {
     @Test
     void theSyncOfADirectoryAboveTheFileReportsTheErrorOnce() {
         closeWriter();
+        mount.link("file", "second name");
         root.in("unrelated").syncDirectory();
+        assertReportedOnce(root::syncDirectory);
         assertReportedOnce(root.in("top")::syncDirectory);
         Fd late = mount.open("file", 0);
         assertReportedOnce(() -> mount.fsync(late));

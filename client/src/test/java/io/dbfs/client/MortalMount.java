@@ -1,6 +1,7 @@
 package io.dbfs.client;
 
 import io.dbfs.client.model.Restarts;
+import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.kept.Intent;
@@ -31,10 +32,11 @@ final class MortalMount implements AutoCloseable {
     private final Duration shipDelay;
     final InstantTimeouts outage = new InstantTimeouts();
     final SilentNode silent = new SilentNode();
+    private LostReplies refusals = new LostReplies();
     private MemoryImage memory = new MemoryImage(MEMORY_BYTES);
     private KeptStore store = KeptStore.open(memory);
     private Network network = new Network();
-    private Channels channels = new Channels(network, outage, silent);
+    private Channels channels = new Channels(network, outage, refusals, silent);
     private volatile TestMount daemon;
 
     /** Closing the channels is not enough, because they connect again. */
@@ -80,6 +82,14 @@ final class MortalMount implements AutoCloseable {
         takeOver();
     }
 
+    /** As {@link #crash}, but the cluster refuses the successor's first commit. */
+    void crashAndRefuseOneCommit(Errno errno) {
+        die();
+        refusals = new LostReplies();
+        refusals.refuseOnce("Contents/Execute", errno);
+        takeOver();
+    }
+
     /** As {@link #crash}, but the successor finds no record of this handle. */
     void crashAndLose(TestMount.Fd fd) {
         die();
@@ -122,7 +132,7 @@ final class MortalMount implements AutoCloseable {
 
     private void takeOver() {
         network = new Network();
-        channels = new Channels(network, outage, silent);
+        channels = new Channels(network, outage, refusals, silent);
         daemon = connect();
         daemon.fileSystem.takeOver();
         store.settle();

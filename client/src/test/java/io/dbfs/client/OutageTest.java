@@ -302,4 +302,49 @@ final class OutageTest {
         outage.end();
         assertTrue(program.get());
     }
+
+    @Test
+    void aSyncCoversDataThatIsOverwrittenWhileItWaits() throws Exception {
+        HeldCalls placements = new HeldCalls("Contents/Allocate");
+        TestMount waiting = system.patientMount(placements);
+        Fd fd = waiting.create("file");
+        waiting.write(fd, 0, random(200_000));
+        waiting.fileSystem
+                .parts()
+                .homes
+                .of(new ClusterId(1))
+                .sender()
+                .placements()
+                .expire();
+        placements.hold();
+        FutureTask<Boolean> sync = new FutureTask<>(() -> waiting.fsync(fd), true);
+        DaemonThreads.start("program", sync);
+        Await.until("the sync is waiting", placements::areWaiting);
+        waiting.write(fd, 0, "not synced");
+        placements.release();
+        assertTrue(sync.get());
+        assertArrayEquals(random(200_000), other.get("file"));
+        waiting.close(fd);
+        assertTrue(committed("file").startsWith("not synced"));
+    }
+
+    @Test
+    void aGrantWithoutAReplyIsReleasedWithoutTheOtherRangesOfItsOwner() {
+        Lock held = new Lock(false, true, 0, 9, 42);
+        Lock unanswered = new Lock(false, true, 10, 19, 42);
+        Fd fd = mount.create("file");
+        mount.fileSystem.lock(owner(fd), held, false).ask().join();
+        outage.loseReplies(LOCKS);
+        for (Lock range : List.of(held, unanswered)) {
+            TestMount.assertErrno(
+                    Errno.ETIMEDOUT,
+                    () -> mount.fileSystem.lock(owner(fd), range, false).ask().join());
+        }
+        outage.end();
+        LockOwner theirs = owner(other.open("file", 0));
+        Await.until(
+                "the range is free",
+                () -> other.fileSystem.testLock(theirs, unanswered).isEmpty());
+        assertTrue(other.fileSystem.testLock(theirs, held).isPresent());
+    }
 }

@@ -240,4 +240,26 @@ final class TakeoverTest {
         here().syncDirectory();
         assertEquals(List.of(), here().fileSystem.parts().unsynced.list());
     }
+
+    @Test
+    void aSuccessorCompletesAnUnlockThatTimedOut() {
+        start(false);
+        Fd fd = here().create("file");
+        LockOwner owner = new LockOwner(fd.inode(), fd.handle(), 1);
+        here().fileSystem.lock(owner, EXCLUSIVE, false).ask().join();
+        mount().outage.loseRequests("Locks/Execute");
+        TestMount.assertErrno(Errno.ETIMEDOUT, () -> here().fileSystem.unlock(owner, EXCLUSIVE));
+        mount().crash();
+        mount().outage.end();
+        Fd theirs = other.open("file", 0);
+        Await.until("the lock is free", () -> !isLocked(theirs));
+    }
+
+    @Test
+    void aSuccessorStoresDataAgainWhoseChunksHaveExpired() {
+        start(false);
+        here().write(here().create("file"), 0, "x".repeat(200_000));
+        mount().crashAndRefuseOneCommit(Errno.ESTALE);
+        assertEquals(200_000, stored("file").length());
+    }
 }

@@ -46,7 +46,7 @@ public final class BatchCommit {
     }
 
     /**
-     * Creates the commit of {@code batch}. For positioned writes it has what later writes did not overwrite; for appended ones,
+     * Creates the commit of {@code batch}. For positioned writes it has what the batch did not overwrite; for appended ones,
      * all data. The caller holds the file's lock.
      *
      * @param before the committed attributes
@@ -54,7 +54,7 @@ public final class BatchCommit {
      */
     static BatchCommit of(WriteBatch batch, ContentsAttributes before, RangeMap overlay, boolean inline) {
         BatchCommit commit = new BatchCommit(batch, before);
-        List<Extent> logged = batch.kind() == WriteBatch.Kind.APPENDED ? appended(batch) : overlay.select(batch::holds);
+        List<Extent> logged = batch.kind() == WriteBatch.Kind.APPENDED ? appended(batch) : batch.extents(overlay);
         for (Extent piece : logged) {
             Buffered source = (Buffered) piece.source();
             if (inline) {

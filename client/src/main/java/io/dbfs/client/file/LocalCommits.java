@@ -52,7 +52,7 @@ public final class LocalCommits {
             long live = batch.bytes();
             if (batch.kind() != WriteBatch.Kind.APPENDED) {
                 live = 0;
-                for (Extent piece : contents.overlay().select(batch::holds)) {
+                for (Extent piece : batch.extents(contents.overlay())) {
                     live += piece.length();
                 }
             }

@@ -84,6 +84,9 @@ public final class LocalWrites {
                 if (contents.batches().size() >= services.limits().batchesMax()) {
                     return new WriteResult.TooManyBatches(contents.batches().getFirst(), commitDue);
                 }
+                if (last != null) {
+                    last.keepExtents(contents.overlay());
+                }
                 last = new WriteBatch(
                         kind,
                         contents.size(),

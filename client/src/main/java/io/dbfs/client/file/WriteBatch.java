@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Writes to one file that are committed together. Guarded by the lock of its {@link FileState}, except for public methods. */
 public final class WriteBatch {
@@ -54,6 +55,8 @@ public final class WriteBatch {
     private int unchargedExtents;
     private int chargedBytes;
     private boolean closed;
+    /** The batch's extents, once a later batch can replace them in the overlay; null until then. */
+    private @Nullable RangeMap ownExtents;
 
     /**
      * {@code start}: the file's size when an appended batch begins. {@code begunNanos}: start of the batch by the monotonic
@@ -98,6 +101,20 @@ public final class WriteBatch {
     /** Whether the open batch accepts a write of this kind. */
     boolean takes(Kind wanted, WriteLimits limits) {
         return kind == wanted && bytes < limits.batchBytes() && writes < WRITES_MAX;
+    }
+
+    /** Keeps the batch's extents before a later batch overwrites them, because an fsync may be waiting for this batch alone. */
+    void keepExtents(RangeMap overlay) {
+        if (kind == Kind.POSITIONED && ownExtents == null) {
+            RangeMap copy = new RangeMap();
+            extents(overlay).forEach(piece -> copy.put(piece.offset(), piece.length(), piece.source()));
+            ownExtents = copy;
+        }
+    }
+
+    /** Returns what the batch has written and not overwritten itself. */
+    List<Extent> extents(RangeMap overlay) {
+        return (ownExtents == null ? overlay : ownExtents).select(this::holds);
     }
 
     /** Whether the source is one of the batch's buffers. */
@@ -240,12 +257,15 @@ public final class WriteBatch {
         overlay.removeIf(given);
         lost.forEach(log -> bytes -= log.length());
         minSize = 0;
-        overlay.select(this::holds).forEach(piece -> minSize = Math.max(minSize, piece.end()));
+        extents(overlay).forEach(piece -> minSize = Math.max(minSize, piece.end()));
         return new Lost(lost, offset);
     }
 
     /** Prevents this batch from extending the file beyond {@code size}. */
     void endAt(long size) {
+        if (ownExtents != null) {
+            ownExtents.cut(size, Long.MAX_VALUE);
+        }
         minSize = Math.min(minSize, size);
     }
 
@@ -270,7 +290,7 @@ public final class WriteBatch {
 
     /** Records a truncation to {@code size} at {@code now}. */
     void truncated(long size, long now) {
-        minSize = Math.min(minSize, size);
+        endAt(size);
         timeNanos = now;
         setMtimeNanos = OptionalLong.empty();
     }

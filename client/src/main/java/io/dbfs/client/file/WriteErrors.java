@@ -5,6 +5,8 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.common.kept.RecordKind;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,8 @@ public final class WriteErrors {
     private long count;
     private @Nullable FsException last;
     private boolean seen = true;
-    private long reportedToDirectory;
+    /** The directories whose sync has reported the last error. */
+    private Set<InodeId> reportedTo = Set.of();
     /** The last error. Which handles have reported it is not kept, so each of them reports it once more after a takeover. */
     private KeptRecord record = KeptRecord.NONE;
 
@@ -59,6 +62,7 @@ public final class WriteErrors {
         last = error;
         record = kept;
         seen = false;
+        reportedTo = new HashSet<>();
         unseen.add(inode, this, error);
     }
 
@@ -133,15 +137,15 @@ public final class WriteErrors {
         requireNoneSince(known);
     }
 
-    /** Fails the first sync of a directory above the file after an error. */
-    public synchronized void reportToDirectory() {
-        long known = reportedToDirectory;
-        reportedToDirectory = count;
-        requireNoneSince(known);
+    /** Fails the first sync of each directory above the file after an error. */
+    public synchronized void reportToDirectory(InodeId directory) {
+        if (last != null && reportedTo.add(directory)) {
+            throw last;
+        }
     }
 
     /** Returns whether {@link #reportToDirectory} would fail. */
-    public synchronized boolean isDueForDirectory() {
-        return reportedToDirectory < count;
+    public synchronized boolean isDueFor(InodeId directory) {
+        return last != null && !reportedTo.contains(directory);
     }
 }

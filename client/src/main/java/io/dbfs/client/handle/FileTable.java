@@ -111,6 +111,7 @@ public final class FileTable {
             file.writer().flush(true);
         } catch (FsException e) {
             LOG.warn("{} is on fewer disks than min_replicas requires: {}", file.inode(), e.getMessage());
+            file.errors().add(new FsException(Errno.EIO, e.explanation(), e));
         }
     }
 

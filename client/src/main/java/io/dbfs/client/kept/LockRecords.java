@@ -1,13 +1,16 @@
 package io.dbfs.client.kept;
 
+import io.dbfs.client.model.lock.LockCommand;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.kept.RecordKind;
 import io.dbfs.proto.KeptLockHold;
 import io.dbfs.proto.KeptLockOwner;
+import io.dbfs.proto.ReleaseLock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -37,6 +40,9 @@ public record LockRecords(KeptStore store, ClusterId cluster) {
     public record InheritedHold(
             ClusterId cluster, InodeId inode, long number, long lease, Duration leaseLength, KeptRecord record) {}
 
+    /** An unlock that an earlier daemon has deferred. */
+    public record InheritedUnlock(ClusterId cluster, LockCommand.Release request, KeptRecord record) {}
+
     public KeptRecord mapped(Mapping mapping) {
         KeptLockOwner.Builder owner = KeptLockOwner.newBuilder()
                 .setCluster(cluster.value())
@@ -54,6 +60,31 @@ public record LockRecords(KeptStore store, ClusterId cluster) {
                 .setLeaseMillis(leaseLength.toMillis())
                 .build();
         return store.add(RecordKind.LOCK_HOLD, inode.value(), number, hold);
+    }
+
+    public KeptRecord deferred(LockCommand.Release unlock) {
+        ReleaseLock message = ReleaseLock.newBuilder()
+                .setInode(unlock.inode().value())
+                .setOwner(unlock.owner())
+                .setFlock(unlock.lock().flock())
+                .setStart(unlock.lock().start())
+                .setEnd(unlock.lock().end())
+                .build();
+        return store.add(RecordKind.DEFERRED_UNLOCK, cluster.value(), 0, message);
+    }
+
+    /** As {@link #claimMappings}. */
+    public static List<InheritedUnlock> claimUnlocks(KeptStore store) {
+        return store.claim(RecordKind.DEFERRED_UNLOCK).stream()
+                .map(record -> {
+                    ReleaseLock message = record.parse(ReleaseLock.parser());
+                    Lock range = new Lock(message.getFlock(), false, message.getStart(), message.getEnd(), 0);
+                    return new InheritedUnlock(
+                            new ClusterId((int) record.owner()),
+                            new LockCommand.Release(new InodeId(message.getInode()), message.getOwner(), range),
+                            record);
+                })
+                .toList();
     }
 
     /** Returns the mappings of the previous daemon at all clusters. The caller becomes the holder of their records. */

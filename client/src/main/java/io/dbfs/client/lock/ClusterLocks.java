@@ -11,6 +11,7 @@ import io.dbfs.client.model.lock.LockRequest;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.rpc.process.SlowWait;
 import java.time.Duration;
@@ -97,6 +98,12 @@ final class ClusterLocks {
         keep();
     }
 
+    /** Continues an unlock of an earlier daemon, after the data that was written under the lock is committed. */
+    void restore(LockRecords.InheritedUnlock unlock) {
+        deferUnlock(unlock.request(), NO_BACKLOG);
+        unlock.record().release();
+    }
+
     /** Releases all locks and waits of an owner that ended under an earlier daemon, including a grant that was never recorded. */
     void releaseInherited(Owner owner) {
         try {
@@ -154,7 +161,7 @@ final class ClusterLocks {
             }
         } catch (FsException e) {
             if (e.isUnanswered() || e.errno() == Errno.EIO) {
-                undoRequest(owner);
+                undoRequest(owner, request.lock());
             } else {
                 ledger.end(owner, false);
             }
@@ -175,26 +182,40 @@ final class ClusterLocks {
         return wait;
     }
 
-    /** Ends a request that may have been granted without a reply. If the owner has other locks, it is undone together with them. */
-    private void undoRequest(Owner owner) {
-        ledger.endUnanswered(owner)
-                .ifPresentOrElse(
-                        hold -> defer(owner, NO_BACKLOG, () -> {
-                            if (ledger.grants(owner) < 0) {
-                                sendRelease(new LockCommand.ReleaseOwner(owner.inode(), owner.id(), true));
-                            } else {
-                                uncertain.add(owner);
-                            }
-                            hold.release();
-                        }),
-                        () -> uncertain.add(owner));
+    /** Ends a request that may have been granted without a reply. If it overlaps a lock of its owner, it is released with that. */
+    private void undoRequest(Owner owner, Lock lock) {
+        Optional<KeptRecord> onlyHold = ledger.endUnanswered(owner);
+        if (onlyHold.isEmpty()) {
+            uncertain.add(owner);
+            if (!ledger.mayHold(owner, lock)) {
+                deferUnlock(new LockCommand.Release(owner.inode(), owner.id(), lock), NO_BACKLOG);
+            }
+            return;
+        }
+        defer(owner, NO_BACKLOG, () -> {
+            if (ledger.grants(owner) < 0) {
+                sendRelease(new LockCommand.ReleaseOwner(owner.inode(), owner.id(), true));
+            } else {
+                uncertain.add(owner);
+            }
+            onlyHold.get().release();
+        });
+    }
+
+    private void deferUnlock(LockCommand.Release request, Future<?> backlog) {
+        Owner owner = new Owner(request.inode(), request.owner());
+        KeptRecord record = records.deferred(request);
+        defer(owner, backlog, () -> {
+            releaseRange(owner, () -> sendRelease(request));
+            record.release();
+        });
     }
 
     /** Releases a byte range after the file's backlog. EIO if the locks were lost before. After a timeout, it is completed later. */
-    void release(Owner owner, LockCommand request, Future<?> backlog) {
-        Runnable later = () -> releaseRange(owner, () -> sendRelease(request));
+    void release(Owner owner, LockCommand.Release request, Future<?> backlog) {
+        ledger.unlocked(owner, request.lock());
         if (!backlog.isDone()) {
-            defer(owner, backlog, later);
+            deferUnlock(request, backlog);
             return;
         }
         ledger.requireNotLost(owner);
@@ -202,7 +223,7 @@ final class ClusterLocks {
             releaseRange(owner, () -> Optional.of(send(request)));
         } catch (FsException e) {
             if (e.isUnanswered()) {
-                defer(owner, backlog, later);
+                deferUnlock(request, backlog);
             }
             throw e;
         }
@@ -281,7 +302,7 @@ final class ClusterLocks {
     private void giveUp(LockWait wait, FsException failure) {
         if (ledger.remove(wait)) {
             defer(wait.owner(), NO_BACKLOG, () -> sendRelease(cancellationOf(wait)));
-            undoRequest(wait.owner());
+            undoRequest(wait.owner(), wait.lock());
             workers.execute(() -> wait.granted().completeExceptionally(failure));
         }
     }

@@ -125,6 +125,8 @@ public final class FileLocks {
         return () -> {
             ended.forEach((owner, cluster) -> at(homes.apply(cluster)).releaseInherited(owner));
             obsolete.forEach(KeptRecord::release);
+            LockRecords.claimUnlocks(store)
+                    .forEach(unlock -> at(homes.apply(unlock.cluster())).restore(unlock));
         };
     }
 

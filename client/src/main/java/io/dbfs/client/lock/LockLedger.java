@@ -10,6 +10,7 @@ import io.dbfs.client.model.lock.LockRenewal;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.kept.KeptRecord;
 import java.time.Duration;
 import java.util.Collections;
@@ -78,6 +79,7 @@ final class LockLedger {
         Owner owner = new Owner(hold.inode(), hold.number());
         owners.begin(owner);
         owners.end(owner, true);
+        owners.ranges(owner).ifPresent(ranges -> ranges.add(HeldRanges.WHOLE_FILE));
         holds.restore(owner, hold);
     }
 
@@ -151,6 +153,7 @@ final class LockLedger {
         boolean live = lease.is(underLease);
         if (!live || done) {
             owners.end(wait.owner(), live);
+            owners.ranges(wait.owner()).ifPresent(ranges -> ranges.add(wait.lock()));
             holds.update(wait.owner(), owners, lease);
         } else {
             waits.add(wait);
@@ -181,6 +184,17 @@ final class LockLedger {
         KeptRecord hold = holds.retain(owner);
         forget(owner, 1);
         return Optional.of(hold);
+    }
+
+    /** Records that the program has unlocked a range. */
+    synchronized void unlocked(Owner owner, Lock range) {
+        owners.ranges(owner).ifPresent(ranges -> ranges.remove(range));
+    }
+
+    /** Returns whether the program may rely on a lock in this range. */
+    synchronized boolean mayHold(Owner owner, Lock range) {
+        return owners.hasPending(owner)
+                || owners.ranges(owner).filter(ranges -> ranges.overlaps(range)).isPresent();
     }
 
     synchronized long grants(Owner owner) {
@@ -302,6 +316,7 @@ final class LockLedger {
         LockWait wait = waits.removeGranted(grant);
         if (wait != null) {
             owners.end(wait.owner(), true);
+            owners.ranges(wait.owner()).ifPresent(ranges -> ranges.add(wait.lock()));
             holds.update(wait.owner(), owners, lease);
         }
         return wait;

@@ -4,6 +4,7 @@ import io.dbfs.common.InodeId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The owners that hold or request locks at one cluster, and those that lost theirs. Guarded by its owner. */
@@ -23,6 +24,7 @@ final class LockOwners {
 
     /** Pending requests of an owner, and the number of locks granted to it. */
     private static final class Uses {
+        private final HeldRanges ranges = new HeldRanges();
         private int pending;
         private long grants;
     }
@@ -45,6 +47,11 @@ final class LockOwners {
         if (uses.pending == 0 && uses.grants == 0) {
             owners.remove(owner);
         }
+    }
+
+    /** Returns the ranges that were confirmed to an owner; empty if it has no lock or request. */
+    Optional<HeldRanges> ranges(Owner owner) {
+        return Optional.ofNullable(owners.get(owner)).map(uses -> uses.ranges);
     }
 
     /** Whether the owner has a pending request. */

@@ -156,7 +156,7 @@ final class OwnerLocks {
                                 identity.file().backlog()));
     }
 
-    private static LockCommand releaseOf(Identity identity, Lock lock) {
+    private static LockCommand.Release releaseOf(Identity identity, Lock lock) {
         return new LockCommand.Release(
                 identity.owner().inode(), identity.owner().id(), lock);
     }

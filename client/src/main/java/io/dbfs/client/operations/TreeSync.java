@@ -28,6 +28,13 @@ public final class TreeSync {
     private final NamesClient names;
     private final InodeId root;
 
+    /** Where a file is, relative to a directory. A possible match is synced, but its loss must not fail an unrelated program. */
+    private enum Place {
+        ELSEWHERE,
+        POSSIBLY_BELOW,
+        BELOW
+    }
+
     public TreeSync(FileTable files, UnseenErrors errors, AttributeService stats, NamesClient names, InodeId root) {
         this.files = files;
         this.errors = errors;
@@ -60,7 +67,7 @@ public final class TreeSync {
     }
 
     private void syncBelow(InodeId directory) {
-        forEach(below(directory, files.unsynced().list()), inode -> {
+        forEach(below(directory, files.unsynced().list(), Place.POSSIBLY_BELOW), inode -> {
             files.syncClosed(inode);
             ThreadOperation.current().progressed();
         });
@@ -69,13 +76,13 @@ public final class TreeSync {
     private void reportBelow(InodeId directory) {
         // A full table is also searched for deleted files.
         List<InodeId> due = errors.inodes().stream()
-                .filter(inode -> errors.isFull() || errors.of(inode).isDueForDirectory())
+                .filter(inode -> errors.isFull() || errors.of(inode).isDueFor(directory))
                 .toList();
-        forEach(below(directory, due), inode -> errors.of(inode).reportToDirectory());
+        forEach(below(directory, due, Place.BELOW), inode -> errors.of(inode).reportToDirectory(directory));
     }
 
-    /** Returns the files that may have a name below the directory, and forgets those that were deleted. */
-    private List<InodeId> below(InodeId directory, List<InodeId> candidates) {
+    /** Returns the files that are below the directory with at least this certainty, and forgets those that were deleted. */
+    private List<InodeId> below(InodeId directory, List<InodeId> candidates, Place least) {
         List<InodeId> found = new ArrayList<>();
         for (int from = 0; from < candidates.size(); from += INODES_PER_REQUEST) {
             List<InodeId> some = candidates.subList(from, Math.min(candidates.size(), from + INODES_PER_REQUEST));
@@ -85,26 +92,30 @@ public final class TreeSync {
                 if (file == null || file.linkCount() == 0) {
                     files.unsynced().remove(some.get(i));
                     errors.forget(some.get(i));
-                } else if (directory.equals(root) || file.linkCount() > 1 || mayBeBelow(directory, file)) {
+                } else if (directory.equals(root) || place(file, directory).compareTo(least) >= 0) {
                     found.add(file.inode());
                 }
+                ThreadOperation.current().progressed();
             }
         }
         return found;
     }
 
-    /** An unknown parent counts as a match, and so does a cycle, which concurrent renames can produce. */
-    private boolean mayBeBelow(InodeId directory, Identity file) {
+    /** At most one parent of a file is known. Concurrent renames can make the parents appear as a cycle. */
+    private Place place(Identity file, InodeId directory) {
         Set<InodeId> visited = new HashSet<>();
         InodeId parent = file.parent();
-        while (parent != null && !parent.equals(directory) && visited.add(parent)) {
+        while (parent != null && visited.add(parent)) {
+            if (parent.equals(directory)) {
+                return Place.BELOW;
+            }
             if (parent.equals(root)) {
-                return false;
+                return file.linkCount() > 1 ? Place.POSSIBLY_BELOW : Place.ELSEWHERE;
             }
             Identity above = stats.identities(List.of(parent)).get(0);
             parent = above == null ? null : above.parent();
         }
-        return true;
+        return Place.POSSIBLY_BELOW;
     }
 
     private static void forEach(List<InodeId> inodes, Consumer<InodeId> action) {

@@ -4,6 +4,7 @@ import io.dbfs.client.chunk.ChunkTransport;
 import io.dbfs.client.extent.SeekPlan;
 import io.dbfs.client.file.FileState;
 import io.dbfs.client.file.ReadPlan;
+import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.common.Errno;
@@ -148,6 +149,7 @@ public final class FileReader {
                 return plan.offset();
             }
             fetchExtents(plan.missingFrom());
+            ThreadOperation.current().progressed();
         }
         throw new FsException(Errno.EIO, "extents of " + inode + " change faster than they can be searched");
     }

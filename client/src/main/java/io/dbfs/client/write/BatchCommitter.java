@@ -140,12 +140,17 @@ final class BatchCommitter {
         }
     }
 
-    /** Writes the chunks again if the cluster does not accept them, after a mirror failover or because they have expired in an outage. */
+    /** Returns whether a refusal can mean that the chunks belong to the other cluster of a mirror, or have expired in an outage. */
+    static boolean mayConcernChunks(FsException refusal) {
+        return refusal.errno() == Errno.ESTALE || refusal.errno() == Errno.EACCES;
+    }
+
+    /** Writes the chunks again if the cluster does not accept them. */
     private void commitOrRenew(WriteBatch batch, boolean sync) {
         try {
             commitOne(batch, sync);
         } catch (FsException refused) {
-            if (refused.errno() != Errno.ESTALE && refused.errno() != Errno.EACCES) {
+            if (!mayConcernChunks(refused)) {
                 throw refused;
             }
             LOG.info("data written to {} is being stored again: {}", inode, refused.getMessage());

@@ -85,7 +85,7 @@ final class BatchRecovery {
         int done = 0;
         try {
             for (InheritedBatch batch : batches) {
-                recovery.apply(batch).commit();
+                recovery.apply(batch).commitOrRenew();
                 batch.end();
                 done++;
             }
@@ -116,6 +116,19 @@ final class BatchRecovery {
                 LOG.warn("the takeover is waiting for the cluster of {}: {}", batch.inode(), e.getMessage());
                 sender.deadline().backOff(attempt, e);
             }
+        }
+    }
+
+    /** Stores the bytes from shared memory again if the cluster does not accept their chunks. */
+    private void commitOrRenew() {
+        try {
+            commit();
+        } catch (FsException refused) {
+            if (!BatchCommitter.mayConcernChunks(refused)) {
+                throw refused;
+            }
+            sender.placements().expire();
+            commit();
         }
     }
 

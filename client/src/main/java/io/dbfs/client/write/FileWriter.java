@@ -94,6 +94,9 @@ public final class FileWriter {
         operation.waitFor("write-back of earlier data", null);
         try {
             if (refused instanceof WriteResult.TooManyBatches queue) {
+                if (isStalled()) {
+                    commitClosed();
+                }
                 deadline.awaitDone("earlier commits of the file", queue.oldest().done());
             } else if (refused instanceof WriteResult.BufferFull buffer) {
                 deadline.await("room in the write buffer", (time, unit) -> awaitRoom(buffer, unit.toNanos(time)));

@@ -51,7 +51,9 @@ public enum RecordKind {
     /** {@code KeptLockHold}. Owner and key: as for {@link #LOCK_OWNER}. */
     LOCK_HOLD(22),
     /** A closed file that may not be durable. Owner: the inode. */
-    UNSYNCED_FILE(23);
+    UNSYNCED_FILE(23),
+    /** A {@code ReleaseLock} that is still to be sent. Owner: the cluster. */
+    DEFERRED_UNLOCK(24);
 
     private final int code;
 
