@@ -3,11 +3,13 @@ package io.dbfs.names;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.common.SessionId;
 import io.dbfs.machine.MessageCommand;
 import io.dbfs.machine.Proposal;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.machine.runtime.Timeline;
+import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.NamesTimeline;
 import io.dbfs.proto.NameOutcome;
 import io.dbfs.proto.NamesCommand;
@@ -76,6 +78,18 @@ final class NamesTimelineTest {
         older.beginTermAfter(Duration.ofSeconds(1));
 
         assertTrue(older.session() > session);
+    }
+
+    @Test
+    void anAbsentSessionHasEndedOnceThePositionHasPassedItsId() {
+        newer.beginTermAfter(Duration.ofSeconds(1));
+        SessionId session = new SessionId(newer.session());
+        assertFalse(new NamesReader(newer.store.live()).hasEnded(session));
+        assertFalse(new NamesReader(older.store.live()).hasEnded(session));
+
+        older.beginTermAfter(Duration.ofSeconds(1));
+
+        assertTrue(new NamesReader(older.store.live()).hasEnded(session));
     }
 
     @ParameterizedTest

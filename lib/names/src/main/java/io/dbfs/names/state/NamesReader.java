@@ -231,7 +231,9 @@ public final class NamesReader {
     public boolean hasEnded(SessionId id) {
         return session(id).isEmpty()
                 && state instanceof StateView view
-                && Long.compareUnsigned(id.value(), (view.index() + 1) * ApplyContext.COMMANDS_MAX) < 0;
+                && Long.compareUnsigned(
+                                id.value(), (new NamesTimeline(view).position() + 1) * ApplyContext.COMMANDS_MAX)
+                        < 0;
     }
 
     /** All sessions by id, including those that are ending. */
