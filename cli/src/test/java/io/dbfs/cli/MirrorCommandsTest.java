@@ -103,6 +103,8 @@ final class MirrorCommandsTest {
         expect(1, "--yes", "retained", "discard");
         expect(0, "discarded 1", "retained", "discard", "--yes");
         expect(1, "/file: has no contents", "fsck");
+        expect(1, "  /file", "status", "--lost");
+        expect(1, "/file\0", "status", "--lost", "-0");
     }
 
     @Test

@@ -62,7 +62,7 @@ final class LostListing {
         if (paths > 0) {
             throw CommandFailure.failed(
                     "files that may have lost their contents: " + paths
-                            + "; list them for rsync with `dbfs status --lost -0`, replace them, and run: dbfs rollback accept");
+                            + "; list them for rsync with `dbfs status --lost -0`, and replace or touch them; after a restore or rollback, also run: dbfs rollback accept");
         }
         requireAudited(audited);
     }

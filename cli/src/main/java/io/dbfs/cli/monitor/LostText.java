@@ -15,7 +15,7 @@ public final class LostText {
     public static String render(LostReport lost) {
         StringBuilder text = new StringBuilder(chunks(lost));
         if (!lost.emptied().isEmpty()) {
-            text.append("Empty files that may have lost their contents in a restore or rollback:\n");
+            text.append("Empty files that may have lost their contents in a restore, rollback or failover:\n");
             lost.emptied()
                     .forEach(path ->
                             text.append("  ").append(NameOutput.shown(path)).append('\n'));

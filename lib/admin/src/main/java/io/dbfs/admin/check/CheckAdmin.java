@@ -41,7 +41,7 @@ public record CheckAdmin(SystemAccess access) {
         List<String> skipped = compareMirrors(homes, clusters, found, progress);
         new LinkCheck(access, found, progress).run(names.suspects());
         new RollbackAdmin(access)
-                .findEmptied(
+                .findEmptiedByRollbacks(
                         path -> found.add(
                                 ByteText.toUnicode(path),
                                 "is empty, and may have lost its contents in a restore or rollback (see: dbfs status --lost)"),

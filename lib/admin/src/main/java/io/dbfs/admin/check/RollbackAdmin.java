@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists the files that a restore, a promotion or another rollback has affected, and accepts the loss. Paths are {@link ByteText}. */
 public record RollbackAdmin(SystemAccess access) {
@@ -33,9 +35,23 @@ public record RollbackAdmin(SystemAccess access) {
         return Polling.await(() -> homes.stream().noneMatch(home -> ofHome(home).getAuditing()), access.timeout());
     }
 
-    /** Reports every name of the files that have no contents and may have lost them in a rollback. */
+    /** Reports every name of the files that have no contents and may have lost them in a rollback or a failover. */
     public void findEmptied(Consumer<String> found, Progress progress) {
-        find(Set.of(), found, progress);
+        find(Set.of(), RollbackAdmin::failovers, found, progress);
+    }
+
+    /** As {@link #findEmptied}, without the failovers, which {@link MissingContentsCheck} covers. */
+    void findEmptiedByRollbacks(Consumer<String> found, Progress progress) {
+        find(Set.of(), home -> Stream.empty(), found, progress);
+    }
+
+    /** Returns the periods whose changes a cluster's failovers may have lost. */
+    static Stream<RollbackStatus> failovers(ClusterStatus home) {
+        return home.getPair().getGapsList().stream()
+                .map(gap -> RollbackStatus.newBuilder()
+                        .setLostFromNanos(gap.getFromNanos())
+                        .setLostUntilNanos(gap.getToNanos() + 1)
+                        .build());
     }
 
     /** As {@link #findEmptied}, and also reports the files of which any data is unreadable. */
@@ -56,14 +72,20 @@ public record RollbackAdmin(SystemAccess access) {
                 } while (page.hasNext());
             }
         }
-        find(damaged, found, progress);
+        find(damaged, RollbackAdmin::failovers, found, progress);
     }
 
-    private void find(Set<Long> damaged, Consumer<String> found, Progress progress) {
+    private void find(
+            Set<Long> damaged,
+            Function<ClusterStatus, Stream<RollbackStatus>> otherLosses,
+            Consumer<String> found,
+            Progress progress) {
         GetStatusReply status = access.statusFromLeader();
         Map<Integer, List<RollbackStatus>> rollbacks = homes(status).stream()
                 .collect(Collectors.toMap(
-                        ClusterStatus::getClusterId, home -> List.of(status.getRollback(), ofHome(home))));
+                        ClusterStatus::getClusterId,
+                        home -> Stream.concat(Stream.of(status.getRollback(), ofHome(home)), otherLosses.apply(home))
+                                .toList()));
         if (damaged.isEmpty()
                 && rollbacks.values().stream().flatMap(List::stream).noneMatch(RollbackAdmin::isOpen)) {
             return;

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.admin.tree.TreeServers;
 import io.dbfs.common.Progress;
 import io.dbfs.common.text.ByteText;
+import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.DirectoryPart;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
@@ -55,6 +56,25 @@ final class AffectedFilesTest {
 
     private static ByteString name(int number) {
         return ByteString.copyFrom("ÿ\n" + number, StandardCharsets.ISO_8859_1);
+    }
+
+    @Test
+    void filesFromTheGapOfAFailoverAreReported() {
+        ClusterStatus.Builder home = ClusterStatus.newBuilder();
+        home.getPairBuilder().addGapsBuilder().setFromNanos(3).setToNanos(5);
+        List<ByteString> found = new ArrayList<>();
+
+        try (Progress.Step step = Progress.SILENT.start("names", NAMES)) {
+            new AffectedFiles(
+                            new Servers(),
+                            Map.of(1, RollbackAdmin.failovers(home.build()).toList()),
+                            Set.of(),
+                            path -> found.add(ByteText.encode(path).substring(1)),
+                            step)
+                    .run(Inode.getDefaultInstance());
+        }
+
+        assertEquals(List.of(name(6), name(7), name(10), name(11)), found);
     }
 
     @Test
