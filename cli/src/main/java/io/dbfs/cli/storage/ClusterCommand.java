@@ -180,7 +180,7 @@ public final class ClusterCommand extends BaseCommand {
             @Option(
                             names = "--force",
                             description =
-                                    "Fail over even if the mirror has not copied all files yet. The missing files will be empty.")
+                                    "Fail over even if the mirror lacks files or has lost chunks. These files will be empty or unreadable.")
                     boolean force) {
         AdminClient admin = system.admin();
         PairStatus mirror = partnerOf(admin, cluster);
@@ -249,8 +249,13 @@ public final class ClusterCommand extends BaseCommand {
                             index = "0",
                             paramLabel = "CLUSTER",
                             description = "The cluster name, as shown by `dbfs cluster list`.")
-                    String cluster) {
-        if (!Polling.await(() -> system.admin().mirrors().recover(cluster), FAILBACK_TIMEOUT)) {
+                    String cluster,
+            @Option(
+                            names = "--force",
+                            description =
+                                    "Fail back even if the cluster has lost chunks. The affected files will be unreadable.")
+                    boolean force) {
+        if (!Polling.await(() -> system.admin().mirrors().recover(cluster, force), FAILBACK_TIMEOUT)) {
             throw CommandFailure.unavailable("cluster " + cluster
                     + " did not catch up in time, so its mirror remains active; try again when there are fewer writes");
         }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Compares all files of the two clusters, one page at a time, and queues those that differ. Not thread-safe. */
+/** Compares all files of the two clusters, one page at a time, and queues those that differ or have lost chunks here. Not thread-safe. */
 final class FileComparison {
     private static final int PAGE_FILES = 1000;
     private static final long ALL = -1;
@@ -40,7 +40,7 @@ final class FileComparison {
         queueUnlisted(page, last, queue, nowNanos);
         for (FileAttributes file : page.getFilesList()) {
             InodeId inode = new InodeId(file.getInode());
-            if (!VersionRules.isCurrent(store.attributes(inode), file)) {
+            if (!VersionRules.isCurrent(store.attributes(inode), file) || store.hasLostChunks(inode)) {
                 queue.add(inode, file.getSize(), nowNanos);
             }
         }

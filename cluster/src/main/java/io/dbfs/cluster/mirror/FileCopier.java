@@ -117,8 +117,12 @@ final class FileCopier {
         }
     }
 
+    private boolean canRetain() {
+        return to.featureLevel() >= FeatureLevel.RELEASE_0_4;
+    }
+
     private void retain(InodeId inode, boolean drop) {
-        if (to.featureLevel() < FeatureLevel.RELEASE_0_4) {
+        if (!canRetain()) {
             throw new FsException(
                     Errno.EOPNOTSUPP,
                     "this cluster has data that the source lacks, and can set it aside only after: dbfs upgrade finalize");
@@ -200,13 +204,14 @@ final class FileCopier {
                 Source source = read(inode);
                 FileAttributes here = to.attributes(inode);
                 FileAttributes there = source.attributes();
-                if (VersionRules.isCurrent(here, there) && here.getAtimeNanos() == there.getAtimeNanos()) {
+                boolean isIntact = !to.hasLostChunks(inode);
+                if (isIntact && VersionRules.isCurrent(here, there) && here.getAtimeNanos() == there.getAtimeNanos()) {
                     return true;
                 }
                 if (wouldLoseData(here, there)) {
                     retain(inode, !there.getExists());
                 }
-                replace(source, here);
+                replace(source, here, isIntact ? VersionRules.sameUpTo(here, there, cause == Cause.CHANGED) : 0);
                 return true;
             } catch (FsException failure) {
                 boolean changed = failure.errno() == Errno.ENOENT || failure.errno() == Errno.EAGAIN;
@@ -221,15 +226,17 @@ final class FileCopier {
             if (here.getSize() == 0) {
                 return false;
             }
-            return there.getExists()
-                    ? VersionRules.isAhead(here, there)
-                    : cause != Cause.DROPPED && !from.isDeleted(inode);
+            if (!there.getExists()) {
+                return cause != Cause.DROPPED && !from.isDeleted(inode);
+            }
+            // A mere doubt must not stall a cluster that cannot retain versions yet.
+            return VersionRules.isAhead(here, there)
+                    || (cause != Cause.CHANGED && canRetain() && VersionRules.mayBeAhead(here, there));
         }
 
-        private void replace(Source source, FileAttributes here) {
-            long sameUpTo = VersionRules.sameUpTo(here, source.attributes(), cause == Cause.CHANGED);
-            Predicate<ExtentRecord> isSame =
-                    piece -> Long.compareUnsigned(piece.getVersion(), sameUpTo) <= 0 && here.getExists();
+        private void replace(Source source, FileAttributes here, long sameUpTo) {
+            Predicate<ExtentRecord> isSame = piece ->
+                    Long.compareUnsigned(piece.getVersion(), sameUpTo) <= 0 && sameUpTo != 0 && here.getExists();
             // Too many scattered changes for one command: a whole copy merges them into a few extents.
             boolean isScattered =
                     source.extents().stream().filter(isSame.negate()).count() > ContentsLimits.COMMIT_EXTENTS_MAX / 2;
@@ -239,7 +246,9 @@ final class FileCopier {
                 addExtents(source, isKept, reads, contents);
             }
             packer.flush();
-            commit(contents.setBaseVersion(here.getVersion()).addAllNewChunks(packer.takeChunks()));
+            commit(contents.setRecordsOrigin(canRetain())
+                    .setBaseVersion(here.getVersion())
+                    .addAllNewChunks(packer.takeChunks()));
         }
 
         private void addExtents(

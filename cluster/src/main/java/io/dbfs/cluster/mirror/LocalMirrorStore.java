@@ -53,6 +53,16 @@ public final class LocalMirrorStore implements MirrorStore {
     }
 
     @Override
+    public long lostChunks() {
+        return group.readNow(ContentsView::cluster).getChunksLost();
+    }
+
+    @Override
+    public boolean hasLostChunks(InodeId inode) {
+        return group.readNow(view -> view.hasLostChunks(inode));
+    }
+
+    @Override
     public AllocateReply allocate(int bytes) {
         AllocateReply reply = places.apply(bytes);
         if (reply.getPlacementsCount() == 0) {

@@ -69,6 +69,8 @@ final class MirrorRun implements LogFollower.Consumer, AutoCloseable {
     private boolean cleaned;
     private @Nullable SetMirrorPosition recorded;
     private long recordedNanos;
+    /** The number of lost chunks here when this run began to compare; 0 once that number has changed. */
+    private long knownLostChunks;
 
     /** A moment at which the source's log ended at {@code index}. The mirror passes it when it has copied {@code lastChange}. */
     private record Checkpoint(long epochNanos, long index, long lastChange, ClusterDuty duty) {}
@@ -103,6 +105,7 @@ final class MirrorRun implements LogFollower.Consumer, AutoCloseable {
                     queue = new MirrorQueue(known.getPosition());
                 });
         hasAllFiles = queue != null;
+        knownLostChunks = hasAllFiles ? 0 : ports.store().lostChunks();
         comparison = new FileComparison(source, ports.store(), hasAllFiles);
         log = ports.sources().follow(duty.getCopies(), start.build(), this);
     }
@@ -156,10 +159,23 @@ final class MirrorRun implements LogFollower.Consumer, AutoCloseable {
         if (reason != null) {
             throw new FsException(Errno.ESTALE, String.valueOf(reason.getMessage()), reason);
         }
+        requireNoNewLoss();
         if (waiting != null && (pending == null || !pending.duty().equals(duty))) {
             pending = new Checkpoint(now, end.getIndex(), source.lastChange(waiting.received()), duty);
         }
         probedNanos = time.monotonicNanos();
+    }
+
+    /** Audits and scrubs find lost chunks at any time. Those that copying cannot replace, as in snapshots, cause only one comparison. */
+    private void requireNoNewLoss() {
+        long lost = ports.store().lostChunks();
+        if (lost != knownLostChunks) {
+            // Even a lower number can include new losses.
+            knownLostChunks = 0;
+            if (lost > 0 && hasAllFiles) {
+                throw new FsException(Errno.ESTALE, "this cluster has lost chunks; comparing all files");
+            }
+        }
     }
 
     /** Copies files until none is due. Blocks, and fails as {@link #poll}. */

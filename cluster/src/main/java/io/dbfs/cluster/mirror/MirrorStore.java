@@ -16,6 +16,12 @@ public interface MirrorStore {
     /** Attributes of up to {@code limit} files with inode ids above {@code after}, in order. */
     List<FileAttributes> files(long after, int limit);
 
+    /** Returns the number of chunks without an intact replica. */
+    long lostChunks();
+
+    /** Whether a file refers to a chunk without an intact replica. */
+    boolean hasLostChunks(InodeId inode);
+
     /** Places for chunks of up to {@code bytes}; at least one. */
     AllocateReply allocate(int bytes);
 

@@ -16,15 +16,12 @@ final class VersionRules {
                 && (!source.hasStorageClass() || here.getStorageClass().equals(source.getStorageClass()));
     }
 
-    /** Whether the file here has changes that the source's version does not include. Both must exist. */
+    /** Whether the file here certainly has changes that the source's version does not include. Both must exist. */
     static boolean isAhead(FileAttributes here, FileAttributes source) {
-        if (isEitherCopy(here, source)
-                && here.getSize() == source.getSize()
-                && here.getMtimeNanos() == source.getMtimeNanos()) {
-            return false;
+        if (isEitherCopy(here, source)) {
+            return here.getSize() != source.getSize();
         }
-        if (source.getCtimeNanos() < here.getCtimeNanos()
-                || MirrorVersions.changes(source.getVersion()) < MirrorVersions.changes(here.getVersion())) {
+        if (MirrorVersions.changes(source.getVersion()) < MirrorVersions.changes(here.getVersion())) {
             return true;
         }
         if (isUnchangedCopy(here)) {
@@ -33,6 +30,18 @@ final class VersionRules {
         // Clients wrote this version here, so the source has it only if it has copied it.
         long copied = source.hasOriginVersion() ? source.getOriginVersion() : source.getVersion() - MirrorVersions.STEP;
         return copied < here.getVersion();
+    }
+
+    /** Whether a file that is not {@linkplain #isAhead certainly ahead} may be so, given that the change log was not followed. */
+    static boolean mayBeAhead(FileAttributes here, FileAttributes source) {
+        // A corrected clock also moves ctime back.
+        boolean isLater = here.getCtimeNanos() > source.getCtimeNanos();
+        if (isEitherCopy(here, source)) {
+            // Either only the times were set, or a restored cluster has issued the same version again.
+            return here.getMtimeNanos() != source.getMtimeNanos() && (isLater || MirrorFile.isCopyOf(here, source));
+        }
+        // A copy that was made below feature level 3 forgets its origin when it is written.
+        return isLater || (!isUnchangedCopy(here) && !source.hasOriginVersion());
     }
 
     /**

@@ -2,6 +2,7 @@ package io.dbfs.cluster.mirror;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.DiscardRetainedRequest;
+import io.dbfs.proto.MirrorContents;
 import io.dbfs.proto.RetainedFile;
 import io.dbfs.testing.Seeds;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FileCopierTest {
@@ -116,6 +119,52 @@ class FileCopierTest {
         copying.raise(FeatureLevel.RELEASE_0_4);
         copyAndCheck(FileCopier.Cause.DIFFERS, true, "after the upgrade");
         assertEquals(0, copying.query(ContentsView::cluster).getChunks());
+    }
+
+    @Test
+    void aReturningClusterKeepsNoLostChunks() {
+        begin();
+        serving.fragment(INODE, new Random(3), 1);
+        copyAndCheck(FileCopier.Cause.DIFFERS, false, "first copy");
+        serving.loseChunks();
+        replace();
+        copyAndCheck(FileCopier.Cause.DIFFERS, false, "after the failover");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, CHANGED", "2, DIFFERS", "3, CHANGED"})
+    void aClockCorrectionIsNoRollback(int level, FileCopier.Cause cause) {
+        copying = new MirrorSide(1, level);
+        begin();
+        serving.append(INODE, Long.MAX_VALUE / 2);
+        copyAndCheck(FileCopier.Cause.DIFFERS, false, "first copy");
+        serving.append(INODE, 1);
+        assertEquals(1, serving.attributes(INODE).getCtimeNanos());
+        copyAndCheck(cause, false, "after the correction");
+    }
+
+    @Test
+    void aVersionIsRetainedIfTheSourceHasChangedACopyOfUnknownOrigin() {
+        copying = new MirrorSide(1, FeatureLevel.RELEASE_0_3);
+        begin();
+        serving.append(INODE, 1);
+        copyAndCheck(FileCopier.Cause.DIFFERS, false, "first copy");
+        copying.raise(FeatureLevel.RELEASE_0_4);
+        serving.append(INODE, 2);
+        replace();
+        serving.append(INODE, 3);
+        serving.append(INODE, 4);
+        copyAndCheck(FileCopier.Cause.DIFFERS, true, "after the failover");
+    }
+
+    @Test
+    void aCommandOfAnEarlierBuildRecordsNoOrigin() {
+        begin();
+        serving.append(INODE, 1);
+        copying.commit(ContentsCommand.newBuilder()
+                .setMirrorContents(MirrorContents.newBuilder().setEpoch(epoch).setSource(serving.attributes(INODE)))
+                .build());
+        assertFalse(copying.attributes(INODE).hasOriginVersion());
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.ChangePosition;
+import io.dbfs.proto.ChangeReplicas;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.ClusterDuty;
@@ -163,6 +164,29 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
                 .getRefusal());
     }
 
+    /** Appends one byte at this time of the client's clock. */
+    void append(InodeId inode, long timeNanos) {
+        Refusals.check(machine.commit(CommitOperation.newBuilder()
+                        .setInode(inode.value())
+                        .setTimeNanos(timeNanos)
+                        .addExtents(Extent.newBuilder()
+                                .setOffset(attributes(inode).getSize())
+                                .setLength(1)
+                                .setInline(ByteString.copyFromUtf8("x"))))
+                .getRefusal());
+    }
+
+    /** Destroys all replicas, and records that as an audit does. */
+    void loseChunks() {
+        for (int node : List.of(1, 2)) {
+            commit(ContentsCommand.newBuilder()
+                    .setChangeReplicas(
+                            ChangeReplicas.newBuilder().setNodeId(node).addAllDamaged(chunks.keySet()))
+                    .build());
+        }
+        chunks.replaceAll((id, bytes) -> new byte[bytes.length]);
+    }
+
     byte[] bytes(InodeId inode) {
         byte[] all = new byte[(int) attributes(inode).getSize()];
         try (ContentsView view = machine.view()) {
@@ -239,6 +263,16 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
             });
         }
         return files;
+    }
+
+    @Override
+    public long lostChunks() {
+        return query(ContentsView::cluster).getChunksLost();
+    }
+
+    @Override
+    public boolean hasLostChunks(InodeId inode) {
+        return query(view -> view.hasLostChunks(inode));
     }
 
     @Override

@@ -152,10 +152,28 @@ final class MirrorWorkerTest implements MirrorSources {
         tick();
 
         assertArrayEquals(source.bytes(INODE), mirror.bytes(INODE));
-        if (writes < 5) {
+        if (writes <= 5) {
             assertArrayEquals(
                     before, mirror.bytes(new InodeId(mirror.retained().get(0).getId())));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopyWithLostChunksIsCopiedAgain(boolean restarts) {
+        tick();
+        mirror.loseChunks();
+        assertTrue(mirror.query(ContentsView::cluster).getChunksLost() > 0);
+        if (restarts) {
+            worker = newWorker();
+        }
+        tick();
+        tick();
+
+        assertArrayEquals(source.bytes(INODE), mirror.bytes(INODE));
+        assertEquals(0, mirror.query(ContentsView::cluster).getChunksLost());
+        assertEquals(List.of(), mirror.retained());
+        assertFalse(lag().getCompares());
     }
 
     private void write(int times) {

@@ -10,6 +10,7 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.ChangeMirrorReply;
 import io.dbfs.proto.ChangeMirrorRequest;
 import io.dbfs.proto.ClusterDuty;
+import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.MirrorChange;
 import io.dbfs.proto.MirrorLag;
@@ -303,12 +304,21 @@ public final class MirrorPairs {
             return Optional.of(new FsException(Errno.ENOTCONN, "cluster " + follower + " has no leader"));
         }
         MirrorLag lag = report.get().getLag();
-        if ((lag.getCompares() || lagOf(pair, follower).isEmpty()) && !request.getForce()) {
+        boolean acceptsMissingFiles = request.getForce() && request.getChange() == MirrorChange.FAIL;
+        if ((lag.getCompares() || lagOf(pair, follower).isEmpty()) && !acceptsMissingFiles) {
             String remedy = request.getChange() == MirrorChange.FAIL
                     ? "; to fail over without the missing files, use --force"
                     : "; dbfs cluster list shows its progress";
             return Optional.of(
                     new FsException(Errno.EBUSY, "cluster " + follower + " does not have all files yet" + remedy));
+        }
+        ClusterFigures figures = report.get().getFigures();
+        if ((figures.getChunksLost() > 0 || figures.getRollback().getAuditing()) && !request.getForce()) {
+            String cause = figures.getChunksLost() > 0 ? " has lost chunks" : " is still checking for lost chunks";
+            return Optional.of(new FsException(
+                    Errno.EBUSY,
+                    "cluster " + follower + cause
+                            + " (see: dbfs status --lost); to switch although files may be unreadable, use --force"));
         }
         return request.getChange() == MirrorChange.RECOVER && lag.getMillis() > PLANNED_MAX.toMillis()
                 ? Optional.of(new FsException(

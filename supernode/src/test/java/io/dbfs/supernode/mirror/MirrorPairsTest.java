@@ -18,12 +18,14 @@ import io.dbfs.names.NamesMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.ChangeMirrorRequest;
 import io.dbfs.proto.ClusterDuty;
+import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.MirrorChange;
 import io.dbfs.proto.MirrorLag;
 import io.dbfs.proto.MirrorSync;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.RegisteredCluster;
+import io.dbfs.proto.RollbackStatus;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.replica.Namespace;
 import java.time.Duration;
@@ -250,6 +252,26 @@ class MirrorPairsTest {
         assertEquals(Errno.EBUSY, refusal(request(MirrorChange.FAIL)));
         assertFalse(pairs.change(
                         request(MirrorChange.FAIL).toBuilder().setForce(true).build())
+                .join()
+                .getDone());
+    }
+
+    @Test
+    void aClusterThatMayHaveLostChunksTakesOverOnlyByForce() {
+        ClusterFigures lost = ClusterFigures.newBuilder().setChunksLost(1).build();
+        ClusterFigures auditing = ClusterFigures.newBuilder()
+                .setRollback(RollbackStatus.newBuilder().setAuditing(true))
+                .build();
+        report(report(MIRROR, 1, false).setLag(COPIED).setFigures(lost));
+        assertEquals(Errno.EBUSY, refusal(request(MirrorChange.FAIL)));
+        report(report(MIRROR, 1, false).setLag(COPIED).setFigures(ClusterFigures.getDefaultInstance()));
+        fail();
+        for (ClusterFigures figures : List.of(auditing, lost)) {
+            report(report(HOME, 2, false).setLag(COPIED).setFigures(figures));
+            assertEquals(Errno.EBUSY, refusal(request(MirrorChange.RECOVER)));
+        }
+        assertFalse(pairs.change(
+                        request(MirrorChange.RECOVER).toBuilder().setForce(true).build())
                 .join()
                 .getDone());
     }

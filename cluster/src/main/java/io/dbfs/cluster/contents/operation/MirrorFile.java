@@ -8,7 +8,6 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.MirrorVersions;
-import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.FileAttributes;
@@ -68,7 +67,7 @@ public final class MirrorFile {
                 .setCtimeNanos(source.getCtimeNanos())
                 .setFlags(source.getFlags())
                 .clearUnsyncedVersion();
-        if (state.changes().at().level() >= FeatureLevel.RELEASE_0_4) {
+        if (command.getRecordsOrigin()) {
             attributes.setOriginVersion(source.getVersion());
         }
         state.putFile(file.build());

@@ -51,9 +51,11 @@ public record MirrorAdmin(SystemAccess system) {
     }
 
     /** One step of a return to a cluster that had failed; returns whether it serves. */
-    public boolean recover(String cluster) {
-        return change(
-                ChangeMirrorRequest.newBuilder().setChange(MirrorChange.RECOVER).setCluster(cluster));
+    public boolean recover(String cluster, boolean force) {
+        return change(ChangeMirrorRequest.newBuilder()
+                .setChange(MirrorChange.RECOVER)
+                .setCluster(cluster)
+                .setForce(force));
     }
 
     private boolean change(ChangeMirrorRequest.Builder request) {

@@ -5,7 +5,9 @@ import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.json.JsonText;
 import io.dbfs.admin.tree.PathFinder;
 import io.dbfs.common.FsException;
+import io.dbfs.common.MirrorVersions;
 import io.dbfs.common.Progress;
+import io.dbfs.common.TimeSource;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.DiscardRetainedRequest;
@@ -104,16 +106,20 @@ public record RetainedAdmin(SystemAccess system) {
                     names == null ? "inode " + retained.getInode() : names.get(0),
                     retained.getSize(),
                     JsonText.time(retained.getMtimeNanos()),
-                    names == null ? "deleted" : relation(current.get(at), retained)));
+                    names == null ? "deleted" : relation(current.get(at), retained, TimeSource.SYSTEM.epochNanos())));
         }
         return versions;
     }
 
-    private static String relation(FileAttributes current, FileAttributes retained) {
+    static String relation(FileAttributes current, FileAttributes retained, long nowNanos) {
         if (!current.getExists()) {
             return "empty";
         }
-        return current.getCtimeNanos() < retained.getCtimeNanos() ? "older" : "changed";
+        // A ctime from a clock that was ahead does not show which version is newer.
+        boolean isOlder = current.getCtimeNanos() < retained.getCtimeNanos()
+                && retained.getCtimeNanos() <= nowNanos
+                && MirrorVersions.changes(current.getVersion()) <= MirrorVersions.changes(retained.getVersion());
+        return isOlder ? "older" : "changed";
     }
 
     /**
