@@ -63,7 +63,7 @@ final class Ipv6HostsIT {
                     WITHIN,
                     () -> first.tryDbfs("find", "copy").out().equals("/copy\n"));
             assertTrue(first.dbfs("backup", "create", "/var/lib/dbfs/backup", "--timeout", "60s")
-                    .contains("complete"));
+                    .contains("of metadata, verified"));
             third.dbfs("mount", third.mount().toString(), "--daemon");
             assertEquals(sum, third.run("sha256sum <" + third.mount() + "/copy"));
             String diagnoses = third.tryDbfs("doctor").out();
