@@ -9,9 +9,12 @@ import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.testing.Await;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +41,7 @@ final class MountScaleIT {
     }
 
     @Test
-    void openAndLockedFilesUseNoMoreHeapThanTheyAreCharged() {
+    void openAndLockedFilesUseNoMoreHeapThanTheyAreCharged() throws JMException {
         List<Fd> open = new ArrayList<>();
         for (int i = 0; i < 4_000; i++) {
             Fd fd = mount.create("file" + i);
@@ -57,6 +60,7 @@ final class MountScaleIT {
         open.forEach(mount::close);
 
         long freed = usedWhileOpen - usedHeap();
+        assertTrue(freed > charged / 2, "only " + freed + " bytes were freed");
         // The servers run in this JVM, and free their records of the locks as well.
         assertTrue(
                 freed <= charged + (long) open.size() * SERVER_BYTES_PER_LOCK,
@@ -82,8 +86,16 @@ final class MountScaleIT {
         mount.close(fd);
     }
 
-    private static long usedHeap() {
-        System.gc();
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    /** Returns the size of all live objects. The free memory after a collection also depends on what other threads allocate. */
+    private static long usedHeap() throws JMException {
+        String histogram = ManagementFactory.getPlatformMBeanServer()
+                .invoke(
+                        new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                        "gcClassHistogram",
+                        new Object[] {new String[0]},
+                        new String[] {String[].class.getName()})
+                .toString()
+                .strip();
+        return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
     }
 }
