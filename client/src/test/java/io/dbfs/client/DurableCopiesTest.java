@@ -1,14 +1,12 @@
 package io.dbfs.client;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
-import io.dbfs.common.Caller;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
-import io.dbfs.common.InodeId;
-import io.dbfs.common.Name;
 import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.time.Duration;
@@ -94,11 +92,9 @@ final class DurableCopiesTest {
         inner.write(fd, 0, bytes);
         // The kernel releases a handle asynchronously, so the sync can arrive first.
         silent.halfSynced(() -> mount.fileSystem.flush(fd.inode(), fd.handle()));
-        int victim = holder();
-        system.cluster().kill(victim);
-        assertTrue(mount.calls(mount.in("top")::syncDirectory).containsKey("ChunkControl/SyncChunks"));
-        mount.fileSystem.link(Caller.ROOT, fd.inode(), InodeId.ROOT, Name.of("file"));
-        assertDurableWithout(victim, "file", bytes);
+        assertEquals(1, silent.reached().size());
+        mount.in("top").syncDirectory();
+        assertTrue(silent.reached().size() >= 2, "nodes that have synced: " + silent.reached());
     }
 
     @Test

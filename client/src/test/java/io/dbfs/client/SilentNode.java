@@ -8,6 +8,8 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.MethodDescriptor;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntPredicate;
@@ -15,6 +17,7 @@ import java.util.function.IntPredicate;
 /** A node that does not reply to syncs, as if its disk hung. Thread-safe. */
 final class SilentNode implements ClientInterceptor {
     private final Queue<ClientCall<?, ?>> unanswered = new ConcurrentLinkedQueue<>();
+    private final Set<Integer> reached = ConcurrentHashMap.newKeySet();
     private volatile IntPredicate silent = node -> false;
 
     /** The node that does not reply from now on; 0: none. Requests that were not answered so far fail. */
@@ -33,6 +36,11 @@ final class SilentNode implements ClientInterceptor {
         silence(0);
     }
 
+    /** The nodes that have received a request to sync. */
+    Set<Integer> reached() {
+        return Set.copyOf(reached);
+    }
+
     /** No node replies from now on. */
     void silenceAll() {
         silent = node -> true;
@@ -47,6 +55,9 @@ final class SilentNode implements ClientInterceptor {
             public void sendMessage(Q message) {
                 dropped = message instanceof SyncChunksRequest request && silent.test(request.getNodeId());
                 if (!dropped) {
+                    if (message instanceof SyncChunksRequest request) {
+                        reached.add(request.getNodeId());
+                    }
                     super.sendMessage(message);
                 }
             }
