@@ -116,6 +116,7 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
                 ReadFileReply.newBuilder().setAttributes(view.attributes(inode)).setEnd(true);
         view.position().ifPresent(reply::setPosition);
         int[] inlineBytes = new int[1];
+        reply.setRollback(view.timeline().rollback());
         view.versionedExtents(inode, request.getOffset(), piece -> {
             if (reply.getExtentsCount() == ContentsLimits.REPLY_ENTRIES_MAX
                     || inlineBytes[0] >= ContentsLimits.REPLY_INLINE_BYTES_MAX) {

@@ -19,6 +19,7 @@ import io.dbfs.proto.MirrorContents;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.ReadFileReply;
 import io.dbfs.proto.RetainContents;
+import io.dbfs.proto.RollbackStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -91,7 +92,8 @@ final class FileCopier {
             FileAttributes attributes,
             List<ExtentRecord> extents,
             Map<Long, ChunkInfo> chunks,
-            List<NodeAddress> nodes) {}
+            List<NodeAddress> nodes,
+            RollbackStatus rollback) {}
 
     /**
      * Makes a file here what it is in the other cluster. A version that the other cluster lacks is retained first.
@@ -159,7 +161,7 @@ final class FileCopier {
             page.getChunksList().forEach(chunk -> chunks.put(chunk.getId(), chunk));
             page.getNodesList().forEach(node -> nodes.put(node.getNodeId(), node));
             if (page.getEnd()) {
-                return new Source(first, extents, chunks, List.copyOf(nodes.values()));
+                return new Source(first, extents, chunks, List.copyOf(nodes.values()), page.getRollback());
             }
             page = from.file(inode, end(extents.get(extents.size() - 1).getExtent()));
             if (!page.getAttributes().equals(first)) {
@@ -208,7 +210,7 @@ final class FileCopier {
                 if (isIntact && VersionRules.isCurrent(here, there) && here.getAtimeNanos() == there.getAtimeNanos()) {
                     return true;
                 }
-                if (wouldLoseData(here, there)) {
+                if (wouldLoseData(here, there, source.rollback())) {
                     retain(inode, !there.getExists());
                 }
                 replace(source, here, isIntact ? VersionRules.sameUpTo(here, there, cause == Cause.CHANGED) : 0);
@@ -222,16 +224,17 @@ final class FileCopier {
             }
         }
 
-        private boolean wouldLoseData(FileAttributes here, FileAttributes there) {
+        private boolean wouldLoseData(FileAttributes here, FileAttributes there, RollbackStatus rollback) {
             if (here.getSize() == 0) {
                 return false;
             }
             if (!there.getExists()) {
                 return cause != Cause.DROPPED && !from.isDeleted(inode);
             }
+            boolean isDoubtful =
+                    VersionRules.mayBeAhead(here, there) || VersionRules.isFromLostPeriod(here, there, rollback);
             // A mere doubt must not stall a cluster that cannot retain versions yet.
-            return VersionRules.isAhead(here, there)
-                    || (cause != Cause.CHANGED && canRetain() && VersionRules.mayBeAhead(here, there));
+            return VersionRules.isAhead(here, there) || (cause != Cause.CHANGED && canRetain() && isDoubtful);
         }
 
         private void replace(Source source, FileAttributes here, long sameUpTo) {

@@ -3,6 +3,7 @@ package io.dbfs.cluster.mirror;
 import io.dbfs.cluster.contents.operation.MirrorFile;
 import io.dbfs.common.MirrorVersions;
 import io.dbfs.proto.FileAttributes;
+import io.dbfs.proto.RollbackStatus;
 
 /** Relates a file in the cluster that copies ({@code here}) to the same file in its source. */
 final class VersionRules {
@@ -42,6 +43,13 @@ final class VersionRules {
         }
         // A copy that was made below feature level 3 forgets its origin when it is written.
         return isLater || (!isUnchangedCopy(here) && !source.hasOriginVersion());
+    }
+
+    /** Whether the file here is from a period that the source has lost. Later writes there can have given it any version number. */
+    static boolean isFromLostPeriod(FileAttributes here, FileAttributes source, RollbackStatus lost) {
+        return lost.getLostFromNanos() <= here.getCtimeNanos()
+                && here.getCtimeNanos() < lost.getLostUntilNanos()
+                && !hasSameStamp(here, source);
     }
 
     /**

@@ -14,10 +14,12 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.FeatureLevel;
+import io.dbfs.machine.runtime.Timeline;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.DiscardRetainedRequest;
 import io.dbfs.proto.MirrorContents;
 import io.dbfs.proto.RetainedFile;
+import io.dbfs.proto.TimelineCommand;
 import io.dbfs.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -155,6 +157,22 @@ class FileCopierTest {
         serving.append(INODE, 3);
         serving.append(INODE, 4);
         copyAndCheck(FileCopier.Cause.DIFFERS, true, "after the failover");
+    }
+
+    @Test
+    void aVersionThatTheSourceHasLostIsRetainedHoweverOftenTheFileWasWrittenSince() {
+        begin();
+        serving.append(INODE, 1);
+        copyAndCheck(FileCopier.Cause.DIFFERS, false, "first copy");
+        serving = new MirrorSide(0);
+        begin();
+        serving.commit(ContentsCommand.newBuilder()
+                .setTimeline(Timeline.command(TimelineCommand.Kind.PROMOTED))
+                .build());
+        IntStream.range(1000, 1003).forEach(time -> serving.append(INODE, time));
+        copyAndCheck(FileCopier.Cause.DIFFERS, true, "after the promotion");
+        serving.append(INODE, 2000);
+        copyAndCheck(FileCopier.Cause.DIFFERS, false, "after a later change");
     }
 
     @Test

@@ -215,6 +215,7 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
         ReadFileReply.Builder reply =
                 ReadFileReply.newBuilder().setAttributes(attributes(inode)).setEnd(true);
         try (ContentsView view = machine.view()) {
+            reply.setRollback(view.timeline().rollback());
             view.versionedExtents(inode, offset, piece -> {
                 reply.addExtents(piece).setEnd(reply.getExtentsCount() < PAGE_EXTENTS);
                 return reply.getEnd();
