@@ -134,6 +134,7 @@ final class MountParts {
                 inodes,
                 open,
                 eofPages,
+                notices.linkRemovals(),
                 services.time().wallClock(),
                 tree.readOnly() ? AtimePolicy.NEVER : new AtimePolicy(config.accessTimes(), config.directoryTimes()));
         this.locks = fileLocks(services, config, stats, kernelPages, eofPages);

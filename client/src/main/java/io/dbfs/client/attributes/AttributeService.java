@@ -1,6 +1,7 @@
 package io.dbfs.client.attributes;
 
 import io.dbfs.client.codec.FilesSnapshot;
+import io.dbfs.client.coherence.LinkRemovals;
 import io.dbfs.client.connection.Clusters;
 import io.dbfs.client.connection.ContentsClient;
 import io.dbfs.client.connection.NamesClient;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves attributes of inodes from the open file, the cache, or the supernode and clusters. Thread-safe; blocks. */
@@ -37,6 +39,7 @@ public final class AttributeService {
     private final InodeCache cache;
     private final OpenFiles open;
     private final EofPageGuard eofPages;
+    private final LinkRemovals linkRemovals;
     private final ContentMaps maps = new ContentMaps();
     private final ReleasedOrphans released = new ReleasedOrphans();
     private final AtimeTracker atimes;
@@ -47,6 +50,7 @@ public final class AttributeService {
             InodeCache cache,
             OpenFiles open,
             EofPageGuard eofPages,
+            LinkRemovals linkRemovals,
             InstantSource clock,
             AtimePolicy atimes) {
         this.names = names;
@@ -54,6 +58,7 @@ public final class AttributeService {
         this.cache = cache;
         this.open = open;
         this.eofPages = eofPages;
+        this.linkRemovals = linkRemovals;
         this.atimes = new AtimeTracker(atimes, names, clusters, clock, this);
     }
 
@@ -84,10 +89,19 @@ public final class AttributeService {
 
     /** The attributes as reported to the kernel. */
     private Attributes shown(Identity identity, ContentsAttributes contents) {
+        linkRemovals.awaitCounted(identity.inode(), identity.linkCount());
         OpenFile file = contents.exists() ? open.get(identity.inode()) : null;
         long size = file == null ? contents.sizeBytes() : eofPages.reportableSize(file, contents.sizeBytes());
         return atimes.shown(
                 AttributeViews.merge(identity, size == contents.sizeBytes() ? contents : contents.withSizeBytes(size)));
+    }
+
+    /** Runs a command that removes one name of an inode. See {@link LinkRemovals}. */
+    public <T> T removeLink(InodeId inode, Supplier<T> command) {
+        Identity before = cache.oldIdentity(inode);
+        return before == null || before.isDirectory() || before.linkCount() < 2
+                ? command.get()
+                : linkRemovals.remove(inode, before.linkCount(), command);
     }
 
     /** Attributes of an inode that was just created and so has no contents. */

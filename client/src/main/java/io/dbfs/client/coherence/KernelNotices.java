@@ -47,6 +47,7 @@ public final class KernelNotices {
             .build();
 
     private final NoticeGate gate;
+    private final LinkRemovals linkRemovals;
     private final NoticeTimer timer;
     private final Executor thread;
     private final Executor urgent;
@@ -67,10 +68,12 @@ public final class KernelNotices {
         this.thread = thread;
         this.urgent = urgent;
         this.timer = timer;
-        this.gate = new NoticeGate(timer, () -> {
+        Supplier<ReplyReceipt> currentReply = () -> {
             KernelCache cache = kernel;
             return cache == null ? ReplyReceipt.NONE : cache.currentReply();
-        });
+        };
+        this.gate = new NoticeGate(timer, currentReply);
+        this.linkRemovals = new LinkRemovals(timer, currentReply);
     }
 
     /** Declares that no earlier daemon has served the mount, so that the kernel has no attributes of its root. */
@@ -96,6 +99,10 @@ public final class KernelNotices {
 
     public NoticeGate gate() {
         return gate;
+    }
+
+    public LinkRemovals linkRemovals() {
+        return linkRemovals;
     }
 
     /** Must be called for each reply with attributes, which are valid for this long. Returns how long the kernel may cache them. */

@@ -60,6 +60,13 @@ final class EntryCache {
                 : null;
     }
 
+    /** The inode that a name last referred to, however long ago; null if there was none or it is not cached. */
+    @Nullable
+    InodeId lastInode(EntryName entry) {
+        CachedEntry cached = entries.get(entry);
+        return cached == null ? null : cached.target().inode();
+    }
+
     /** Whether a valid cached entry says that the name leads to this inode; null: that there is no such name. */
     boolean leadsTo(EntryName entry, @Nullable InodeId inode) {
         Target cached = get(entry);

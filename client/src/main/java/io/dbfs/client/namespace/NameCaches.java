@@ -135,6 +135,15 @@ public final class NameCaches {
         return EntryCache.Target.MISSING;
     }
 
+    /** The inode that the kernel expects to lose a link through a command; null if there is none or it is not cached. */
+    @Nullable
+    InodeId unlinkedBy(NameCommand command) {
+        if (command instanceof NameCommand.Rename rename && rename.mode() != FileSystem.RenameMode.EXCHANGE) {
+            return entries.lastInode(rename.entry());
+        }
+        return command instanceof NameCommand.Unlink unlink ? entries.lastInode(unlink.entry()) : null;
+    }
+
     /** Caches the result of a lookup made at {@code stamp}. Returns the newest known identity. */
     Identity found(EntryName entry, Identity inode, long stamp) {
         entries.update(entry, new EntryCache.Target(inode.inode()), stamp);

@@ -19,6 +19,7 @@ import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.kept.Intent;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lookups and changes of names. Each needs at most one request to the supernode's namespace. Thread-safe; blocks. */
@@ -190,7 +191,9 @@ public final class NameOperations {
         directories.forEach(kernel::changing);
         moves(command);
         try {
-            return caches.apply(command, names.execute(caller, command), stamp);
+            Supplier<NameOutcome> change = () -> caches.apply(command, names.execute(caller, command), stamp);
+            InodeId unlinked = caches.unlinkedBy(command);
+            return unlinked == null ? change.get() : stats.removeLink(unlinked, change);
         } catch (RuntimeException e) {
             caches.failed(command, e instanceof FsException failure ? failure.errno() : Errno.EIO);
             throw e;

@@ -54,6 +54,7 @@ final class NameCachesTest {
             NamesClient.class.getClassLoader(), new Class<?>[] {NamesClient.class}, (proxy, method, arguments) -> {
                 throw new AssertionError("request: " + method.getName());
             });
+    private final KernelNotices notices = new KernelNotices(Runnable::run, Runnable::run, () -> 0L);
     private final AttributeService attributes = new AttributeService(
             server,
             cluster -> {
@@ -61,7 +62,8 @@ final class NameCachesTest {
             },
             new InodeCache(validity),
             new OpenFiles(),
-            new EofPageGuard(new KernelNotices(Runnable::run, Runnable::run, () -> 0L), () -> 0L),
+            new EofPageGuard(notices, () -> 0L),
+            notices.linkRemovals(),
             InstantSource.system(),
             new AtimePolicy(AccessTimes.NEVER, AccessTimes.NEVER));
     private final NameCaches caches =

@@ -10,6 +10,7 @@ import static io.dbfs.test.posix.libc.Constants.O_EXCL;
 import static io.dbfs.test.posix.libc.Constants.O_RDWR;
 import static io.dbfs.test.posix.libc.Constants.O_WRONLY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.Errno;
@@ -125,6 +126,25 @@ final class RaceTest {
             }
         });
         assertEquals(1, ROOT.stat(place.at("f")).get().links());
+    }
+
+    @PosixTest
+    void aConcurrentStatDoesNotMakeAnUnlinkCountTwice(Place place) throws Exception {
+        Files.create(place.at("f"));
+        AtomicBoolean done = new AtomicBoolean();
+        together(4, thread -> {
+            try {
+                for (int i = 0; thread == 0 && i < 500; i++) {
+                    ok(ROOT.link(place.at("f"), place.at("g")));
+                    ok(ROOT.unlink(place.at("g")));
+                }
+                while (thread != 0 && !done.get()) {
+                    assertNotEquals(0, ROOT.statUncached(place.at("f")).get().links());
+                }
+            } finally {
+                done.set(true);
+            }
+        });
     }
 
     @PosixTest

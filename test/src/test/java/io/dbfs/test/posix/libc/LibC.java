@@ -222,6 +222,11 @@ public final class LibC {
         return statx(descriptor, "", Constants.AT_EMPTY_PATH);
     }
 
+    /** As {@link #stat}, without the kernel's cached attributes. */
+    public Outcome<Stat> statUncached(String path) {
+        return statx(Constants.AT_FDCWD, path, Constants.AT_STATX_FORCE_SYNC);
+    }
+
     private Outcome<Stat> statx(int directory, String path, int flags) {
         Pointer memory = Memory.allocateDirect(RUNTIME, STATX_BYTES, true);
         byte[] text = text(path);
