@@ -5,6 +5,7 @@ import io.dbfs.common.FsException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -53,6 +54,15 @@ public final class BackgroundBandwidth implements AutoCloseable {
      * @throws FsException EINTR if the limiter is closed, or the thread interrupted, whose interrupt flag is set then
      */
     public void take(int bytes) {
+        take(bytes, () -> share);
+    }
+
+    /** As {@link #take(int)}, whatever the load of the host. A mirror must keep up with its source, and causes load itself. */
+    public void takeAtFullRate(int bytes) {
+        take(bytes, () -> 1);
+    }
+
+    private void take(int bytes, DoubleSupplier permittedShare) {
         lock.lock();
         try {
             for (long left = waitNanos(); left > 0 && !closed; left = waitNanos()) {
@@ -61,7 +71,7 @@ public final class BackgroundBandwidth implements AutoCloseable {
             if (closed) {
                 throw new FsException(Errno.EINTR, "background work was cancelled because the node is stopping");
             }
-            charge(bytes);
+            pay(bytes, permittedShare.getAsDouble());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FsException(Errno.EINTR, "background work was interrupted", e);
@@ -74,13 +84,17 @@ public final class BackgroundBandwidth implements AutoCloseable {
     public void charge(int bytes) {
         lock.lock();
         try {
-            long now = nanoClock.getAsLong();
-            long cost = (long) (bytes / (bytesPerSecond * share) * TimeUnit.SECONDS.toNanos(1));
-            // Bandwidth that was not used is not saved up.
-            paidNanos = now + Math.min(Math.max(0, paidNanos - now) + cost, DEBT_NANOS_MAX);
+            pay(bytes, share);
         } finally {
             lock.unlock();
         }
+    }
+
+    private void pay(int bytes, double permittedShare) {
+        long now = nanoClock.getAsLong();
+        long cost = (long) (bytes / (bytesPerSecond * permittedShare) * TimeUnit.SECONDS.toNanos(1));
+        // Bandwidth that was not used is not saved up.
+        paidNanos = now + Math.min(Math.max(0, paidNanos - now) + cost, DEBT_NANOS_MAX);
     }
 
     /**

@@ -268,7 +268,7 @@ final class NodeProcess implements AutoCloseable {
                                 group, bytes -> place(calls, bytes), new ChunkIo(channels.wire(), written -> {})),
                         new MirrorClusters(channels, supernodes, threads.reports),
                         threads.parts,
-                        parts.background().bandwidth()::take,
+                        parts.background().bandwidth()::takeAtFullRate,
                         parts.background().bandwidth()::charge,
                         parts.background().running(),
                         TimeSource.SYSTEM),

@@ -60,6 +60,13 @@ class BackgroundBandwidthTest {
     }
 
     @Test
+    void aMirrorKeepsTheFullRateOnABusyHost() {
+        bandwidth.setLoad(1);
+        bandwidth.takeAtFullRate(MIB);
+        assertEquals(Duration.ofMillis(100), left());
+    }
+
+    @Test
     void closingEndsTheWait() {
         bandwidth.take(100 * MIB);
         CompletableFuture<Void> waiting = CompletableFuture.runAsync(() -> bandwidth.take(1));
