@@ -94,6 +94,10 @@ final class MirrorCommandsTest {
         assertFalse(run("fsck").out().contains("snapshot delete"));
         awaitOutput("serves its files again", "cluster", "recover", "main");
         expect(1, "/file: has lost contents", "fsck", "--repair");
+        mount.link(Caller.ROOT, file, InodeId.ROOT, Name.of("link"));
+        expect(1, "inconsistencies remaining: 1", "fsck");
+        mount.unlink(Caller.ROOT, InodeId.ROOT, Name.of("link"));
+        expect(1, "dbfs retained list", "status", "--lost");
 
         expect(0, "\"current\": \"empty\"", "retained", "list", "--json");
         expect(1, "already exists", "retained", "save", scratch.toString());
@@ -124,6 +128,21 @@ final class MirrorCommandsTest {
         expect(1, "cluster standby: does not have all files", "fsck");
         awaitOutput("use --force", "cluster", "fail", "main");
         expect(0, "the mirror was incomplete", "cluster", "fail", "main", "--force");
+    }
+
+    @Test
+    @Tag("slow")
+    void lostFilesAreListedWhileTheFailedClusterIsDown() {
+        InodeId file = create("file");
+        awaitCopies(1);
+        dropCopy(file);
+        running.remove(main);
+        main.close();
+        expect(0, "may be missing", "cluster", "fail", "main");
+        awaitOutput("main has no leader", "retained", "list");
+        expect(1, "  /file", "status", "--lost");
+        expect(0, "standby", "gc");
+        expect(0, "to fail back, run: dbfs cluster recover main", "cluster", "recover", "standby");
     }
 
     private <T extends AutoCloseable> T started(T part) {

@@ -60,8 +60,11 @@ final class LostListing {
         output.println(LostText.view(report), LostText.render(report).stripTrailing());
         LostText.requireNone(report);
         if (paths > 0) {
+            boolean retains = admin.clusters().stream()
+                    .anyMatch(cluster -> cluster.getFigures().getRetainedFiles() > 0);
             throw CommandFailure.failed(
                     "files that may have lost their contents: " + paths
+                            + (retains ? "; first recover what `dbfs retained list` shows" : "")
                             + "; list them for rsync with `dbfs status --lost -0`, and replace or touch them; after a restore or rollback, also run: dbfs rollback accept");
         }
         requireAudited(audited);

@@ -24,6 +24,10 @@ record PromotedNode(String cluster, String node, @Nullable String lastChange, Li
     }
 
     void print(PrintWriter out) {
+        if (lastChange == null && removed.isEmpty()) {
+            out.println("node " + node + " leads cluster " + cluster + ", and there is no lost node to remove");
+            return;
+        }
         out.println("node " + node + " now leads cluster " + cluster
                 + (lastChange == null
                         ? ""

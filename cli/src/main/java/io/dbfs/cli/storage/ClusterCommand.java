@@ -2,6 +2,7 @@ package io.dbfs.cli.storage;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
+import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.placement.ReplicaCountAdmin;
 import io.dbfs.admin.status.ClusterJson;
 import io.dbfs.cli.base.ArgumentChecks;
@@ -259,6 +260,12 @@ public final class ClusterCommand extends BaseCommand {
             throw CommandFailure.unavailable("cluster " + cluster
                     + " did not catch up in time, so its mirror remains active; try again when there are fewer writes");
         }
-        out().println("cluster " + cluster + " serves its files again");
+        PairStatus pair = SystemAccess.named(system.admin().status(), cluster).getPair();
+        if (pair.getMirror()) {
+            out().println("the mirror " + cluster + " serves the files of " + pair.getPartner()
+                    + "; to fail back, run: dbfs cluster recover " + pair.getPartner());
+        } else {
+            out().println("cluster " + cluster + " serves its files again");
+        }
     }
 }

@@ -276,7 +276,8 @@ public final class Namespace {
         if (rollback().getSuspected()) {
             throw new FsException(
                     Errno.EBUSY,
-                    HealthCode.ROLLBACK_SUSPECTED.meaning() + "; " + HealthCode.ROLLBACK_SUSPECTED.remedy());
+                    "this operation is suspended, because metadata has gone back to an older state; "
+                            + HealthCode.ROLLBACK_SUSPECTED.remedy());
         }
     }
 

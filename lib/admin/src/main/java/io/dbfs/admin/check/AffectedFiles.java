@@ -7,8 +7,6 @@ import io.dbfs.common.text.ByteText;
 import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.DirectoryPart;
 import io.dbfs.proto.Inode;
-import io.dbfs.proto.InodeType;
-import io.dbfs.proto.RollbackStatus;
 import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
 import java.util.ArrayList;
@@ -27,7 +25,7 @@ final class AffectedFiles implements TreeWalk.Visitor<CheckedDirectory> {
     private static final int BATCH_MAX = 1000;
 
     private final TreeServers servers;
-    private final Map<Integer, List<RollbackStatus>> rollbacks;
+    private final LostPeriods periods;
     private final Set<Long> damaged;
     private final Consumer<String> found;
     private final Progress.Step step;
@@ -36,18 +34,13 @@ final class AffectedFiles implements TreeWalk.Visitor<CheckedDirectory> {
     private record Candidate(long inode, Supplier<String> path) {}
 
     /**
-     * @param rollbacks the rollbacks that concern the files of each home cluster
      * @param damaged inodes that are reported in any case
      * @param found receives each path as {@link ByteText}
      */
     AffectedFiles(
-            TreeServers servers,
-            Map<Integer, List<RollbackStatus>> rollbacks,
-            Set<Long> damaged,
-            Consumer<String> found,
-            Progress.Step step) {
+            TreeServers servers, LostPeriods periods, Set<Long> damaged, Consumer<String> found, Progress.Step step) {
         this.servers = servers;
-        this.rollbacks = rollbacks;
+        this.periods = periods;
         this.damaged = damaged;
         this.found = found;
         this.step = step;
@@ -65,7 +58,7 @@ final class AffectedFiles implements TreeWalk.Visitor<CheckedDirectory> {
             Supplier<String> path = directory.entry(ByteText.decode(entry.getName()));
             if (damaged.contains(inode.getId())) {
                 found.accept(path.get());
-            } else if (isFromLostPeriod(inode)) {
+            } else if (periods.contains(inode)) {
                 List<Candidate> batch = waiting.computeIfAbsent(inode.getHomeCluster(), home -> new ArrayList<>());
                 batch.add(new Candidate(inode.getId(), path));
                 if (batch.size() == BATCH_MAX) {
@@ -74,13 +67,6 @@ final class AffectedFiles implements TreeWalk.Visitor<CheckedDirectory> {
             }
         }
         step.add(part.getEntriesCount());
-    }
-
-    private boolean isFromLostPeriod(Inode inode) {
-        return inode.getType() == InodeType.REGULAR
-                && rollbacks.getOrDefault(inode.getHomeCluster(), List.of()).stream()
-                        .anyMatch(lost -> lost.getLostFromNanos() <= inode.getBirthNanos()
-                                && inode.getBirthNanos() < lost.getLostUntilNanos());
     }
 
     private void reportMissing(int home, List<Candidate> batch) {

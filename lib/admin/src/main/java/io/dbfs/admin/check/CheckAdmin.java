@@ -4,7 +4,6 @@ import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.placement.MirrorAdmin;
 import io.dbfs.admin.tree.SystemTree;
 import io.dbfs.common.Progress;
-import io.dbfs.common.text.ByteText;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.CollectChunksReply;
 import io.dbfs.proto.CollectChunksRequest;
@@ -30,7 +29,8 @@ public record CheckAdmin(SystemAccess access) {
                 .toList();
         Set<Integer> ids = homes.stream().map(ClusterStatus::getClusterId).collect(Collectors.toSet());
 
-        MissingContentsCheck missing = new MissingContentsCheck(access, found, homes);
+        MissingContentsCheck missing =
+                new MissingContentsCheck(access, found, new RollbackAdmin(access).lostPeriods(status));
         missing.reportRetained(progress);
         NameCheck names;
         try (Progress.Step step = progress.start("names", status.getInodes())) {
@@ -40,12 +40,7 @@ public record CheckAdmin(SystemAccess access) {
         missing.finish();
         List<String> skipped = compareMirrors(homes, clusters, found, progress);
         new LinkCheck(access, found, progress).run(names.suspects());
-        new RollbackAdmin(access)
-                .findEmptiedByRollbacks(
-                        path -> found.add(
-                                ByteText.toUnicode(path),
-                                "is empty, and may have lost its contents in a restore or rollback (see: dbfs status --lost)"),
-                        progress);
+
         long stored =
                 homes.stream().mapToLong(home -> home.getFigures().getFiles()).sum();
         try (Progress.Step step = progress.start("files", stored)) {
@@ -87,6 +82,7 @@ public record CheckAdmin(SystemAccess access) {
                         .toList(),
                 status.getReleasesPending(),
                 status.getClustersList().stream()
+                        .filter(cluster -> !MirrorAdmin.isStoppedStandby(cluster))
                         .map(cluster -> collect(cluster, dryRun))
                         .toList());
     }

@@ -5,43 +5,40 @@ import io.dbfs.admin.placement.RetainedAdmin;
 import io.dbfs.admin.placement.RetainedVersion;
 import io.dbfs.common.Progress;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.proto.ClusterStatus;
-import io.dbfs.proto.ContentsGap;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.StatRequest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Finds the files that have lost contents in a failover. A retained version proves such a loss. Without one, a file that was never
- * copied looks like one that was never written, so all files without contents that were created during a gap are reported. Not thread-safe.
+ * Finds the files that have lost contents in a restore, rollback or failover. A retained version proves such a loss. Without one, a lost
+ * file looks like one that was never written, so all files without contents from a lost period are reported. Not thread-safe.
  */
 final class MissingContentsCheck {
     private static final int BATCH_MAX = 1000;
 
     private final SystemAccess system;
     private final Inconsistencies found;
-    private final Map<Integer, List<ContentsGap>> gaps = new HashMap<>();
-    private final Set<String> retainedPaths = new HashSet<>();
+    private final LostPeriods periods;
+    private final Set<Long> retained = new HashSet<>();
     /** The paths of the files to look up, by home cluster and inode. */
     private final Map<Integer, Map<Long, Supplier<String>>> waiting = new HashMap<>();
 
-    MissingContentsCheck(SystemAccess system, Inconsistencies found, List<ClusterStatus> homes) {
+    MissingContentsCheck(SystemAccess system, Inconsistencies found, LostPeriods periods) {
         this.system = system;
         this.found = found;
-        homes.forEach(home -> gaps.put(home.getClusterId(), home.getPair().getGapsList()));
+        this.periods = periods;
     }
 
     void reportRetained(Progress progress) {
         for (RetainedVersion version : new RetainedAdmin(system).list(progress)) {
-            if (version.isNewest() && retainedPaths.add(version.path())) {
+            if (version.isNewest() && retained.add(Long.parseUnsignedLong(version.inode()))) {
                 found.add(
                         version.path(),
                         "has lost contents, but cluster " + version.cluster() + " retains a version of "
@@ -52,9 +49,7 @@ final class MissingContentsCheck {
 
     /** Checks a regular file, at the latest in {@link #finish}. */
     void visit(Inode file, Supplier<String> path) {
-        long born = file.getBirthNanos();
-        if (gaps.getOrDefault(file.getHomeCluster(), List.of()).stream()
-                .anyMatch(gap -> gap.getFromNanos() <= born && born <= gap.getToNanos())) {
+        if (periods.contains(file) && !retained.contains(file.getId())) {
             Map<Long, Supplier<String>> batch =
                     waiting.computeIfAbsent(file.getHomeCluster(), home -> new LinkedHashMap<>());
             batch.putIfAbsent(file.getId(), path);
@@ -79,10 +74,9 @@ final class MissingContentsCheck {
                 .stream()
                 .filter(file -> !file.getExists())
                 .map(file -> Objects.requireNonNull(batch.get(file.getInode())).get())
-                .filter(path -> !retainedPaths.contains(path))
                 .forEach(
                         path -> found.add(
                                 path,
-                                "has no contents, which a failover may have lost; replace the file, or touch it if it should be empty"));
+                                "has no contents, which a restore, rollback or failover may have lost; replace the file, or touch it if it should be empty"));
     }
 }

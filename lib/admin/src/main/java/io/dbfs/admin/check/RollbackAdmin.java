@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,12 +36,7 @@ public record RollbackAdmin(SystemAccess access) {
 
     /** Reports every name of the files that have no contents and may have lost them in a rollback or a failover. */
     public void findEmptied(Consumer<String> found, Progress progress) {
-        find(Set.of(), RollbackAdmin::failovers, found, progress);
-    }
-
-    /** As {@link #findEmptied}, without the failovers, which {@link MissingContentsCheck} covers. */
-    void findEmptiedByRollbacks(Consumer<String> found, Progress progress) {
-        find(Set.of(), home -> Stream.empty(), found, progress);
+        find(Set.of(), found, progress);
     }
 
     /** Returns the periods whose changes a cluster's failovers may have lost. */
@@ -72,27 +66,26 @@ public record RollbackAdmin(SystemAccess access) {
                 } while (page.hasNext());
             }
         }
-        find(damaged, RollbackAdmin::failovers, found, progress);
+        find(damaged, found, progress);
     }
 
-    private void find(
-            Set<Long> damaged,
-            Function<ClusterStatus, Stream<RollbackStatus>> otherLosses,
-            Consumer<String> found,
-            Progress progress) {
-        GetStatusReply status = access.statusFromLeader();
-        Map<Integer, List<RollbackStatus>> rollbacks = homes(status).stream()
+    LostPeriods lostPeriods(GetStatusReply status) {
+        return new LostPeriods(homes(status).stream()
                 .collect(Collectors.toMap(
                         ClusterStatus::getClusterId,
-                        home -> Stream.concat(Stream.of(status.getRollback(), ofHome(home)), otherLosses.apply(home))
-                                .toList()));
-        if (damaged.isEmpty()
-                && rollbacks.values().stream().flatMap(List::stream).noneMatch(RollbackAdmin::isOpen)) {
+                        home -> Stream.concat(Stream.of(status.getRollback(), ofHome(home)), failovers(home))
+                                .filter(RollbackAdmin::isOpen)
+                                .toList())));
+    }
+
+    private void find(Set<Long> damaged, Consumer<String> found, Progress progress) {
+        GetStatusReply status = access.statusFromLeader();
+        LostPeriods periods = lostPeriods(status);
+        if (damaged.isEmpty() && periods.isEmpty()) {
             return;
         }
         try (Progress.Step step = progress.start("names", status.getInodes())) {
-            new AffectedFiles(new SystemTree(access), rollbacks, damaged, found, step)
-                    .run(SystemTree.find(access, "/"));
+            new AffectedFiles(new SystemTree(access), periods, damaged, found, step).run(SystemTree.find(access, "/"));
         }
     }
 

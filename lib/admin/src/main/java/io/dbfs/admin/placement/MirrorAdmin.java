@@ -28,6 +28,13 @@ public record MirrorAdmin(SystemAccess system) {
                 .map(partner -> home.getPair().getServes() ? partner : home);
     }
 
+    /** Whether a cluster is down while the other cluster of its pair is responsible for the files, as after a failover. */
+    public static boolean isStoppedStandby(ClusterStatus cluster) {
+        return cluster.getLeader().isEmpty()
+                && !cluster.getPair().getPartner().isEmpty()
+                && !cluster.getPair().getServes();
+    }
+
     /** Starts replicating a cluster to a new one. */
     public void mirror(String cluster, String mirror, boolean sync) {
         change(ChangeMirrorRequest.newBuilder()

@@ -8,6 +8,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.MirrorVersions;
 import io.dbfs.common.Progress;
 import io.dbfs.common.TimeSource;
+import io.dbfs.common.file.DurableFiles;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.DiscardRetainedRequest;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Lists, saves and discards the versions of files that clusters have set aside. */
 public record RetainedAdmin(SystemAccess system) {
@@ -103,6 +105,7 @@ public record RetainedAdmin(SystemAccess system) {
             versions.add(new RetainedVersion(
                     Long.toHexString(files.get(at).getId()),
                     cluster.getName(),
+                    Long.toUnsignedString(retained.getInode()),
                     names == null ? "inode " + retained.getInode() : names.get(0),
                     retained.getSize(),
                     JsonText.time(retained.getMtimeNanos()),
@@ -148,7 +151,18 @@ public record RetainedAdmin(SystemAccess system) {
                 step.add(1);
             }
         }
+        syncDirectories(directory);
         return failures;
+    }
+
+    /** The saved files must survive a power loss, because the versions are usually discarded next. */
+    private static void syncDirectories(Path top) throws IOException {
+        try (Stream<Path> paths = Files.walk(top)) {
+            for (Path directory : paths.filter(Files::isDirectory).toList()) {
+                DurableFiles.sync(directory);
+            }
+        }
+        DurableFiles.sync(top.resolve(".."));
     }
 
     private void download(ClusterStatus cluster, RetainedVersion version, Path target) throws IOException {

@@ -7,7 +7,8 @@ package io.dbfs.admin.placement;
  * @param path the file's present path, or {@code inode N} if it has none
  * @param current the state of the file in the filesystem: {@code empty}, {@code older}, {@code changed} or {@code deleted}
  */
-public record RetainedVersion(String id, String cluster, String path, long bytes, String modified, String current) {
+public record RetainedVersion(
+        String id, String cluster, String inode, String path, long bytes, String modified, String current) {
     /** Whether the file has not changed since it lost this version. */
     public boolean isNewest() {
         return current.equals("empty") || current.equals("older");

@@ -1,6 +1,7 @@
 package io.dbfs.admin.replica;
 
 import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.placement.MirrorAdmin;
 import io.dbfs.admin.tree.PathFinder;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.CommandFailure;
@@ -33,7 +34,7 @@ public final class LostClient {
     }
 
     /**
-     * The lost chunks of these clusters.
+     * The lost chunks of these clusters, except for those that are down and not responsible for any files.
      *
      * @throws CommandFailure if the leader of a cluster or of the supernode does not answer
      */
@@ -43,7 +44,9 @@ public final class LostClient {
                 .mapToLong(cluster -> cluster.getFigures().getChunksLost())
                 .sum();
         try (Progress.Step step = progress.start("chunks", known)) {
-            clusters.forEach(cluster -> client.listLost(cluster, step));
+            clusters.stream()
+                    .filter(cluster -> !MirrorAdmin.isStoppedStandby(cluster))
+                    .forEach(cluster -> client.listLost(cluster, step));
         }
         Map<Long, List<String>> paths = PathFinder.find(system, client.files, progress);
         return new LostReport(client.chunks, paths, client.complete);

@@ -67,7 +67,8 @@ final class AffectedFilesTest {
         try (Progress.Step step = Progress.SILENT.start("names", NAMES)) {
             new AffectedFiles(
                             new Servers(),
-                            Map.of(1, RollbackAdmin.failovers(home.build()).toList()),
+                            new LostPeriods(Map.of(
+                                    1, RollbackAdmin.failovers(home.build()).toList())),
                             Set.of(),
                             path -> found.add(ByteText.encode(path).substring(1)),
                             step)
@@ -89,7 +90,7 @@ final class AffectedFilesTest {
         try (Progress.Step step = Progress.SILENT.start("names", NAMES)) {
             new AffectedFiles(
                             servers,
-                            Map.of(1, List.of(lost)),
+                            new LostPeriods(Map.of(1, List.of(lost))),
                             Set.of(4L),
                             path -> found.add(ByteText.encode(path).substring(1)),
                             step)

@@ -66,8 +66,7 @@ public final class RestoredReplica {
                 new Path[] {ReplicaFiles.log(config.directory()), ReplicaFiles.snapshot(config.directory()), state}) {
             if (Files.exists(path)) {
                 throw new DataDirectoryException(
-                        path + " exists: this process already has metadata; to discard it, move " + config.directory()
-                                + " and " + state + " away first");
+                        path + " exists: this process already has metadata; to set it aside, use --replace");
             }
         }
     }
