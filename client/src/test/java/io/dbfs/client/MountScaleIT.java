@@ -86,8 +86,20 @@ final class MountScaleIT {
         mount.close(fd);
     }
 
-    /** Returns the size of all live objects. The free memory after a collection also depends on what other threads allocate. */
+    /**
+     * Returns the size of all live objects. The serial collector leaves dead objects in place as filler arrays, except in every fourth
+     * full collection (MarkSweepAlwaysCompactCount).
+     */
     private static long usedHeap() throws JMException {
+        long least = Long.MAX_VALUE;
+        for (int collection = 0; collection < 4; collection++) {
+            least = Math.min(least, bytesAfterCollection());
+        }
+        return least;
+    }
+
+    /** Unlike the free memory, a histogram does not depend on what other threads allocate after the collection. */
+    private static long bytesAfterCollection() throws JMException {
         String histogram = ManagementFactory.getPlatformMBeanServer()
                 .invoke(
                         new ObjectName("com.sun.management:type=DiagnosticCommand"),
