@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Serves disks in memory. Arguments: a seed, and the directories to mount them on. Reads commands from standard input, each a word and a
+ * Serves disks in memory. Arguments: a seed, a {@link NameDurability}, and the directories to mount them on. Reads commands from standard input, each a word and a
  * directory: {@code lose} takes away what was not synced, {@code good}, {@code slow}, {@code full} and {@code broken} change the disk's
  * state. Answers each with {@code ok}, and ends with its input.
  */
@@ -29,11 +29,13 @@ final class DiskProgram {
     /** Mounted whenever the power is on. */
     private static final class Disk {
         private final Path directory;
-        private final VolatileFileSystem data = new VolatileFileSystem(new MemoryFileSystem(VALID_NANOS, false));
-        private final ImpairedFileSystem surface = new ImpairedFileSystem(data);
+        private final VolatileFileSystem data;
+        private final ImpairedFileSystem surface;
         private Mount mount;
 
-        Disk(Path directory) {
+        Disk(Path directory, NameDurability durability) {
+            this.data = new VolatileFileSystem(new MemoryFileSystem(VALID_NANOS, false), durability);
+            this.surface = new ImpairedFileSystem(data);
             this.directory = directory;
             this.mount = mount();
         }
@@ -53,7 +55,10 @@ final class DiskProgram {
     public static void main(String[] arguments) throws IOException {
         SplittableRandom random = new SplittableRandom(Long.parseLong(arguments[0]));
         Map<String, Disk> disks = new TreeMap<>();
-        Arrays.stream(arguments).skip(1).forEach(directory -> disks.put(directory, new Disk(Path.of(directory))));
+        NameDurability durability = NameDurability.valueOf(arguments[1]);
+        Arrays.stream(arguments)
+                .skip(2)
+                .forEach(directory -> disks.put(directory, new Disk(Path.of(directory), durability)));
         System.out.println("ok");
         try (BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             for (String line = commands.readLine(); line != null; line = commands.readLine()) {

@@ -28,8 +28,14 @@ public final class MemoryDisks implements AutoCloseable {
         this.commands = process.outputWriter();
     }
 
-    /** Mounts an empty disk on each of the named directories below {@code parent}. */
+    /** Mounts an empty journaled disk on each of the named directories below {@code parent}. */
     public static MemoryDisks mount(Path parent, long seed, List<String> names) throws IOException {
+        return mount(parent, seed, names, NameDurability.JOURNALED);
+    }
+
+    /** Mounts an empty disk on each of the named directories below {@code parent}. */
+    public static MemoryDisks mount(Path parent, long seed, List<String> names, NameDurability durability)
+            throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -37,7 +43,8 @@ public final class MemoryDisks implements AutoCloseable {
                 "-cp",
                 System.getProperty("java.class.path"),
                 DiskProgram.class.getName(),
-                Long.toString(seed)));
+                Long.toString(seed),
+                durability.name()));
         for (String name : names) {
             command.add(Files.createDirectories(parent.resolve(name)).toString());
         }

@@ -1,146 +1,101 @@
 package io.dbfs.test.disk;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
-import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.ForwardingFileSystem;
 import io.dbfs.common.fs.HandleId;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * Passes everything on to another filesystem, and can take back what was not synced, as a loss of power does. As on ext4 and XFS, every
- * fsync also makes all earlier changes of names durable, and a file's data is lost unless that file was synced. Thread-safe.
+ * Forwards all calls to an initially empty filesystem, and can revert what was not synced, as a power loss does. A file's data is
+ * durable after an fsync of that file, names follow a {@link NameDurability}, and modes and owners are durable at once. Thread-safe.
  */
 final class VolatileFileSystem extends ForwardingFileSystem {
-    private static final int PAGE_BYTES = 4096;
+    /** The random choices with which a power loss discards everything that was not synced. */
+    static final RandomGenerator LOSE_ALL = () -> -1;
+
     private static final int TRUNCATE = 01000;
-    private static final int READ_WRITE = 02;
 
-    /** What files held when they were synced last, as far as it has changed since. */
-    private final Map<InodeId, Synced> files = new HashMap<>();
-    /** The newest first. */
-    private final Deque<NameChange> names = new ArrayDeque<>();
+    private final NameDurability durability;
+    private final VolatileContents contents;
+    private final VolatileNames names;
 
-    /** @param pages by number; those beyond the size are not kept */
-    private record Synced(long sizeBytes, Map<Long, byte[]> pages) {}
-
-    /** @param forget called once the change is durable, or undone */
-    private record NameChange(Runnable undo, Runnable forget) {
-        NameChange(Runnable undo) {
-            this(undo, () -> {});
-        }
-    }
-
-    VolatileFileSystem(FileSystem disk) {
+    VolatileFileSystem(FileSystem disk, NameDurability durability) {
         super(disk);
+        this.durability = durability;
+        this.contents = new VolatileContents(disk);
+        this.names = new VolatileNames(disk, contents::forget);
     }
 
     /**
-     * Takes back what was not synced. No file may be open, and no kernel may have anything cached.
+     * Reverts what was not synced. No file may be open, and no kernel may have anything cached.
      *
-     * @param random decides for each file whether all of it is lost, or whether the disk had written some pages by itself
+     * @param random decides which unsynced changes had already been written back
      */
     synchronized void losePower(RandomGenerator random) {
-        files.forEach((inode, synced) -> {
-            HandleId handle;
-            try {
-                handle = super.open(Caller.ROOT, inode, READ_WRITE).handle();
-            } catch (FsException deleted) {
-                return;
-            }
-            long size =
-                    super.getAttributes(Caller.ROOT, inode, Optional.empty()).sizeBytes();
-            if (size < synced.sizeBytes() || random.nextBoolean()) {
-                resize(inode, synced.sizeBytes());
-                synced.pages().forEach((page, bytes) -> put(inode, handle, page, bytes));
-            } else {
-                losePages(inode, handle, synced, size, random);
-            }
-            super.release(inode, handle);
-        });
-        files.clear();
-        names.forEach(change -> {
-            change.undo().run();
-            change.forget().run();
-        });
-        names.clear();
+        VolatileNames.Tree root = survivingNames(random);
+        loseContents(root, random);
+        names.restore(root);
     }
 
-    private void losePages(InodeId inode, HandleId handle, Synced synced, long sizeBytes, RandomGenerator random) {
-        synced.pages().forEach((page, bytes) -> {
-            if (random.nextBoolean()) {
-                put(inode, handle, page, bytes);
-            }
-        });
-        long firstNew = (synced.sizeBytes() + PAGE_BYTES - 1) / PAGE_BYTES;
-        for (long page = firstNew; page * PAGE_BYTES < sizeBytes; page++) {
-            if (random.nextBoolean()) {
-                put(inode, handle, page, new byte[(int) Math.min(PAGE_BYTES, sizeBytes - page * PAGE_BYTES)]);
-            }
+    private void loseContents(VolatileNames.Tree tree, RandomGenerator random) {
+        contents.losePower(tree.attributes().inode(), random);
+        tree.children().values().forEach(child -> loseContents(child, random));
+    }
+
+    /** Returns what a power loss would leave now, without changing the disk. */
+    synchronized DiskImage image(RandomGenerator random) {
+        DiskImage image = new DiskImage(new HashSet<>(), new HashMap<>());
+        addTo(image, Path.of(""), survivingNames(random), random);
+        return image;
+    }
+
+    private void addTo(DiskImage image, Path path, VolatileNames.Tree tree, RandomGenerator random) {
+        if (tree.isDirectory()) {
+            image.directories().add(path);
+            tree.children()
+                    .forEach((name, child) ->
+                            addTo(image, path.resolve(new String(name.toBytes(), UTF_8)), child, random));
+        } else {
+            image.files().put(path, contents.surviving(tree.attributes().inode(), random));
         }
     }
 
-    private void put(InodeId inode, HandleId handle, long page, byte[] bytes) {
-        super.write(Caller.ROOT, inode, handle, page * PAGE_BYTES, ByteBuffer.wrap(bytes));
+    private VolatileNames.Tree survivingNames(RandomGenerator random) {
+        return names.surviving(changes -> durability == NameDurability.JOURNALED || changes == 0 || random.nextBoolean()
+                ? 0
+                : 1 + random.nextInt(changes));
     }
 
-    private void resize(InodeId inode, long sizeBytes) {
-        Attributes unused = super.setAttributes(
-                Caller.ROOT, inode, Optional.empty(), AttributeChange.NONE.withSizeBytes(sizeBytes));
-    }
-
-    /** Keeps what a file held in a range, unless that is kept already. */
-    private void keep(InodeId inode, long offset, long length) {
-        Synced synced = files.computeIfAbsent(
-                inode,
-                first -> new Synced(
-                        super.getAttributes(Caller.ROOT, inode, Optional.empty())
-                                .sizeBytes(),
-                        new TreeMap<>()));
-        long end = Math.min(offset + length, synced.sizeBytes());
-        if (offset >= end) {
-            return;
+    private void commitJournal() {
+        if (durability == NameDurability.JOURNALED) {
+            names.syncAll();
         }
-        HandleId handle = super.open(Caller.ROOT, inode, 0).handle();
-        for (long page = offset / PAGE_BYTES; page * PAGE_BYTES < end; page++) {
-            synced.pages().computeIfAbsent(page, number -> {
-                long start = number * PAGE_BYTES;
-                byte[] bytes = new byte[(int) Math.min(PAGE_BYTES, synced.sizeBytes() - start)];
-                int unused = super.read(inode, handle, start, ByteBuffer.wrap(bytes));
-                return bytes;
-            });
-        }
-        super.release(inode, handle);
-    }
-
-    private void syncNames() {
-        names.forEach(change -> change.forget().run());
-        names.clear();
     }
 
     @Override
     public synchronized Attributes setAttributes(
             Caller caller, InodeId inode, Optional<HandleId> handle, AttributeChange change) {
-        change.sizeBytes().ifPresent(size -> keep(inode, size, Long.MAX_VALUE - size));
+        change.sizeBytes().ifPresent(size -> contents.beforeChange(inode, size, Long.MAX_VALUE - size));
         return super.setAttributes(caller, inode, handle, change);
     }
 
     @Override
     public synchronized Opened open(Caller caller, InodeId inode, int flags) {
         if ((flags & TRUNCATE) != 0) {
-            keep(inode, 0, Long.MAX_VALUE);
+            contents.beforeChange(inode, 0, Long.MAX_VALUE);
         }
         return super.open(caller, inode, flags);
     }
@@ -148,34 +103,35 @@ final class VolatileFileSystem extends ForwardingFileSystem {
     @Override
     public synchronized void write(
             Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
-        keep(inode, offset, source.remaining());
+        contents.beforeChange(inode, offset, source.remaining());
         super.write(caller, inode, handle, offset, source, flags);
     }
 
     @Override
     public synchronized void writePages(InodeId inode, HandleId handle, long offset, ByteBuffer source) {
-        keep(inode, offset, source.remaining());
+        contents.beforeChange(inode, offset, source.remaining());
         super.writePages(inode, handle, offset, source);
     }
 
     @Override
     public synchronized void allocate(
             Caller caller, InodeId inode, HandleId handle, int mode, long offset, long length) {
-        keep(inode, offset, length);
+        contents.beforeChange(inode, offset, length);
         super.allocate(caller, inode, handle, mode, offset, length);
     }
 
     @Override
     public synchronized void fsync(InodeId inode, HandleId handle, boolean dataOnly) {
         super.fsync(inode, handle, dataOnly);
-        files.remove(inode);
-        syncNames();
+        contents.forget(inode);
+        commitJournal();
     }
 
     @Override
     public synchronized void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
         super.fsyncDirectory(directory, handle, dataOnly);
-        syncNames();
+        names.sync(directory);
+        commitJournal();
     }
 
     @Override
@@ -194,22 +150,20 @@ final class VolatileFileSystem extends ForwardingFileSystem {
     }
 
     private Entry made(InodeId parent, Name name, Entry entry) {
-        names.push(new NameChange(() -> super.unlink(Caller.ROOT, parent, name)));
+        names.changed(parent, name);
         return entry;
     }
 
     @Override
     public synchronized Entry makeDirectory(Caller caller, InodeId parent, Name name, int mode) {
-        Entry entry = super.makeDirectory(caller, parent, name, mode);
-        names.push(new NameChange(() -> super.removeDirectory(Caller.ROOT, parent, name)));
-        return entry;
+        return made(parent, name, super.makeDirectory(caller, parent, name, mode));
     }
 
     @Override
     public synchronized Created create(Caller caller, InodeId parent, Name name, int mode, int flags) {
-        boolean exists = find(parent, name).isPresent();
+        boolean exists = names.find(parent, name).isPresent();
         if (exists && (flags & TRUNCATE) != 0) {
-            keep(find(parent, name).orElseThrow(), 0, Long.MAX_VALUE);
+            contents.beforeChange(names.find(parent, name).orElseThrow(), 0, Long.MAX_VALUE);
         }
         Created created = super.create(caller, parent, name, mode, flags);
         if (!exists) {
@@ -220,53 +174,25 @@ final class VolatileFileSystem extends ForwardingFileSystem {
 
     @Override
     public synchronized void unlink(Caller caller, InodeId parent, Name name) {
-        Optional<NameChange> removal = removal(parent, name);
         super.unlink(caller, parent, name);
-        removal.ifPresent(names::push);
+        names.changed(parent, name);
     }
 
     @Override
     public synchronized void removeDirectory(Caller caller, InodeId parent, Name name) {
         super.removeDirectory(caller, parent, name);
-        names.push(new NameChange(() -> {
-            Entry unused = super.makeDirectory(Caller.ROOT, parent, name, 0700);
-        }));
+        names.changed(parent, name);
     }
 
     @Override
     public synchronized void rename(
             Caller caller, InodeId parent, Name name, InodeId newParent, Name newName, RenameMode mode) {
-        if (find(parent, name).equals(find(newParent, newName))) {
-            super.rename(caller, parent, name, newParent, newName, mode);
-            return;
-        }
-        Optional<NameChange> removal = removal(newParent, newName);
         super.rename(caller, parent, name, newParent, newName, mode);
-        removal.ifPresent(names::push);
-        names.push(
-                new NameChange(() -> super.rename(Caller.ROOT, newParent, newName, parent, name, RenameMode.REPLACE)));
-    }
-
-    /** Keeps a file that loses a name, so that it can get it back; empty if there is none. */
-    private Optional<NameChange> removal(InodeId parent, Name name) {
-        return find(parent, name).map(inode -> {
-            HandleId held = super.open(Caller.ROOT, inode, 0).handle();
-            return new NameChange(
-                    () -> {
-                        Entry back = super.link(Caller.ROOT, inode, parent, name);
-                        super.forget(back.attributes().inode(), 1);
-                    },
-                    () -> super.release(inode, held));
-        });
-    }
-
-    private Optional<InodeId> find(InodeId parent, Name name) {
-        try {
-            InodeId inode = super.lookup(Caller.ROOT, parent, name).attributes().inode();
-            super.forget(inode, 1);
-            return Optional.of(inode);
-        } catch (FsException missing) {
-            return Optional.empty();
+        if (parent.equals(newParent)) {
+            names.changed(parent, name, newName);
+        } else {
+            names.changed(parent, name);
+            names.changed(newParent, newName);
         }
     }
 }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 final class VolatileFileSystemTest {
     private static final int WRITE = 01;
 
-    private final VolatileFileSystem disk = new VolatileFileSystem(new MemoryFileSystem(0, false));
+    private final VolatileFileSystem disk =
+            new VolatileFileSystem(new MemoryFileSystem(0, false), NameDurability.JOURNALED);
 
     private static Name name(String name) {
         return Name.of(name);
@@ -55,7 +56,7 @@ final class VolatileFileSystemTest {
 
     /** Of files that were synced once, everything else is lost, not only some pages. */
     private void losePower() {
-        disk.losePower(() -> -1);
+        disk.losePower(VolatileFileSystem.LOSE_ALL);
     }
 
     @Test
