@@ -17,7 +17,11 @@ import io.dbfs.common.fs.FileSystem.Created;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.FileAttributes;
+import io.dbfs.proto.FindReply;
+import io.dbfs.proto.FindRequest;
 import io.dbfs.proto.MirrorContents;
+import io.dbfs.proto.SearchIndexGrpc;
+import io.dbfs.rpc.Channels;
 import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.testing.Await;
 import java.io.IOException;
@@ -142,7 +146,31 @@ final class MirrorCommandsTest {
         awaitOutput("main has no leader", "retained", "list");
         expect(1, "  /file", "status", "--lost");
         expect(0, "standby", "gc");
+        expect(0, "\"bytes\": 0", "du", "/", "--json");
+        try (Channels channels = new Channels()) {
+            FindReply found = SearchIndexGrpc.newBlockingStub(channels.calls(supernode))
+                    .find(FindRequest.newBuilder().setFresh(true).setLimit(10).build());
+            assertEquals(1, found.getNamesCount(), found::toString);
+        }
         expect(0, "to fail back, run: dbfs cluster recover main", "cluster", "recover", "standby");
+    }
+
+    @Test
+    @Tag("slow")
+    void usageFollowsAFailoverThatLostChangesAndTheFailback() {
+        InodeId file = create("file");
+        InodeId unused = create("copied");
+        awaitCopies(2);
+        expect(0, "10000000", "du", "/", "--json");
+        dropCopy(file);
+
+        expect(0, "may be missing", "cluster", "fail", "main");
+        expect(0, "5000000", "du", "/", "--json");
+        unused = create("later");
+        awaitOutput("serves its files again", "cluster", "recover", "main");
+
+        expect(0, "10000000", "du", "/", "--json");
+        expect(0, "10000000", "du", "/", "--json", "--scan");
     }
 
     private <T extends AutoCloseable> T started(T part) {

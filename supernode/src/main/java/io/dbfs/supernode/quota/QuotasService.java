@@ -104,6 +104,9 @@ public final class QuotasService extends QuotasGrpc.QuotasImplBase {
                 .awaitJournals()
                 .thenCompose(flushed -> usage.catchUp())
                 .thenCompose(caughtUp -> answer(queries -> {
+                    if (usage.isRecounting()) {
+                        return question.apply(new UsageQueries(queries.names(), Optional.empty()));
+                    }
                     if (!caughtUp && queries.usage().isPresent()) {
                         throw new FsException(
                                 Errno.EAGAIN, "the usage index has not caught up with the latest changes");

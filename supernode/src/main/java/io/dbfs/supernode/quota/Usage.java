@@ -82,6 +82,11 @@ public final class Usage implements AutoCloseable {
         return keeper.opened().filter(index -> index.feed().isComplete());
     }
 
+    /** Whether files may still be charged with their sizes from before a failover. */
+    boolean isRecounting() {
+        return complete().filter(index -> index.feed().isRescanning()).isPresent();
+    }
+
     /** Answers a question. Its argument is empty while the usage is being counted. */
     <R> R read(Function<Optional<UsageReader>, R> question) {
         Optional<IndexKeeper.Opened<UsageIndex>> opened = complete();

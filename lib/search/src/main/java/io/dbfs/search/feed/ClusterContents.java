@@ -69,6 +69,13 @@ public final class ClusterContents {
         return all;
     }
 
+    /** Looks up which nodes serve the files of these clusters now, and returns whether they all answer. Blocks. */
+    boolean reconnect(Set<Integer> homes) {
+        groups.refresh();
+        leaders.keySet().removeAll(homes);
+        return homes.stream().allMatch(home -> ask(home, List.of()).isPresent());
+    }
+
     private Optional<StatReply> ask(int cluster, List<Inode> files) {
         long begin = nanoTime.getAsLong();
         StatRequest request = StatRequest.newBuilder()

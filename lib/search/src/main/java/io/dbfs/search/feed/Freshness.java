@@ -56,20 +56,14 @@ public final class Freshness {
     public void await(IndexFeed index, long deadlineNanos) throws InterruptedException, IOException {
         groups.refresh();
         awaitJournals(deadlineNanos);
+        Failovers failovers = index.failovers();
+        if (failovers.count() > 0 && !index.await(Positions.FAILOVERS, failovers.count(), deadlineNanos)) {
+            throw new FsException(
+                    Errno.ETIMEDOUT, "the " + index.name() + " is being updated after a failover; try again later");
+        }
         for (int group : groups.groups()) {
-            // Just after the index was built, a cluster may not have answered yet.
-            boolean known = index.await(group, 0, deadlineNanos);
-            Optional<ChangePosition> position = index.reached().flatMap(reached -> reached.of(group));
-            if (!known || position.isEmpty()) {
-                throw new FsException(
-                        Errno.ETIMEDOUT, "the " + index.name() + " did not start indexing " + name(group) + " in time");
-            }
-            long last = lastChange(group, position.get(), deadlineNanos);
-            if (!index.await(group, last, deadlineNanos)) {
-                throw new FsException(
-                        Errno.ETIMEDOUT,
-                        "the " + index.name() + " has not caught up with " + name(group) + " in time: change " + last
-                                + " is missing");
+            if (!failovers.standbys().contains(group)) {
+                awaitLog(index, group, deadlineNanos);
             }
             while (!index.isSized(group)) {
                 if (nanoTime.getAsLong() - deadlineNanos >= 0) {
@@ -81,6 +75,23 @@ public final class Freshness {
         }
     }
 
+    private void awaitLog(IndexFeed index, int group, long deadlineNanos) throws InterruptedException {
+        // Just after the index was built, a cluster may not have answered yet.
+        boolean known = index.await(group, 0, deadlineNanos);
+        Optional<ChangePosition> position = index.reached().flatMap(reached -> reached.of(group));
+        if (!known || position.isEmpty()) {
+            throw new FsException(
+                    Errno.ETIMEDOUT, "the " + index.name() + " did not start indexing " + name(group) + " in time");
+        }
+        long last = lastChange(group, position.get(), deadlineNanos);
+        if (!index.await(group, last, deadlineNanos)) {
+            throw new FsException(
+                    Errno.ETIMEDOUT,
+                    "the " + index.name() + " has not caught up with " + name(group) + " in time: change " + last
+                            + " is missing");
+        }
+    }
+
     /**
      * Waits for what the groups that answer have acknowledged, without asking mounts to flush. Returns whether the index has caught up.
      *
@@ -88,10 +99,11 @@ public final class Freshness {
      */
     public boolean awaitAvailable(IndexFeed index, long deadlineNanos) throws InterruptedException {
         Map<Integer, Long> wanted = new HashMap<>();
+        Failovers failovers = index.failovers();
         for (int group : groups.groups()) {
             Optional<ChangePosition> position = index.reached().flatMap(reached -> reached.of(group));
             long now = nanoTime.getAsLong();
-            if (now - unavailableUntilNanos.getOrDefault(group, now) < 0) {
+            if (failovers.standbys().contains(group) || now - unavailableUntilNanos.getOrDefault(group, now) < 0) {
                 continue;
             }
             try {
@@ -110,6 +122,8 @@ public final class Freshness {
                 return false;
             }
         }
+        // A long rescan must not keep mounts from settling their quota estimates.
+        boolean unused = index.await(Positions.FAILOVERS, failovers.count(), deadlineNanos);
         return true;
     }
 

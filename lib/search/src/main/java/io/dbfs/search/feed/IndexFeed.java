@@ -46,6 +46,7 @@ public final class IndexFeed implements AutoCloseable {
     private final TimeSource time;
     private final BooleanSupplier stops;
     private final ClusterChanges clusters;
+    private final Rescan rescan;
     /** Taken from the logs and not indexed yet: a step that fails must not lose them. Used by the thread that steps. */
     private final Set<Long> changed = new LinkedHashSet<>();
 
@@ -88,6 +89,7 @@ public final class IndexFeed implements AutoCloseable {
         this.stops = stops;
         this.name = name;
         clusters = new ClusterChanges(groups);
+        rescan = new Rescan(store, contents, time.monotonic());
         committedAt = time.monotonicNanos();
         checkedAt = committedAt - CHECK_NANOS;
         Map<String, String> committed = store.committed();
@@ -106,6 +108,17 @@ public final class IndexFeed implements AutoCloseable {
     /** Whether the index has been built. */
     public boolean isComplete() {
         return reached().isPresent();
+    }
+
+    Failovers failovers() {
+        return Failovers.read(names);
+    }
+
+    /** Whether the index may still have sizes from before a failover. */
+    public boolean isRescanning() {
+        return reached()
+                .filter(at -> !at.includes(Positions.FAILOVERS, failovers().count()))
+                .isPresent();
     }
 
     /** Whether a cluster has told the sizes of all its files. */
@@ -148,6 +161,16 @@ public final class IndexFeed implements AutoCloseable {
         Positions after = before.get().with(positions);
         positions.clear();
         reach(after);
+        Failovers failovers = failovers();
+        if (!after.includes(Positions.FAILOVERS, failovers.count())) {
+            Rescan.Progress progress = rescan.step(failovers);
+            more |= progress == Rescan.Progress.RUNNING;
+            if (progress == Rescan.Progress.DONE) {
+                after = after.withFailovers(failovers.count());
+                commit(after);
+                reach(after);
+            }
+        }
         if (!isCommitted && time.monotonicNanos() - committedAt >= COMMIT_NANOS) {
             commit(after);
         }
@@ -204,6 +227,7 @@ public final class IndexFeed implements AutoCloseable {
         }
         long since = time.epochNanos() - CLOCK_DIFFERENCE_NANOS;
         groups.groups();
+        long failovers = failovers().count();
         store.clear();
         Optional<Long> last = Optional.of(0L);
         while (last.isPresent()) {
@@ -213,7 +237,7 @@ public final class IndexFeed implements AutoCloseable {
             last = store.indexAfter(last.get());
         }
         store.refresh();
-        Positions positions = Positions.since(since, begin.get());
+        Positions positions = Positions.since(since, begin.get()).withFailovers(failovers);
         commit(positions);
         reach(positions);
         LOG.info("the {} is complete", name);

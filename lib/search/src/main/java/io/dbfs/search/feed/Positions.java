@@ -12,6 +12,9 @@ import java.util.Optional;
  * <p>A cluster that has told nothing yet is followed from the time on at which the index was begun.
  */
 final class Positions {
+    /** A pseudo-group whose index is the {@link Failovers#count} that is accounted for. Earlier releases can parse this form. */
+    static final int FAILOVERS = -1;
+
     private static final String SINCE = "since";
 
     private final long sinceNanos;
@@ -34,6 +37,7 @@ final class Positions {
     /** From what {@link #toText} returned. */
     static Positions parse(Map<String, String> text) {
         Map<Integer, ChangePosition> all = new HashMap<>();
+        all.put(FAILOVERS, ChangePosition.getDefaultInstance());
         text.forEach((group, position) -> {
             if (group.equals(SINCE)) {
                 return;
@@ -66,6 +70,11 @@ final class Positions {
     /** Of a cluster, or of {@link GroupLogs#NAMES}; empty before anything is known of it. */
     Optional<ChangePosition> of(int group) {
         return Optional.ofNullable(byGroup.get(group));
+    }
+
+    Positions withFailovers(long count) {
+        return with(
+                Map.of(FAILOVERS, ChangePosition.newBuilder().setIndex(count).build()));
     }
 
     boolean includes(int group, long index) {
