@@ -37,10 +37,20 @@ abstract class BucketFixture {
 
     private static final AtomicInteger BUCKETS = new AtomicInteger();
 
-    final S3System system = S3System.shared();
-    final S3Client s3 = system.alice;
-    final FileStore files = system.mount.store();
+    final S3System system;
+    final S3Client s3;
+    final FileStore files;
     final String bucket = "bucket-" + BUCKETS.incrementAndGet();
+
+    BucketFixture() {
+        this(S3System.shared());
+    }
+
+    BucketFixture(S3System system) {
+        this.system = system;
+        s3 = system.alice;
+        files = system.mount.store();
+    }
 
     @BeforeEach
     void createBucket() {

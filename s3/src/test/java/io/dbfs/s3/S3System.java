@@ -1,5 +1,7 @@
 package io.dbfs.s3;
 
+import com.google.common.base.Suppliers;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.TimeSource;
@@ -39,6 +41,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import javax.net.ssl.TrustManagerFactory;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -56,7 +59,7 @@ final class S3System {
     static final String DOMAIN = "s3.test";
     static final ServiceUser ALICE = new ServiceUser(1000, 100, Set.of(100));
 
-    private static final S3System SHARED = new S3System();
+    private static final Supplier<S3System> SHARED = Suppliers.memoize(() -> new S3System("one", "two"));
 
     final Path directory;
     final SecurityDirectory certificates;
@@ -80,10 +83,10 @@ final class S3System {
     private final AuditLog audit;
 
     static S3System shared() {
-        return SHARED;
+        return SHARED.get();
     }
 
-    private S3System() {
+    S3System(String... clusters) {
         System.setProperty("aws.disableEc2Metadata", "true");
         try {
             directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "s3-system")
@@ -96,9 +99,8 @@ final class S3System {
                             certificates.open(Role.SUPERNODE),
                             Optional.of(certificates.of(Role.SUPERNODE)))
                     .address());
-            for (String cluster : List.of("one", "two")) {
-                MemoryCluster.start(
-                        cluster, 1, supernodes, LeaderSettings.of(1, 1, 1 << 20), certificates.open(Role.NODE));
+            for (String cluster : clusters) {
+                startCluster(cluster);
             }
             admin = supernodeAs(Role.ADMIN);
             audit = new AuditLog(
@@ -115,6 +117,11 @@ final class S3System {
         alice = client(http, aliceKey).build();
         aliceOverTls = client(https, aliceKey).build();
         bob = client(http, addUser("bob", 2000)).build();
+    }
+
+    @CanIgnoreReturnValue
+    MemoryCluster startCluster(String name) throws IOException {
+        return MemoryCluster.start(name, 1, supernodes, LeaderSettings.of(1, 1, 1 << 20), certificates.open(Role.NODE));
     }
 
     GroupCalls supernodeAs(Role role) throws IOException {

@@ -3,6 +3,7 @@ package io.dbfs.client.codec;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.Identity;
 import io.dbfs.common.ClusterId;
+import io.dbfs.common.ContentsStamps;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
@@ -45,6 +46,9 @@ public final class InodeCodec {
                 file.getExists(),
                 file.getSize(),
                 file.getVersion(),
+                file.hasStamp()
+                        ? file.getStamp()
+                        : ContentsStamps.implied(file.getVersion(), file.getMirroredVersion()),
                 file.getAtimeNanos(),
                 file.getMtimeNanos(),
                 file.getCtimeNanos(),

@@ -204,6 +204,7 @@ public final class LocalWrites {
                     true,
                     contents.size(),
                     committed.version(),
+                    committed.stamp(),
                     last.setAtimeNanos().orElse(committed.exists() ? committed.atimeNanos() : identity.atimeNanos()),
                     last.setMtimeNanos().orElse(last.timeNanos()),
                     last.timeNanos(),

@@ -96,11 +96,13 @@ record FirstContents(Commit commit) {
     ContentsAttributes attributes() {
         List<Extent> extents = commit.data().extents();
         long end = extents.isEmpty() ? 0 : extents.get(extents.size() - 1).end();
+        long version = extents.isEmpty() ? 0 : 1;
         return new ContentsAttributes(
                 commit.inode(),
                 true,
                 Math.max(end, commit.minSizeBytes()),
-                extents.isEmpty() ? 0 : 1,
+                version,
+                version,
                 commit.atimeNanos().orElseThrow(),
                 commit.mtimeNanos().orElseThrow(),
                 commit.data().writtenNanos(),

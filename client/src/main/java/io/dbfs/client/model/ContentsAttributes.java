@@ -11,6 +11,7 @@ import io.dbfs.common.InodeId;
  * @param exists false: the file was never written, so the cluster has no record of it. Then it is empty, and its times are the
  *     inode's
  * @param version incremented by every change of the contents; 0 while the file does not exist here
+ * @param stamp see {@link io.dbfs.common.ContentsStamps}
  * @param allocatedBytes bytes that are not holes
  * @param unsyncedVersion the newest version with chunks that may not be durable; 0: all are durable
  * @param flags the cluster's copy of the inode's flags; changes of the contents that they forbid fail with EPERM
@@ -21,6 +22,7 @@ public record ContentsAttributes(
         boolean exists,
         long sizeBytes,
         long version,
+        long stamp,
         long atimeNanos,
         long mtimeNanos,
         long ctimeNanos,
@@ -39,7 +41,7 @@ public record ContentsAttributes(
 
     /** For a file that was never written, or an inode that is not a regular file. */
     public static ContentsAttributes none(InodeId inode) {
-        return new ContentsAttributes(inode, false, 0, 0, 0, 0, 0, 0, 0, InodeFlags.NONE);
+        return new ContentsAttributes(inode, false, 0, 0, 0, 0, 0, 0, 0, 0, InodeFlags.NONE);
     }
 
     /** The same with another size. */
@@ -49,6 +51,7 @@ public record ContentsAttributes(
                 exists,
                 newSizeBytes,
                 version,
+                stamp,
                 atimeNanos,
                 mtimeNanos,
                 ctimeNanos,

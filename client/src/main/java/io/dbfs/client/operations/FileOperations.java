@@ -234,7 +234,7 @@ public final class FileOperations {
     }
 
     public long contentsVersion(HandleId id) {
-        return loaded(id).file().contents().version();
+        return loaded(id).file().contents().stamp();
     }
 
     /** Makes a file and the earlier changes of names durable. */

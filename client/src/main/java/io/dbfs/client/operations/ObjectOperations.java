@@ -38,7 +38,7 @@ public record ObjectOperations(
             InodeId inode = entry.identity().inode();
             ContentsAttributes found = contents.computeIfAbsent(inode, ContentsAttributes::none);
             entries.add(new SortedEntry(
-                    entry.name(), AttributeViews.merge(entry.identity(), found), found.version(), entry.xattrValues()));
+                    entry.name(), AttributeViews.merge(entry.identity(), found), found.stamp(), entry.xattrValues()));
         }
         return new SortedPage(entries, page.end());
     }

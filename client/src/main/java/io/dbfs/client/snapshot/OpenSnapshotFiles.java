@@ -25,7 +25,7 @@ final class OpenSnapshotFiles {
 
     private static final HeapBudget.Use HANDLE = new HeapBudget.Use("open file in a snapshot", 2048, Errno.ENFILE);
 
-    record Open(PastFile file, long version, FileReader reader, ReadAhead readAhead) {}
+    record Open(PastFile file, long stamp, FileReader reader, ReadAhead readAhead) {}
 
     private final SnapshotClient client;
     private final FileFactory factory;
@@ -90,7 +90,7 @@ final class OpenSnapshotFiles {
                 map,
                 (inode, offset, length, extentsMax) -> client.extents(epoch, identity, offset, length, extentsMax));
         PastFile file = new PastFile(epoch, identity, map.attributes().sizeBytes());
-        return new Open(file, map.attributes().version(), reader, factory.readAhead(identity));
+        return new Open(file, map.attributes().stamp(), reader, factory.readAhead(identity));
     }
 
     Open get(HandleId handle) {

@@ -141,7 +141,7 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
 
     @Override
     public long contentsVersion(HandleId handle) {
-        return OpenSnapshotFiles.contains(handle) ? files.get(handle).version() : super.contentsVersion(handle);
+        return OpenSnapshotFiles.contains(handle) ? files.get(handle).stamp() : super.contentsVersion(handle);
     }
 
     @Override

@@ -49,7 +49,7 @@ record SnapshotObjects(
             Attributes attributes =
                     tree.attributes(node.sibling(entry.identity().inode()), stats.get(at));
             entries.add(new SortedEntry(
-                    entry.name(), attributes, stats.get(at).contents().version(), entry.xattrValues()));
+                    entry.name(), attributes, stats.get(at).contents().stamp(), entry.xattrValues()));
         }
         return new SortedPage(entries, page.end());
     }

@@ -44,6 +44,6 @@ class FileContentsTest {
     }
 
     private static ContentsAttributes version(long version) {
-        return new ContentsAttributes(INODE, true, 0, version, 0, 0, 0, 0, 0, InodeFlags.NONE);
+        return new ContentsAttributes(INODE, true, 0, version, version, 0, 0, 0, 0, 0, InodeFlags.NONE);
     }
 }

@@ -23,6 +23,9 @@ final class MirrorCommands {
             // Mounts have lost their leases, and get new ones from the other cluster.
             LockTables.clear(state.changes());
         }
+        if (command.getStampsWrites() && duty.getEpoch() > 1) {
+            state.cluster().setStampEpoch(duty.getEpoch());
+        }
         if (duty.getAlone()) {
             state.cluster().clearDuty();
         } else {

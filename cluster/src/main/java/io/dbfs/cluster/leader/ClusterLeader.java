@@ -22,6 +22,7 @@ import io.dbfs.cluster.leader.placement.ChainPolicy;
 import io.dbfs.cluster.leader.snapshot.HistoryService;
 import io.dbfs.cluster.leader.work.CompactPlanner;
 import io.dbfs.cluster.leader.work.CopyPlanner;
+import io.dbfs.cluster.leader.work.LostChunks;
 import io.dbfs.cluster.leader.work.NodeWork;
 import io.dbfs.cluster.leader.work.SettlePolicy;
 import io.dbfs.cluster.leader.work.SpaceReclaimer;
@@ -36,6 +37,7 @@ import io.dbfs.machine.ReservedIds;
 import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.ContentsRecord;
+import io.dbfs.proto.Health;
 import io.dbfs.proto.InternalOutcome;
 import io.dbfs.raft.backup.BackupService;
 import io.dbfs.raft.backup.ReleasePause;
@@ -77,6 +79,7 @@ public final class ClusterLeader implements AutoCloseable {
     private final Supplier<UUID> uuids;
     private final Supplier<String> systemId;
     private final NodeWatch nodes;
+    private final LostChunks lostChunks = new LostChunks(this::isDead);
     private final ReservedIds ids;
     private final AbandonedChunkWatermark watermark;
     private final WorkBackoff backoff;
@@ -310,7 +313,8 @@ public final class ClusterLeader implements AutoCloseable {
         if (!recordsDuty.compareAndSet(false, true)) {
             return;
         }
-        CompletableFuture<Void> unused = group.propose(LeaderCommands.duty(duty))
+        CompletableFuture<Void> unused = group.propose(
+                        LeaderCommands.duty(duty, group.group().featureLevel()))
                 .handle((outcome, failure) -> {
                     ids.reset();
                     if (duty.getServes() && !recorded.getServes()) {
@@ -333,6 +337,15 @@ public final class ClusterLeader implements AutoCloseable {
     /** Completes when the mirror has what was committed before, if clients are to wait for that. */
     CompletableFuture<Void> copied() {
         return copied.await();
+    }
+
+    public LostChunks lostChunks() {
+        return lostChunks;
+    }
+
+    /** Only a leader receives heartbeats. */
+    private boolean isDead(int node) {
+        return ready() && nodes.health(node) == Health.DEAD;
     }
 
     /** Whether the mirror may still read this chunk. */

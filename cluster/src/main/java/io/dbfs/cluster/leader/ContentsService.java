@@ -4,7 +4,6 @@ import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.group.LeaderCommands;
 import io.dbfs.cluster.leader.pack.PackedReplies;
 import io.dbfs.cluster.leader.placement.Allocator;
-import io.dbfs.cluster.leader.work.LostChunks;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -137,7 +136,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
     public void listLost(ListLostRequest request, StreamObserver<ListLostReply> observer) {
         replies.send(
                 "listLost",
-                group.read(view -> LostChunks.list(view, request)),
+                group.read(view -> leader.lostChunks().list(view, request)),
                 ListLostReply.getDefaultInstance(),
                 observer);
     }

@@ -176,7 +176,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
     public void listTasks(ListTasksRequest request, StreamObserver<ListTasksReply> observer) {
         replies.send(
                 "list of tasks",
-                whenReady(() -> group.read(view -> work.tasks(view, nodes))),
+                whenReady(() -> group.read(view -> work.tasks(view, nodes, leader.lostChunks()))),
                 ListTasksReply.getDefaultInstance(),
                 observer);
     }

@@ -1,6 +1,7 @@
 package io.dbfs.cluster.mirror;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.cluster.contents.operation.MirrorFile;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.task.ParallelParts;
 import io.dbfs.common.Errno;
@@ -249,6 +250,9 @@ final class FileCopier {
                 addExtents(source, isKept, reads, contents);
             }
             packer.flush();
+            if (to.featureLevel() >= FeatureLevel.RELEASE_0_4) {
+                contents.setStamp(MirrorFile.stamp(source.attributes()));
+            }
             commit(contents.setRecordsOrigin(canRetain())
                     .setBaseVersion(here.getVersion())
                     .addAllNewChunks(packer.takeChunks()));

@@ -3,6 +3,7 @@ package io.dbfs.cluster.mirror;
 import io.dbfs.cluster.chunk.ChunkIo;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.group.ContentsGroup;
+import io.dbfs.cluster.leader.work.LostChunks;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -25,12 +26,14 @@ public final class LocalMirrorStore implements MirrorStore {
     private static final long TIMEOUT_SECONDS = 20;
 
     private final ContentsGroup group;
+    private final LostChunks lost;
     private final IntFunction<AllocateReply> places;
     private final ChunkIo chunks;
 
     /** {@code places}: asks the leader for the place of a chunk of this length in bytes. */
-    public LocalMirrorStore(ContentsGroup group, IntFunction<AllocateReply> places, ChunkIo chunks) {
+    public LocalMirrorStore(ContentsGroup group, LostChunks lost, IntFunction<AllocateReply> places, ChunkIo chunks) {
         this.group = group;
+        this.lost = lost;
         this.places = places;
         this.chunks = chunks;
     }
@@ -54,12 +57,12 @@ public final class LocalMirrorStore implements MirrorStore {
 
     @Override
     public long lostChunks() {
-        return group.readNow(ContentsView::cluster).getChunksLost();
+        return group.readNow(lost::count);
     }
 
     @Override
     public boolean hasLostChunks(InodeId inode) {
-        return group.readNow(view -> view.hasLostChunks(inode));
+        return group.readNow(view -> lost.affect(view, inode));
     }
 
     @Override

@@ -265,7 +265,10 @@ final class NodeProcess implements AutoCloseable {
                 () -> group.readNow(ContentsView::mirror),
                 new MirrorPorts(
                         new LocalMirrorStore(
-                                group, bytes -> place(calls, bytes), new ChunkIo(channels.wire(), written -> {})),
+                                group,
+                                leader.orElseThrow().lostChunks(),
+                                bytes -> place(calls, bytes),
+                                new ChunkIo(channels.wire(), written -> {})),
                         new MirrorClusters(channels, supernodes, threads.reports),
                         threads.parts,
                         parts.background().bandwidth()::takeAtFullRate,

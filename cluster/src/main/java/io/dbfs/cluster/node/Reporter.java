@@ -335,6 +335,7 @@ final class Reporter {
             // It has just joined and has no replicated state yet.
             return report;
         }
+        long lost = led.leader().orElseThrow().lostChunks().count(view);
         return report.setReplicas(record.getReplicas())
                 .addAllMembers(
                         view.nodes().stream().map(node -> member(node, members)).toList())
@@ -350,11 +351,11 @@ final class Reporter {
                         .setSnapshotMetadataBytes(view.history().summary().getBytes())
                         .addAllEpochs(view.history().epochs())
                         .setChunksBelowCopies(record.getChunksBelowCopies())
-                        .setChunksLost(record.getChunksLost())
+                        .setChunksLost(lost)
                         .setChunksMisplaced(record.getChunksMisplaced())
                         .setFewestReplicas(ReplicaCounts.fewest(record))
                         .setMostReplicas(ReplicaCounts.most(record))
-                        .addAllChunksByCopies(CopyHistogram.of(view))
+                        .addAllChunksByCopies(CopyHistogram.of(view, lost))
                         .setRollback(view.timeline().rollback())
                         .addAllPins(view.pins()));
     }

@@ -53,7 +53,7 @@ final class ReplicaCountsTest {
         settle();
         assertEquals(
                 List.of(1L, 0L), List.of(cluster().getChunksGrowing(), cluster().getChunksBelowCopies()));
-        assertEquals(List.of(0L, 0L, 1L, 0L), read(CopyHistogram::of));
+        assertEquals(List.of(0L, 0L, 1L, 0L), read(view -> CopyHistogram.of(view, 0)));
 
         machine.run(ContentsCommand.newBuilder()
                 .setChangeReplicas(ChangeReplicas.newBuilder().setNodeId(2).addRemoved(1))
@@ -65,7 +65,7 @@ final class ReplicaCountsTest {
         assertEquals(
                 List.of(1L, 0L), List.of(cluster().getChunksGrowing(), cluster().getChunksBelowCopies()));
         copy(1, 4);
-        assertEquals(List.of(0L, 0L, 0L, 1L), read(CopyHistogram::of));
+        assertEquals(List.of(0L, 0L, 0L, 1L), read(view -> CopyHistogram.of(view, 0)));
     }
 
     @Test
@@ -139,7 +139,7 @@ final class ReplicaCountsTest {
         assertEquals(chunks, cluster().getChunksGrowing());
         setClass(1, 1);
         assertEquals(3, settle());
-        assertEquals(List.of(0L, (long) chunks, 0L, 0L), read(CopyHistogram::of));
+        assertEquals(List.of(0L, (long) chunks, 0L, 0L), read(view -> CopyHistogram.of(view, 0)));
     }
 
     @Test

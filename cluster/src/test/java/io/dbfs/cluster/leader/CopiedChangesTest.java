@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.cluster.contents.ContentsMachine;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.group.LeaderCommands;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.proto.ClusterDuty;
@@ -73,7 +74,9 @@ class CopiedChangesTest {
     }
 
     private void follow(ClusterDuty duty) {
-        assertTrue(group.propose(LeaderCommands.duty(duty)).join().isInitialized());
+        assertTrue(group.propose(LeaderCommands.duty(duty, FeatureLevel.NEWEST))
+                .join()
+                .isInitialized());
         group.serving().reset();
         group.serving().renew(duty.toBuilder().setLeaseMillis(60_000).build(), nanos);
         changes.reset();

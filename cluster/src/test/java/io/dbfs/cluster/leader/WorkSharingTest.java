@@ -10,6 +10,7 @@ import io.dbfs.cluster.leader.group.LeaderCommands;
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.cluster.leader.work.CompactPlanner;
 import io.dbfs.cluster.leader.work.CopyPlanner;
+import io.dbfs.cluster.leader.work.LostChunks;
 import io.dbfs.cluster.leader.work.NodeWork;
 import io.dbfs.cluster.leader.work.SettlePolicy;
 import io.dbfs.cluster.leader.work.VerifyQueue;
@@ -169,7 +170,7 @@ class WorkSharingTest {
                 .build());
         ListTasksReply tasks;
         try (ContentsView view = machine.view()) {
-            tasks = work.tasks(view, nodes);
+            tasks = work.tasks(view, nodes, new LostChunks(node -> false));
         }
         assertEquals(1, tasks.getRunningCount());
         assertEquals("node-2", tasks.getRunning(0).getNode());

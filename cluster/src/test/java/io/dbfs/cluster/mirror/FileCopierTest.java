@@ -23,6 +23,7 @@ import io.dbfs.proto.TimelineCommand;
 import io.dbfs.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,11 +64,17 @@ class FileCopierTest {
         long seed = Seeds.ofRound(round);
         Random random = new Random(seed);
         Map<MirrorSide, Set<Integer>> changes = Map.of(serving, new HashSet<>(), copying, new HashSet<>());
+        Map<Long, byte[]> stamped = new HashMap<>();
         long copiedEpoch = 0;
         begin();
         for (int step = 0; step < STEPS; step++) {
             Set<Integer> there = Objects.requireNonNull(changes.get(serving));
             Set<Integer> here = Objects.requireNonNull(changes.get(copying));
+            byte[] contents = serving.bytes(INODE);
+            assertArrayEquals(
+                    stamped.computeIfAbsent(MirrorFile.stamp(serving.attributes(INODE)), stamp -> contents),
+                    contents,
+                    "a stamp was repeated with seed " + seed);
             switch (random.nextInt(10)) {
                 case 0 -> {
                     serving.truncate(
@@ -97,6 +104,7 @@ class FileCopierTest {
         copier().copy(INODE, cause, bytes -> {});
         assertArrayEquals(serving.bytes(INODE), copying.bytes(INODE), where);
         assertTrue(MirrorFile.isCopyOf(copying.attributes(INODE), serving.attributes(INODE)), where);
+        assertEquals(MirrorFile.stamp(serving.attributes(INODE)), MirrorFile.stamp(copying.attributes(INODE)), where);
         assertEquals(isAhead && before.length > 0 ? 1 : 0, copying.retained().size(), where);
         for (RetainedFile retained : copying.retained()) {
             assertArrayEquals(before, copying.bytes(new InodeId(retained.getId())), where);

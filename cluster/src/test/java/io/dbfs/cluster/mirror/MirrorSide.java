@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.cluster.contents.Machine;
 import io.dbfs.cluster.contents.state.ChunkIdRange;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.leader.work.LostChunks;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -45,6 +46,7 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
     private static final AtomicLong CLOCK = new AtomicLong();
 
     private final Machine machine = new Machine();
+    private final LostChunks lost = new LostChunks(node -> false);
     private final Map<Long, byte[]> chunks = new ConcurrentHashMap<>();
     private final int range;
     private long nextChunk;
@@ -95,6 +97,7 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
     void follow(long epoch, boolean serves) {
         machine.run(ContentsCommand.newBuilder()
                 .setSetDuty(SetDuty.newBuilder()
+                        .setStampsWrites(featureLevel() >= FeatureLevel.RELEASE_0_4)
                         .setDuty(ClusterDuty.newBuilder()
                                 .setEpoch(epoch)
                                 .setServes(serves)
@@ -268,12 +271,12 @@ final class MirrorSide implements MirroredCluster, MirrorStore {
 
     @Override
     public long lostChunks() {
-        return query(ContentsView::cluster).getChunksLost();
+        return query(lost::count);
     }
 
     @Override
     public boolean hasLostChunks(InodeId inode) {
-        return query(view -> view.hasLostChunks(inode));
+        return query(view -> lost.affect(view, inode));
     }
 
     @Override

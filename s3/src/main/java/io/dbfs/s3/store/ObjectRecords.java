@@ -2,6 +2,7 @@ package io.dbfs.s3.store;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.dbfs.common.Attributes;
+import io.dbfs.common.ContentsStamps;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.S3ObjectRecord;
 import java.util.HexFormat;
@@ -39,14 +40,16 @@ final class ObjectRecords {
      * Returns the stored record of a file if it describes these contents. Otherwise, the file was written through a mount, and gets an
      * ETag that changes with its contents. That one ends with "-1", so that clients do not take it for an MD5.
      */
-    static S3ObjectRecord current(UserTree tree, S3ObjectRecord stored, Attributes file, long version) {
+    static S3ObjectRecord current(UserTree tree, S3ObjectRecord stored, Attributes file, long stamp) {
         long inode = tree.fileSystem().snapshots().original(file.inode()).value();
-        if (stored.getInode() == inode && stored.getVersion() == version && stored.getSize() == file.sizeBytes()) {
+        boolean isUnchanged =
+                stored.hasStamp() ? stored.getStamp() == stamp : stored.getVersion() == ContentsStamps.version(stamp);
+        if (stored.getInode() == inode && isUnchanged && stored.getSize() == file.sizeBytes()) {
             return stored;
         }
         return S3ObjectRecord.newBuilder()
                 .setSize(file.sizeBytes())
-                .setEtag(HexFormat.of().toHexDigits(inode) + HexFormat.of().toHexDigits(version) + "-1")
+                .setEtag(HexFormat.of().toHexDigits(inode) + HexFormat.of().toHexDigits(stamp) + "-1")
                 .build();
     }
 }

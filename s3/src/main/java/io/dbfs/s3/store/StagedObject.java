@@ -3,6 +3,7 @@ package io.dbfs.s3.store;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
+import io.dbfs.common.ContentsStamps;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -198,7 +199,8 @@ public final class StagedObject implements AutoCloseable {
                 ObjectRecords.XATTR,
                 record.toBuilder()
                         .setInode(file.inode().value())
-                        .setVersion(file.version())
+                        .setVersion(ContentsStamps.version(file.version()))
+                        .setStamp(file.version())
                         .setSize(sizeBytes)
                         .build()
                         .toByteArray());

@@ -24,7 +24,7 @@ public final class Append {
         Files.requireWrite(attributes, at);
         NewExtents.accept(state, inode, operation.getNewChunksList(), operation.getExtentsList(), at);
         Durability.reached(attributes, operation.getDurableVersion());
-        Files.changed(attributes);
+        Files.changed(state, attributes);
         if (operation.getNewChunksCount() > 0 && !operation.getNewChunksDurable()) {
             Durability.pending(attributes);
         }

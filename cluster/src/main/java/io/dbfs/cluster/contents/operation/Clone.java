@@ -77,7 +77,7 @@ public final class Clone {
 
         FileAttributes.Builder attributes = file.getAttributesBuilder();
         Files.requireWrite(attributes, to);
-        Files.changed(attributes);
+        Files.changed(state, attributes);
         if (attributes(sources, sourceId).getUnsyncedVersion() != 0) {
             Durability.pending(attributes);
         }

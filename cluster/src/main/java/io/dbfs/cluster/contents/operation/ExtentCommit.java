@@ -28,7 +28,7 @@ public final class ExtentCommit {
         Durability.reached(attributes, operation.getDurableVersion());
         long size = Math.max(attributes.getSize(), operation.getMinSize());
         if (operation.getExtentsCount() > 0 || size > attributes.getSize()) {
-            Files.changed(attributes);
+            Files.changed(state, attributes);
             attributes.setMtimeNanos(operation.getTimeNanos());
         }
         if (operation.getNewChunksCount() > 0 && !operation.getNewChunksDurable()) {

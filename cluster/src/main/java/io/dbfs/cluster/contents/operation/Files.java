@@ -3,6 +3,7 @@ package io.dbfs.cluster.contents.operation;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsState;
 import io.dbfs.cluster.contents.state.Reclassification;
+import io.dbfs.common.ContentsStamps;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeFlags;
@@ -61,8 +62,15 @@ public final class Files {
     }
 
     /** Increments the version after a change of the contents. */
-    static void changed(FileAttributes.Builder attributes) {
-        attributes.setVersion(attributes.getVersion() + 1).clearMirroredVersion();
+    static void changed(ContentsState state, FileAttributes.Builder attributes) {
+        attributes
+                .setVersion(attributes.getVersion() + 1)
+                .clearMirroredVersion()
+                .clearStamp();
+        long epoch = state.cluster().getStampEpoch();
+        if (epoch != 0) {
+            attributes.setStamp(ContentsStamps.of(attributes.getVersion(), epoch));
+        }
     }
 
     /** Updates ctime, which only goes back if it was set by a clock that was far ahead; {@code timeNanos} is the client's clock. */

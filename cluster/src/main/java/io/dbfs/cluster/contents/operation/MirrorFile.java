@@ -4,6 +4,7 @@ import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsState;
 import io.dbfs.cluster.contents.state.ExtentMap;
 import io.dbfs.cluster.contents.state.Reclassification;
+import io.dbfs.common.ContentsStamps;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -25,6 +26,11 @@ public final class MirrorFile {
                 && (!copy.getExists()
                         || (copy.getVersion() == source.getVersion() + MirrorVersions.STEP
                                 && copy.getMirroredVersion() == source.getVersion()));
+    }
+
+    /** Returns the {@linkplain ContentsStamps stamp} of a file's contents. */
+    public static long stamp(FileAttributes file) {
+        return file.hasStamp() ? file.getStamp() : ContentsStamps.implied(file.getVersion(), file.getMirroredVersion());
     }
 
     public static void apply(ContentsState state, MirrorContents command) {
@@ -66,7 +72,11 @@ public final class MirrorFile {
                 .setMtimeNanos(source.getMtimeNanos())
                 .setCtimeNanos(source.getCtimeNanos())
                 .setFlags(source.getFlags())
-                .clearUnsyncedVersion();
+                .clearUnsyncedVersion()
+                .clearStamp();
+        if (command.hasStamp()) {
+            attributes.setStamp(command.getStamp());
+        }
         if (command.getRecordsOrigin()) {
             attributes.setOriginVersion(source.getVersion());
         }

@@ -51,7 +51,7 @@ public final class SetContents {
             new ExtentMap(state, file).cut(size, attributes.getSize());
         }
         attributes.setSize(size);
-        Files.changed(attributes);
+        Files.changed(state, attributes);
         if (size == 0) {
             Durability.reached(attributes, attributes.getVersion());
         }

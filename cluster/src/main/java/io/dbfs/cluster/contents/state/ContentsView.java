@@ -168,21 +168,6 @@ public final class ContentsView implements AutoCloseable {
         return ContentsTables.CHUNKS.get(view, chunk);
     }
 
-    /** Whether a file refers to a chunk of which no replica counts. */
-    public boolean hasLostChunks(InodeId inode) {
-        boolean[] found = {false};
-        if (cluster().getChunksLost() > 0) {
-            bareExtents(inode, 0, extent -> {
-                found[0] = extent.hasChunk()
-                        && ContentsTables.BELOW_COPIES.contains(
-                                view,
-                                new BelowCopies(0, new ChunkId(extent.getChunk().getChunkId())));
-                return !found[0];
-            });
-        }
-        return found[0];
-    }
-
     /** Whether a file refers to a chunk that holds no bytes of unrelated files. */
     public boolean refers(InodeId inode, ChunkId chunk) {
         return chunk(chunk)

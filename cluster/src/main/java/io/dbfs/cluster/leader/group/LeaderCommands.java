@@ -2,6 +2,7 @@ package io.dbfs.cluster.leader.group;
 
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.AbandonChunks;
 import io.dbfs.proto.ChangeReplicas;
 import io.dbfs.proto.ChunkInfo;
@@ -108,9 +109,11 @@ public final class LeaderCommands {
     }
 
     /** Records what the cluster does in a mirror pair. */
-    public static ContentsCommand duty(ClusterDuty duty) {
+    public static ContentsCommand duty(ClusterDuty duty, int featureLevel) {
         return ContentsCommand.newBuilder()
-                .setSetDuty(SetDuty.newBuilder().setDuty(duty.toBuilder().clearLeaseMillis()))
+                .setSetDuty(SetDuty.newBuilder()
+                        .setDuty(duty.toBuilder().clearLeaseMillis())
+                        .setStampsWrites(featureLevel >= FeatureLevel.RELEASE_0_4))
                 .build();
     }
 

@@ -20,8 +20,19 @@ public final class CopyHistogram {
     /**
      * The number of chunks with no copy, one copy, and so on up to the cluster's replicas; empty if there are too many to count. Only
      * chunks that lack two or more copies are scanned: the rest follows from counters.
+     *
+     * @param lost from {@link LostChunks#count}; chunks that are only on draining nodes count as having one copy
      */
-    public static List<Long> of(ContentsView view) {
+    public static List<Long> of(ContentsView view, long lost) {
+        List<Long> counts = new ArrayList<>(onActiveNodes(view));
+        if (!counts.isEmpty()) {
+            counts.set(1, counts.get(1) + counts.get(0) - lost);
+            counts.set(0, lost);
+        }
+        return counts;
+    }
+
+    private static List<Long> onActiveNodes(ContentsView view) {
         ContentsRecord cluster = view.cluster();
         if (ReplicaCounts.fewest(cluster) != ReplicaCounts.most(cluster) || cluster.getChunksGrowing() > 0) {
             return ofMixed(view, cluster);

@@ -1,8 +1,10 @@
 package io.dbfs.cluster.leader.work;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.InodeId;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ListLostReply;
@@ -10,24 +12,104 @@ import io.dbfs.proto.ListLostRequest;
 import io.dbfs.proto.LostChunk;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Lists the chunks without an intact replica on a live node, with their files, page by page. Reads only an index of these chunks.
+ * Finds the chunks without an intact replica that can be read. The replicated state only indexes the chunks of which no replica
+ * counts, and these include the chunks that wait to be moved from a draining node. Thread-safe.
  */
 public final class LostChunks {
     /** Maximum number of files listed for one chunk, which clones may share. */
     private static final int INODES_MAX = 100;
 
-    private LostChunks() {}
+    /** Bounds the work of one call of {@link #count}. */
+    public static final int SCAN_MAX = 2000;
 
-    public static ListLostReply list(ContentsView view, ListLostRequest request) {
+    private final IntPredicate isDead;
+
+    @GuardedBy("this")
+    private Scan previous = new Scan();
+
+    @GuardedBy("this")
+    private Scan current = new Scan();
+
+    /** One pass over the index. */
+    private static final class Scan {
+        private long after;
+        private long lost;
+        private boolean foundReadable;
+    }
+
+    /** @param isDead whether a node has stopped responding, which the record of a draining node does not show */
+    public LostChunks(IntPredicate isDead) {
+        this.isDead = isDead;
+    }
+
+    /** Counts the lost chunks. A large index is scanned over several calls, so the result can lag during a drain. */
+    public long count(ContentsView view) {
+        long indexed = view.cluster().getChunksLost();
+        Set<Integer> readable = indexed == 0 ? Set.of() : readableNodes(view);
+        synchronized (this) {
+            Scan scan = indexed <= SCAN_MAX ? new Scan() : current;
+            if (indexed == 0 || advance(scan, view, readable)) {
+                previous = scan;
+                current = new Scan();
+            }
+            return previous.foundReadable || current.foundReadable
+                    ? Math.min(indexed, Math.max(previous.lost, current.lost))
+                    : indexed;
+        }
+    }
+
+    /** Returns whether the scan has reached the end of the index. */
+    private static boolean advance(Scan scan, ContentsView view, Set<Integer> readable) {
+        int[] left = {SCAN_MAX};
+        view.belowCopies(0, scan.after, chunk -> {
+            if (--left[0] < 0) {
+                return false;
+            }
+            scan.after = chunk.value();
+            if (ifLost(view, chunk, readable).isPresent()) {
+                scan.lost++;
+            } else {
+                scan.foundReadable = true;
+            }
+            return true;
+        });
+        return left[0] >= 0;
+    }
+
+    /** Whether a file refers to a lost chunk. */
+    public boolean affect(ContentsView view, InodeId inode) {
+        boolean[] found = {false};
+        if (view.cluster().getChunksLost() > 0) {
+            Predicate<ChunkId> isLost = filter(view);
+            view.bareExtents(inode, 0, extent -> {
+                found[0] = extent.hasChunk()
+                        && isLost.test(new ChunkId(extent.getChunk().getChunkId()));
+                return !found[0];
+            });
+        }
+        return found[0];
+    }
+
+    /** Returns a predicate that accepts the lost chunks. */
+    Predicate<ChunkId> filter(ContentsView view) {
+        Set<Integer> readable = readableNodes(view);
+        return chunk -> ifLost(view, chunk, readable).isPresent();
+    }
+
+    /** Lists one page of the lost chunks, with their files. */
+    public ListLostReply list(ContentsView view, ListLostRequest request) {
         int requested = request.getLimit();
         int limit = requested <= 0
                 ? ContentsLimits.REPLY_ENTRIES_MAX
                 : Math.min(requested, ContentsLimits.REPLY_ENTRIES_MAX);
-        Set<Integer> leaving = leaving(view);
+        Set<Integer> readable = readableNodes(view);
         ListLostReply.Builder reply = ListLostReply.newBuilder()
                 .setEnd(true)
                 .setRollback(view.timeline().rollback());
@@ -36,18 +118,25 @@ public final class LostChunks {
                 reply.setEnd(false);
                 return false;
             }
-            view.chunk(chunk)
-                    .filter(record -> leaving.stream().noneMatch(node -> WholeReplicas.isWholeOn(record, node)))
-                    .ifPresent(record -> reply.addChunks(describe(view, chunk, record)));
+            ifLost(view, chunk, readable).ifPresent(record -> reply.addChunks(describe(view, chunk, record)));
             return true;
         });
         return reply.build();
     }
 
-    /** Leaving nodes: their replicas no longer count but are still readable. */
-    private static Set<Integer> leaving(ContentsView view) {
+    private static Optional<ChunkRecord> ifLost(ContentsView view, ChunkId chunk, Set<Integer> readable) {
+        return view.chunk(chunk)
+                .filter(record -> record.getReplicasList().stream()
+                        .noneMatch(node -> readable.contains(node) && WholeReplicas.isWholeOn(record, node)));
+    }
+
+    /** Active nodes are included because their chunks stay in the index for a while after a drain is cancelled. */
+    private Set<Integer> readableNodes(ContentsView view) {
         return view.nodes().stream()
-                .filter(node -> node.getState() == NodeState.LEAVING)
+                .filter(node -> node.getState() == NodeState.ACTIVE
+                        || (node.getState() == NodeState.LEAVING
+                                && !node.getForced()
+                                && !isDead.test(node.getNodeId())))
                 .map(NodeRecord::getNodeId)
                 .collect(Collectors.toSet());
     }

@@ -163,8 +163,8 @@ public final class NodeWork {
     }
 
     /** What is being done and what waits, on all nodes. */
-    public ListTasksReply tasks(ContentsView view, NodeWatch nodes) {
-        return new TaskList(view, nodes).of(copies.rebalances());
+    public ListTasksReply tasks(ContentsView view, NodeWatch nodes, LostChunks lost) {
+        return new TaskList(view, nodes, lost).of(copies.rebalances());
     }
 
     private synchronized boolean isToCheck(int node) {

@@ -31,11 +31,13 @@ final class TaskList {
 
     private final ContentsView view;
     private final NodeWatch nodes;
+    private final LostChunks lost;
     private final ListTasksReply.Builder reply = ListTasksReply.newBuilder();
 
-    TaskList(ContentsView view, NodeWatch nodes) {
+    TaskList(ContentsView view, NodeWatch nodes, LostChunks lost) {
         this.view = view;
         this.nodes = nodes;
+        this.lost = lost;
     }
 
     /** {@code rebalances}: whether chunks wait to be moved from fuller nodes. */
@@ -49,7 +51,7 @@ final class TaskList {
         }
         ContentsRecord cluster = view.cluster();
         // Chunks without a replica wait for a node to return, not for work.
-        chunks(TaskKind.TASK_REPAIR, cluster.getChunksBelowCopies() - cluster.getChunksLost(), this::underReplicated);
+        chunks(TaskKind.TASK_REPAIR, cluster.getChunksBelowCopies() - lost.count(view), this::underReplicated);
         chunks(TaskKind.TASK_SPREAD, cluster.getChunksMisplaced(), this::misplaced);
         chunks(TaskKind.TASK_REPLICATE, cluster.getChunksGrowing(), this::growing);
         reclassifications(cluster);
@@ -94,9 +96,10 @@ final class TaskList {
 
     private void underReplicated(Set<Long> files) {
         int most = ReplicaCounts.most(view.cluster());
-        for (int copies = 1; copies < most && files.size() < FILES_MAX; copies++) {
+        Predicate<ChunkId> isLost = lost.filter(view);
+        for (int copies = 0; copies < most && files.size() < FILES_MAX; copies++) {
             int[] left = {RepairScan.SCAN_MAX};
-            view.belowCopies(copies, 0, chunk -> add(files, chunk) && --left[0] > 0);
+            view.belowCopies(copies, 0, chunk -> (isLost.test(chunk) || add(files, chunk)) && --left[0] > 0);
         }
     }
 

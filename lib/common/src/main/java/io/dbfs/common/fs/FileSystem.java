@@ -116,7 +116,8 @@ public interface FileSystem extends AutoCloseable {
 
     /**
      * The version of an open file's contents, as {@link #open} or a later request has found it. It changes with the contents, and what is
-     * read between two calls that return the same version is of that one.
+     * read between two calls that return the same version is of that one. It is a {@linkplain io.dbfs.common.ContentsStamps stamp}, so it
+     * survives a failover, and can only be compared for equality.
      */
     default long contentsVersion(HandleId handle) {
         throw new FsException(Errno.ENOSYS);
