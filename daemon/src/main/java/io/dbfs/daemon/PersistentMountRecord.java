@@ -90,7 +90,7 @@ public final class PersistentMountRecord {
         try {
             StringWriter text = new StringWriter();
             values.store(text, "The persistent mount " + mountPoint);
-            Files.createDirectories(User.mountCacheDirectory());
+            DurableFiles.createDirectories(User.mountCacheDirectory());
             DurableFiles.write(fileOf(mountPoint), text.toString());
         } catch (IOException e) {
             LOG.warn("{} cannot be written: {}", fileOf(mountPoint), e.toString());
@@ -98,7 +98,7 @@ public final class PersistentMountRecord {
     }
 
     public void delete() throws IOException {
-        Files.deleteIfExists(fileOf(mountPoint));
+        DurableFiles.delete(fileOf(mountPoint));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.dbfs.cli.base.SystemFlags;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.text.Quoting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ public final class RetainedCommand extends BaseCommand {
             throw CommandFailure.failed(directory + " already exists; name a new directory");
         }
         // The files belong to many users, and their permissions are not copied.
-        Files.createDirectories(
+        DurableFiles.createDirectories(
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         List<String> failures = retained.save(versions, directory, progress());
         failures.forEach(failure -> err().println(Quoting.line(failure)));

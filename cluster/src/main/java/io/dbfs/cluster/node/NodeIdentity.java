@@ -101,7 +101,7 @@ final class NodeIdentity {
         }
         if (file != null) {
             try {
-                Files.deleteIfExists(file.resolveSibling(PENDING_FILE));
+                DurableFiles.delete(file.resolveSibling(PENDING_FILE));
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot record beside " + file + " that the node was accepted", e);
             }
@@ -125,7 +125,7 @@ final class NodeIdentity {
         if (file != null) {
             try {
                 if (!accepted) {
-                    Files.writeString(file.resolveSibling(PENDING_FILE), "");
+                    DurableFiles.write(file.resolveSibling(PENDING_FILE), "");
                 }
                 DurableFiles.write(file, now.nodeId + "\n" + now.clusterUuid + "\n");
             } catch (IOException e) {

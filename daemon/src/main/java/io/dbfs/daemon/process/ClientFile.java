@@ -44,6 +44,7 @@ public final class ClientFile {
             Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
             DurableFiles.write(file, changed);
             Files.setPosixFilePermissions(file, permissions);
+            DurableFiles.sync(file);
         }
     }
 }

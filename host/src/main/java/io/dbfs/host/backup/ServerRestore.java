@@ -5,6 +5,7 @@ import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.Progress;
 import io.dbfs.common.crypto.RecoveryKey;
+import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.host.encryption.BackupSecrets;
@@ -140,6 +141,7 @@ public record ServerRestore(
                                     name + ".replaced-" + InstantSource.system().millis())));
                 }
             }
+            DurableFiles.sync(directory);
         }
     }
 }

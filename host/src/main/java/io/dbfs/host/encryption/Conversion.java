@@ -154,7 +154,6 @@ public final class Conversion {
 
     private void moveDirectory(Path source, Path target) throws IOException {
         PrivateDirectory.prepare(target);
-        DurableFiles.sync(target.resolveSibling("."));
         List<Path> children;
         try (Stream<Path> entries = Files.list(source)) {
             children = entries.toList();

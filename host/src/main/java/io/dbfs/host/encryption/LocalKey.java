@@ -52,9 +52,15 @@ public record LocalKey(Kind kind, String source) implements KeyCustody {
             if (kind == Kind.FILE) {
                 SharedDirectory.create(directory);
             } else {
-                Files.createDirectories(directory);
+                DurableFiles.createDirectories(directory);
             }
             write(List.of(newLine()));
+        }
+        for (Path file : files()) {
+            // The key must be durable before it wraps anything, also if another process wrote it.
+            if (Files.isRegularFile(file) && Files.isWritable(file)) {
+                DurableFiles.syncWithAncestors(file);
+            }
         }
         return lines().stream().map(LocalKey::key).toList();
     }

@@ -39,7 +39,7 @@ public final class Vault implements Closeable {
     private final byte[] key;
     private DirectoryKeys keys;
 
-    private Vault(Path data, FileChannel lock, byte[] key, DirectoryKeys keys) {
+    Vault(Path data, FileChannel lock, byte[] key, DirectoryKeys keys) {
         this.data = data;
         this.lock = lock;
         this.key = key;
@@ -129,6 +129,8 @@ public final class Vault implements Closeable {
             if (!Fscrypt.isSupported(data)) {
                 throw new DataDirectoryException(Conversion.unsupported(data));
             }
+            // A killed process may have replaced KEYS without syncing the directory.
+            DurableFiles.sync(data);
             return new Vault(
                     data,
                     lock,

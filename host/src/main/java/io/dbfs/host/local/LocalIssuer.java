@@ -57,7 +57,7 @@ final class LocalIssuer {
     /** Creates the first CA and its certificates, unless that has been done. The replicated state must not have a CA. */
     void initialize() throws IOException {
         isNewSystem = true;
-        if (!authority.isPending()) {
+        if (!authority.isPending() || NewSystem.wasInterrupted(directory)) {
             createAll();
         }
     }

@@ -54,7 +54,7 @@ record LocalLayout(Path data, ServerAddress supernode, List<ServerAddress> nodes
             if (SupernodeServer.hasMetadata(layout.supernodeData()) || layout.hasNodeInService()) {
                 throw layout.incomplete(file);
             }
-            Files.createDirectories(data);
+            DurableFiles.createDirectories(data);
             DurableFiles.write(file, layout.format());
             return layout;
         }

@@ -1,6 +1,7 @@
 package io.dbfs.host.persistent;
 
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.file.DurableFiles;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.daemon.MountService;
 import io.dbfs.daemon.process.Programs;
@@ -86,7 +87,7 @@ public final class PersistentMountSetup {
             Stopper.stop(mountPoint, Run.MOUNT, false, out);
         }
         if (MountPoints.typeAt(mountPoint).isEmpty() && Files.notExists(mountPoint)) {
-            Files.createDirectory(mountPoint);
+            DurableFiles.syncWithAncestors(Files.createDirectory(mountPoint));
         }
         MountService.prepare(plan, out);
         HostFstab.change(fstab -> fstab.with(mountPoint, entry));

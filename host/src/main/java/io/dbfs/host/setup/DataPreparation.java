@@ -3,6 +3,7 @@ package io.dbfs.host.setup;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.SharedDirectory;
+import io.dbfs.common.file.DurableFiles;
 import io.dbfs.daemon.process.User;
 import io.dbfs.host.local.Servers;
 import io.dbfs.host.service.ServerUnit;
@@ -46,11 +47,11 @@ public final class DataPreparation {
                     "only root can prepare a data directory; run: sudo dbfs config prepare " + file);
         }
         SharedDirectory.create(Objects.requireNonNullElse(data.getParent(), data));
-        Files.createDirectories(data);
+        DurableFiles.createDirectories(data);
         requireUnusedByOthers(data);
         if (backups.isPresent()) {
             SharedDirectory.create(Objects.requireNonNullElse(backups.get().getParent(), backups.get()));
-            requireUnusedByOthers(Files.createDirectories(backups.get()));
+            requireUnusedByOthers(DurableFiles.createDirectories(backups.get()));
             UnitUser.give(backups.get());
         }
         if (replaceLost) {
@@ -58,8 +59,8 @@ public final class DataPreparation {
         }
         UnitUser.give(data);
         Path path = UNITS.resolve(unit.dropIn());
-        Files.createDirectories(path.getParent());
-        Files.writeString(path, dropIn);
+        DurableFiles.createDirectories(Objects.requireNonNull(path.getParent()));
+        DurableFiles.write(path, dropIn);
         ServerUnit.reloadAll();
         return unit;
     }

@@ -111,11 +111,11 @@ public final class Enrollment {
             PrivateDirectory.prepare(directory.of(role));
             new EncryptionMark(directory.of(role)).write(reply.getRecoveryKey());
         }
-        credentials.store(directory.of(role));
         if (role == Role.SUPERNODE) {
             new AuthorityFiles(directory.of(role))
                     .storeGroupKey(reply.getGroupKey().toByteArray());
         }
+        credentials.store(directory.of(role));
         out.println("joined   as " + role.text() + " " + credentials.identity().name());
     }
 

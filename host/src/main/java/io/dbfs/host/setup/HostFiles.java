@@ -23,6 +23,7 @@ final class HostFiles {
         }
         DurableFiles.write(file, text);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        DurableFiles.sync(file);
         out.println("written  " + file);
     }
 }

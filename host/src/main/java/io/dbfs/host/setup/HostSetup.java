@@ -94,7 +94,7 @@ public final class HostSetup {
             throw CommandFailure.usage("--key-file and --key-command need --encrypt");
         }
         SharedDirectory.create(plan.security().path());
-        if (plan.security().has(Role.ADMIN)) {
+        if (plan.security().has(Role.ADMIN) && !NewSystem.wasInterrupted(plan.security())) {
             out.println("kept     " + plan.security().path());
         } else if (Files.exists(plan.clientFile())) {
             throw CommandFailure.failed("this host already belongs to a system: " + plan.clientFile());

@@ -3,6 +3,7 @@ package io.dbfs.host.setup;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.SharedDirectory;
+import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
@@ -102,7 +103,7 @@ public final class SecurityMigration {
                 .orElseThrow(() -> CommandFailure.usage("no supernode process is configured in " + config
                         + " (expected: a TOKEN from dbfs token create --role node,mount)"));
         String self = SupernodeSettings.read(supernode.path()).self().apiAddress();
-        if (Arrays.stream(Role.values()).anyMatch(certificates::has)) {
+        if (Arrays.stream(Role.values()).anyMatch(certificates::has) && !NewSystem.wasInterrupted(certificates)) {
             out.println("kept     " + certificates.path());
             return List.of(self);
         }
@@ -157,6 +158,7 @@ public final class SecurityMigration {
                 separator + KEY + certificates.path() + "\n",
                 UserText.charsetOf(Files.readAllBytes(file)),
                 StandardOpenOption.APPEND);
+        DurableFiles.sync(file);
         out.println("changed  " + file);
     }
 }

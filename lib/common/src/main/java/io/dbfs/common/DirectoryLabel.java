@@ -41,7 +41,7 @@ public enum DirectoryLabel {
     /** Labels a directory durably, unless it already has this label. */
     public void write(Path directory, String value) throws IOException {
         if (!read(directory).equals(value)) {
-            Files.createDirectories(directory);
+            DurableFiles.createDirectories(directory);
             DurableFiles.write(directory.resolve(name()), value + "\n");
         }
     }

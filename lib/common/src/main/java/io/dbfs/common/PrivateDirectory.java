@@ -1,5 +1,6 @@
 package io.dbfs.common;
 
+import io.dbfs.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -33,11 +34,11 @@ public final class PrivateDirectory {
     }
 
     /**
-     * Creates a directory with mode 0700, and its missing parents; removes the permissions of group and others from an existing
+     * Durably creates a directory with mode 0700, and its missing parents; removes the permissions of group and others from an existing
      * one. If another user owns it, only logs a warning.
      */
     public static void prepare(Path path) throws IOException {
-        Files.createDirectories(path, CREATED);
+        DurableFiles.createDirectories(path, CREATED);
         Set<PosixFilePermission> found = Files.getPosixFilePermissions(path);
         Set<PosixFilePermission> kept = EnumSet.copyOf(OWNER_ALONE);
         kept.retainAll(found);

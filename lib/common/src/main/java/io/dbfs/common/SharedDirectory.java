@@ -1,5 +1,6 @@
 package io.dbfs.common;
 
+import io.dbfs.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import java.util.Optional;
 public final class SharedDirectory {
     private SharedDirectory() {}
 
-    /** Creates a directory and its missing parents with mode 0755. Existing ones are not changed. */
+    /** Durably creates a directory and its missing parents with mode 0755. Existing ones are not changed. */
     public static void create(Path path) throws IOException {
         Path parent = path.toAbsolutePath().getParent();
         if (parent != null && Files.notExists(path)) {
@@ -18,6 +19,7 @@ public final class SharedDirectory {
             Files.createDirectories(path);
             // Not with the creation, where the umask would count.
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+            DurableFiles.syncWithAncestors(path);
         }
     }
 

@@ -59,6 +59,8 @@ public final class AuthorityFiles {
         if (groupKey().isEmpty()) {
             storeGroupKey(GroupKey.create().bytes());
         }
+        // The key of an earlier pending CA must never be paired with the new certificate.
+        DurableFiles.delete(directory.resolve(AUTHORITY_KEY));
         DurableFiles.write(directory.resolve(ISSUED), Pem.of(issued));
         DurableFiles.write(directory.resolve(AUTHORITY), Pem.of(List.of(authority.certificate())));
         // The last: with it the authority is complete.

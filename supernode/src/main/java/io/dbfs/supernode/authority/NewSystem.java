@@ -1,11 +1,15 @@
 package io.dbfs.supernode.authority;
 
+import io.dbfs.common.PrivateDirectory;
+import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -40,6 +44,9 @@ public final class NewSystem {
      * @param allowsPlain whether the system runs already, and for now also serves processes without certificates
      */
     public static void found(List<Host> hosts, Instant now, boolean allowsPlain) throws IOException {
+        Path mark = unfinishedMark(hosts.get(0).certificates());
+        PrivateDirectory.prepareFor(mark);
+        DurableFiles.writeSecret(mark, "");
         String system = UUID.randomUUID().toString();
         CertificateAuthority authority = CertificateAuthority.create(system, now);
         List<X509Certificate> issued = new ArrayList<>();
@@ -66,5 +73,15 @@ public final class NewSystem {
             files.storeGroupKey(groupKey);
             files.found(authority, issued);
         }
+        DurableFiles.delete(mark);
+    }
+
+    /** Returns whether {@link #found} was interrupted on this host. Its certificates are then unusable, and it must be repeated. */
+    public static boolean wasInterrupted(SecurityDirectory certificates) {
+        return Files.exists(unfinishedMark(certificates));
+    }
+
+    private static Path unfinishedMark(SecurityDirectory certificates) {
+        return certificates.of(Role.SUPERNODE).resolve("unfinished");
     }
 }

@@ -131,6 +131,7 @@ final class BackupDirectory implements AutoCloseable {
         Path marker = directory.resolve(ENABLED);
         if (Files.notExists(marker)) {
             Files.setLastModifiedTime(Files.createFile(marker), FileTime.from(now));
+            DurableFiles.syncWithAncestors(marker);
         }
         return Files.getLastModifiedTime(marker).toInstant();
     }

@@ -19,7 +19,8 @@ import java.util.TreeMap;
 /**
  * Serves disks in memory. Arguments: a seed, a {@link NameDurability}, and the directories to mount them on. Reads commands from standard input, each a word and a
  * directory: {@code lose} takes away what was not synced, {@code good}, {@code slow}, {@code full} and {@code broken} change the disk's
- * state. Answers each with {@code ok}, and ends with its input.
+ * state, and {@code record} begins a phase of its {@link ImageRecorder}. Answers each with {@code ok} and the result, if there is one.
+ * Exits at the end of its input.
  */
 final class DiskProgram {
     private static final long VALID_NANOS = 1_000_000_000;
@@ -30,12 +31,14 @@ final class DiskProgram {
     private static final class Disk {
         private final Path directory;
         private final VolatileFileSystem data;
+        private final ImageRecorder recorder;
         private final ImpairedFileSystem surface;
         private Mount mount;
 
-        Disk(Path directory, NameDurability durability) {
+        Disk(Path directory, NameDurability durability, SplittableRandom random) {
             this.data = new VolatileFileSystem(new MemoryFileSystem(VALID_NANOS, false), durability);
-            this.surface = new ImpairedFileSystem(data);
+            this.recorder = new ImageRecorder(data, directory, random);
+            this.surface = new ImpairedFileSystem(recorder);
             this.directory = directory;
             this.mount = mount();
         }
@@ -58,19 +61,22 @@ final class DiskProgram {
         NameDurability durability = NameDurability.valueOf(arguments[1]);
         Arrays.stream(arguments)
                 .skip(2)
-                .forEach(directory -> disks.put(directory, new Disk(Path.of(directory), durability)));
+                .forEach(directory -> disks.put(directory, new Disk(Path.of(directory), durability, random.split())));
         System.out.println("ok");
         try (BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             for (String line = commands.readLine(); line != null; line = commands.readLine()) {
                 int space = line.indexOf(' ');
                 Disk disk = Objects.requireNonNull(disks.get(line.substring(space + 1)), line);
                 String command = line.substring(0, space);
-                if (command.equals("lose")) {
+                String result = "";
+                if (command.equals("record")) {
+                    result = " " + disk.recorder.beginPhase();
+                } else if (command.equals("lose")) {
                     disk.losePower(random);
                 } else {
                     disk.surface.become(DiskState.valueOf(command.toUpperCase(Locale.ROOT)));
                 }
-                System.out.println("ok");
+                System.out.println("ok" + result);
             }
         } finally {
             disks.values().forEach(disk -> disk.mount.close());

@@ -64,4 +64,12 @@ final class ImpairedFileSystem extends ForwardingFileSystem {
         }
         super.fsync(inode, handle, dataOnly);
     }
+
+    @Override
+    public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
+        if (state == DiskState.BROKEN) {
+            throw new FsException(Errno.EIO);
+        }
+        super.fsyncDirectory(directory, handle, dataOnly);
+    }
 }

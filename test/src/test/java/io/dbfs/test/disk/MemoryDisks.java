@@ -71,25 +71,31 @@ public final class MemoryDisks implements AutoCloseable {
         ask(state.name().toLowerCase(Locale.ROOT), name);
     }
 
-    private void ask(String command, String name) {
+    /** See {@link ImageRecorder#beginPhase}. */
+    int recordImages(String name) {
+        return Integer.parseInt(ask("record", name));
+    }
+
+    private String ask(String command, String name) {
         try {
             commands.write(command + " " + parent.resolve(name) + "\n");
             commands.flush();
-            awaitAnswer();
+            return awaitAnswer();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** The process also logs to its standard output. */
-    private void awaitAnswer() throws IOException {
+    private String awaitAnswer() throws IOException {
         String line = answers.readLine();
-        while (line != null && !line.equals("ok")) {
+        while (line != null && !line.matches("ok( [0-9]+)?")) {
             line = answers.readLine();
         }
         if (line == null) {
             throw new AssertionError("the disks have ended: " + Files.readString(parent.resolve("disks.log")));
         }
+        return line.substring("ok".length()).strip();
     }
 
     @Override

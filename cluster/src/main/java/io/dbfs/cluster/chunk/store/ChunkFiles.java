@@ -1,8 +1,6 @@
 package io.dbfs.cluster.chunk.store;
 
 import io.dbfs.common.ChunkId;
-import io.dbfs.common.file.DurableFiles;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -23,6 +21,11 @@ record ChunkFiles(Path root) {
 
     Path folder(ChunkId id) {
         return root.resolve(HexFormat.of().toHexDigits(id.value() >>> IDS_PER_FOLDER_BITS, FOLDER_DIGITS));
+    }
+
+    /** Returns the position of a chunk among the IDs of its folder. */
+    static int positionInFolder(ChunkId id) {
+        return (int) (id.value() & ((1 << IDS_PER_FOLDER_BITS) - 1));
     }
 
     Path sealed(ChunkId id, ChunkFormat format) {
@@ -63,15 +66,6 @@ record ChunkFiles(Path root) {
             return Optional.of(new ChunkId(Long.parseUnsignedLong(digits, 16)));
         } catch (NumberFormatException e) {
             return Optional.empty();
-        }
-    }
-
-    /** Creates the folder of a chunk durably if it is missing. */
-    void prepareFolder(ChunkId id) throws IOException {
-        Path folder = folder(id);
-        if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder);
-            DurableFiles.sync(root);
         }
     }
 

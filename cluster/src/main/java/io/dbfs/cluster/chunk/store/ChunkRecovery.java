@@ -113,11 +113,25 @@ final class ChunkRecovery implements AutoCloseable {
         }
     }
 
-    /** As {@link #require}, without blocking. */
+    /**
+     * As {@link #require}, without blocking. Fails if a power loss has torn the chunk, because its writer may have survived and must
+     * not be told that the chunk is durable.
+     */
     CompletableFuture<Void> recovered(ChunkId id) {
-        return isComplete() || !pending.containsKey(files.folder(id))
+        return (isComplete() || !pending.containsKey(files.folder(id))) && !folders.mayBeTorn(id)
                 ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.runAsync(() -> require(id), threads);
+                : CompletableFuture.runAsync(() -> requireIntact(id), threads);
+    }
+
+    private void requireIntact(ChunkId id) {
+        require(id);
+        if (folders.mayBeTorn(id)) {
+            try {
+                int unused = WholeChunkReader.verify(files.find(id), bytes -> {});
+            } catch (IOException e) {
+                throw DiskErrors.of("verification of chunk " + id, e);
+            }
+        }
     }
 
     private void recover(Path folder) {

@@ -8,6 +8,7 @@ import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.metrics.LatencyHistogram;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +42,9 @@ final class ChunkSyncer implements AutoCloseable {
     private final Consumer<ChunkId> damaged;
     private final BlockingQueue<Pending> queue;
     private final ConcurrentMap<ChunkId, Pending> pending = new ConcurrentHashMap<>();
+    /** Folders that may exist, but whose names are not durable yet. */
+    private final Set<Path> newFolders = ConcurrentHashMap.newKeySet();
+
     private final ExecutorService workers;
     private final LatencyHistogram syncs = new LatencyHistogram();
     private final LongSupplier nanoTime = System::nanoTime;
@@ -55,6 +59,17 @@ final class ChunkSyncer implements AutoCloseable {
         this.damaged = damaged;
         this.queue = new ArrayBlockingQueue<>(pendingMax);
         this.workers = Executors.newFixedThreadPool(threads, DaemonThreads.factory("chunk-sync"));
+    }
+
+    /** Creates the folder of a chunk if it is missing. It is then durable, even if another thread created it. */
+    void prepareFolder(ChunkId id) throws IOException {
+        Path folder = files.folder(id);
+        if (!Files.isDirectory(folder) || newFolders.contains(folder)) {
+            newFolders.add(folder);
+            Files.createDirectories(folder);
+            DurableFiles.sync(files.root());
+            newFolders.remove(folder);
+        }
     }
 
     /** Takes ownership of a chunk's file and queues it. Blocks for the disk if the queue is full. */

@@ -48,7 +48,7 @@ public final class FileChunkStore implements ChunkStore {
 
     private FileChunkStore(ChunkStoreOptions options) throws IOException {
         this.options = options;
-        Files.createDirectories(options.root());
+        DurableFiles.createDirectories(options.root());
         this.filesystem = FilesystemId.of(options.root());
         this.files = new ChunkFiles(options.root());
         this.listing = new ChunkListing(files);
@@ -119,6 +119,7 @@ public final class FileChunkStore implements ChunkStore {
                         "chunk " + id + ": " + left + " bytes are left (expected: " + promisedBytes.get()
                                 + " for chunks being written)");
             }
+            syncer.prepareFolder(id);
             return new FileWritableChunk(files, id, current, options.directIo(), promise);
         } catch (IOException e) {
             promise.dropped();

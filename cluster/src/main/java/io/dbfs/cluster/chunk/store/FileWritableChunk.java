@@ -42,7 +42,6 @@ final class FileWritableChunk implements WritableChunk {
         this.id = id;
         this.format = format;
         this.progress = progress;
-        files.prepareFolder(id);
         this.file = new ChunkOutput(files.unsealed(id), direct);
     }
 

@@ -11,9 +11,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * Recovers one folder of a store after a crash: deletes unfinished and torn files, and lists the others.
  *
  * <p>Only chunks sealed shortly before the store's last change can be torn, because older ones were durable long before the
- * crash; so only those are opened. A torn block in a file with a valid trailer is detected by its checksum when it is read.
+ * crash; so only those are opened. A torn block in a file with a valid trailer is detected by its checksum when it is read,
+ * or before a sync of the chunk is acknowledged. Thread-safe.
  */
 final class FolderRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(FolderRecovery.class);
@@ -30,6 +34,8 @@ final class FolderRecovery {
     private final ChunkFiles files;
     private final ChunkSyncer syncer;
     private final Opener opener;
+    /** The chunks of each folder that may have a torn block, by position. A published set is not modified. */
+    private final Map<Path, BitSet> atRisk = new ConcurrentHashMap<>();
 
     /** Opens the file of a chunk for reading and syncing. */
     interface Opener {
@@ -64,12 +70,25 @@ final class FolderRecovery {
             }
         }
         List<ChunkEntry> intact = new ArrayList<>();
+        BitSet recent = new BitSet();
         for (ChunkEntry entry : found) {
-            if (entry.sealedAt().plus(AT_RISK).isBefore(lastChange) || examine(entry.id())) {
+            if (entry.sealedAt().plus(AT_RISK).isBefore(lastChange)) {
                 intact.add(entry);
+            } else if (examine(entry.id())) {
+                intact.add(entry);
+                recent.set(ChunkFiles.positionInFolder(entry.id()));
             }
         }
+        if (!recent.isEmpty()) {
+            atRisk.put(folder, recent);
+        }
         return intact;
+    }
+
+    /** Returns whether a chunk of a recovered folder was sealed so late that a power loss may have torn it. */
+    boolean mayBeTorn(ChunkId id) {
+        BitSet recent = atRisk.get(files.folder(id));
+        return recent != null && recent.get(ChunkFiles.positionInFolder(id));
     }
 
     private Optional<ChunkEntry> describe(ChunkFiles.Sealed chunk) throws IOException {

@@ -3,11 +3,14 @@ package io.dbfs.cluster.chunk.store;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.chunk.ChunkBytes;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.rpc.bulk.BlockChecksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -196,6 +200,18 @@ class FileChunkStoreTest extends ChunkStoreContract {
         assertErrno(Errno.ENOENT, () -> store.length(ID));
         assertEquals(0, store.usage().chunks());
         assertEquals(0, store.usage().bytes());
+    }
+
+    @Test
+    void syncFailsForAChunkWithAPageThatWasLostBeforeTheStart() throws IOException {
+        ChunkBytes.write(store, ID, new byte[BLOCK]);
+        overwrite(0, new byte[] {1});
+        reopen();
+        CompletionException failure = assertThrows(
+                CompletionException.class, () -> store.sync(List.of(ID)).join());
+        assertEquals(
+                Errno.EIO,
+                assertInstanceOf(FsException.class, failure.getCause()).errno());
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -15,12 +16,16 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Changes of local files that survive a power loss. */
 public final class DurableFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(DurableFiles.class);
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_ALONE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
+    private static final String DEVICE = "unix:dev";
     private static final String UID = "unix:uid";
     private static final String GID = "unix:gid";
 
@@ -31,6 +36,42 @@ public final class DurableFiles {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
+    }
+
+    /**
+     * Creates a directory and its missing parents, and makes its path and its entries durable. It also syncs an existing directory,
+     * which an administrator or a killed process may have left unsynced. This takes several flushes, so it is not for frequent use.
+     */
+    public static Path createDirectories(Path directory, FileAttribute<?>... attributes) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory, attributes);
+        }
+        syncWithAncestors(directory);
+        return directory;
+    }
+
+    /** Syncs a file or directory and the directories above it on the same filesystem, except those that this user cannot read. */
+    public static void syncWithAncestors(Path path) throws IOException {
+        Object device = Files.getAttribute(path, DEVICE);
+        for (Path next = path.toRealPath();
+                next != null && device.equals(Files.getAttribute(next, DEVICE));
+                next = next.getParent()) {
+            try {
+                sync(next);
+            } catch (AccessDeniedException e) {
+                LOG.debug("{} cannot be synced without read permission", next, e);
+            }
+        }
+    }
+
+    /** Deletes a file or an empty directory durably, and returns whether it existed. */
+    public static boolean delete(Path path) throws IOException {
+        boolean existed = Files.deleteIfExists(path);
+        // An earlier attempt may have failed between the deletion and the sync.
+        if (Files.isDirectory(path.resolveSibling("."))) {
+            sync(path.resolveSibling("."));
+        }
+        return existed;
     }
 
     /** Creates or replaces a file: after a crash it has the old text or the new one. Uses the name with {@code .new} appended. */

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
+import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.machine.ReplicaHealth;
 import io.dbfs.machine.ReplicatedGroup;
@@ -22,7 +23,6 @@ import io.dbfs.raft.jraft.storage.StorageCheck;
 import io.dbfs.raft.jraft.storage.StorageFactory;
 import io.dbfs.rpc.wire.WireServer;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -167,7 +167,7 @@ public final class JRaftGroups implements AutoCloseable {
     private JRaftGroup openOnce(
             ReplicaSpec spec, List<Member> initialMembers, LeadershipPublisher.FailureListener failures)
             throws IOException {
-        Files.createDirectories(spec.config().directory());
+        DurableFiles.createDirectories(spec.config().directory());
         StorageCheck.requireVote(spec.config().directory());
         AtomicReference<DamagedStorageException> damage = new AtomicReference<>();
         LeadershipPublisher leadership = new LeadershipPublisher(spec.config().raftAddress(), (what, cause) -> {
@@ -196,6 +196,9 @@ public final class JRaftGroups implements AutoCloseable {
         GroupConfig config = spec.config();
         String name = config.groupId() + "@" + config.raftAddress();
         ReplicaFiles files = new ReplicaFiles(config.directory(), spec.state(), clock);
+        // JRaft would create these directories without syncing their parent.
+        DurableFiles.createDirectories(ReplicaFiles.vote(config.directory()));
+        DurableFiles.createDirectories(ReplicaFiles.snapshot(config.directory()));
         ProtectedNodeOptions options = nodeOptions(config, initialMembers);
         DirectSends.enable(config.groupId());
         ReplicaSnapshots snapshots = new ReplicaSnapshots(name, spec, options, background, times);

@@ -2,6 +2,7 @@ package io.dbfs.raft.jraft;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import io.dbfs.common.DataDirectoryException;
+import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.file.FileTrees;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.Mutation;
@@ -48,7 +49,7 @@ public final class RestoredReplica {
         }
         Path loaded = config.directory().resolve("restored");
         FileTrees.delete(loaded);
-        Files.createDirectories(config.directory());
+        DurableFiles.createDirectories(config.directory());
         try (DurableKvStore store = spec.opener().open(loaded, damage -> {})) {
             load(backup, store);
             long index = RestoredState.complete(

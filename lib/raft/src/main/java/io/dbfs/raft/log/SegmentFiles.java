@@ -45,7 +45,7 @@ final class SegmentFiles {
     private boolean isPreparing;
 
     SegmentFiles(Path directory, Executor background) throws IOException {
-        this.directory = Files.createDirectories(directory);
+        this.directory = DurableFiles.createDirectories(directory);
         this.background = background;
         for (Path path : list(SPARE + "*")) {
             // It may be incomplete.

@@ -188,7 +188,8 @@ public final class SegmentLog implements AutoCloseable {
     /** Clears the log durably; the next record will have this index. */
     public synchronized void reset(long next) throws IOException {
         requireSound();
-        lowerMark(next - 1);
+        // If all segments are later ones, the log is empty until the base exists.
+        lowerMark(segments.isEmpty() || segments.get(0).first() > next ? 0 : next - 1);
         try {
             closeWriter();
             // A base segment invalidates earlier ones only, so later ones are removed first.

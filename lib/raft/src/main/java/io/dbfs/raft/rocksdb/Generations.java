@@ -23,10 +23,10 @@ final class Generations {
 
     Generations(Path root) throws IOException {
         this.root = root;
-        Files.createDirectories(root);
+        DurableFiles.createDirectories(root);
     }
 
-    /** The directory of the current database, to be created for a new store; removes all others. */
+    /** The directory of the current database, which is empty for a new store; removes all others. */
     Path openNewest() throws IOException {
         List<Path> finished;
         try (Stream<Path> children = Files.list(root)) {
@@ -42,7 +42,7 @@ final class Generations {
                 }
             }
         }
-        return newest;
+        return DurableFiles.createDirectories(newest);
     }
 
     /** Copies a checkpoint durably into the generation after {@code current}. Table files never change, so they are linked. */

@@ -7,6 +7,7 @@ import io.dbfs.common.file.DurableFiles;
 import io.dbfs.proto.Trust;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,11 +134,19 @@ public record Credentials(
         }
     }
 
-    /** Writes the files, which {@link #load} reads; a running process notices. Only the owner can read the key. */
+    /**
+     * Writes the files, which {@link #load} reads; a running process notices. Only the owner can read the key. After a crash, the key
+     * file exists only with its certificate. An interrupted renewal keeps the key, and an interrupted join can be repeated.
+     */
     public void store(Path directory) throws IOException {
+        Path keyFile = directory.resolve(KEY_FILE);
+        if (Files.isReadable(keyFile)
+                && !Files.readString(keyFile, StandardCharsets.ISO_8859_1).equals(Pem.of(key))) {
+            DurableFiles.delete(keyFile);
+        }
         storeTrust(directory);
-        DurableFiles.replaceForOwner(directory.resolve(KEY_FILE), Pem.of(key), "rw-------");
         DurableFiles.replaceForOwner(directory.resolve(CHAIN_FILE), Pem.of(chain), PUBLIC);
+        DurableFiles.replaceForOwner(keyFile, Pem.of(key), "rw-------");
     }
 
     /** Writes only whom to trust, so that a certificate that another process has just renewed stays in place. */
@@ -151,7 +160,7 @@ public record Credentials(
         if (allowsPlain) {
             DurableFiles.replaceForOwner(directory.resolve(PLAIN_FILE), "", PUBLIC);
         } else {
-            Files.deleteIfExists(directory.resolve(PLAIN_FILE));
+            DurableFiles.delete(directory.resolve(PLAIN_FILE));
         }
     }
 

@@ -10,7 +10,6 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.raft.DurableKvStore;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The snapshot with which a replica without a log begins. */
@@ -46,7 +45,7 @@ public final class FirstSnapshot {
 
     private static void writeVote(Path raft, long term) throws IOException {
         Path vote = ReplicaFiles.vote(raft);
-        Files.createDirectories(vote);
+        DurableFiles.createDirectories(vote);
         StablePBMeta none = StablePBMeta.newBuilder()
                 .setTerm(term)
                 .setVotedfor(PeerId.emptyPeer().toString())

@@ -121,7 +121,7 @@ public final class ReplicaFiles {
     }
 
     private void write(String name, List<String> lines) throws IOException {
-        Files.createDirectories(raft);
+        DurableFiles.createDirectories(raft);
         Path unfinished = raft.resolve(name + ".unfinished");
         Files.write(unfinished, lines, UTF_8);
         DurableFiles.sync(unfinished);
