@@ -51,6 +51,7 @@ import io.dbfs.client.write.WriteServices;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.access.ExportedTree;
+import io.dbfs.common.concurrent.CallDeadline;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.metrics.Metrics;
 import java.time.Duration;
@@ -155,7 +156,13 @@ final class MountParts {
                 supernode, nameCaches, stats, nameNotices, new NameQuotas(ledger, supernode, stats, tree));
         this.xattrs = new XattrOperations(supernode, names, stats);
         KernelView kernel = new KernelView(kernelPages, notices, eofPages);
-        this.eviction = new CacheEviction(supernode, watches, stats, buffers.blocks(), kernel);
+        this.eviction = new CacheEviction(
+                supernode,
+                watches,
+                stats,
+                buffers.blocks(),
+                kernel,
+                () -> CallDeadline.after(operationTimeout, nanoTime));
         HandleRecords handles = HandleRecords.live(services.store());
         FileTable table = new FileTable(open, unsynced, factory, services.budget(), handles, session::releaseOrphan);
         this.files = new FileOperations(names, stats, table, kernel, statistics, locks, xattrs, quotas);

@@ -7,12 +7,14 @@ import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.Progress;
 import io.dbfs.common.config.Quantities;
+import io.dbfs.fuse.mount.MountCalls;
 import io.dbfs.host.io.CacheWarmer;
 import io.dbfs.natives.MountControl;
 import io.dbfs.natives.NativeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,6 +47,13 @@ public final class WarmupCommand extends BaseCommand {
             description = "Empty the caches of the mount that contains PATH. Requires root or the user who mounted it.")
     private boolean evicts;
 
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            defaultValue = "60s",
+            description = "How long --evict waits for the mount (default: ${DEFAULT-VALUE}).")
+    private String timeout;
+
     /** The result of {@code --evict}. */
     record Evicted(boolean evicted) {}
 
@@ -54,11 +63,13 @@ public final class WarmupCommand extends BaseCommand {
     @Override
     protected void run() throws IOException {
         ArgumentChecks.requireRange("--jobs", jobs, 1, THREADS_MAX);
-        requireMount();
+        Duration limit = ArgumentChecks.duration("--timeout", timeout, "a time, such as 10s");
         if (evicts) {
-            evict();
+            Evicted evicted = MountCalls.within(limit, this::evict).orElseThrow(() -> timedOut(timeout));
+            output.println(evicted, "The caches of the mount are empty.");
             return;
         }
+        requireMount();
         CacheWarmer.Result result;
         try (Progress.Step step = progress().start(Progress.BYTES, CacheWarmer.size(path))) {
             result = new CacheWarmer(jobs, step).run(path);
@@ -69,7 +80,13 @@ public final class WarmupCommand extends BaseCommand {
         }
     }
 
-    private void evict() throws IOException {
+    private CommandFailure timedOut(String limit) {
+        return CommandFailure.failed(path + ": the caches were not emptied within " + limit
+                + ", because the mount or its servers are not responding (see: dbfs health)");
+    }
+
+    private Evicted evict() throws IOException {
+        requireMount();
         try {
             MountControl.evictCaches(path);
         } catch (NativeException e) {
@@ -82,9 +99,12 @@ public final class WarmupCommand extends BaseCommand {
                         path
                                 + ": this mount cannot evict its caches, because it is of an earlier version or uses fuse=jnr; mount it again instead");
             }
+            if (e.errno() == Errno.ETIMEDOUT.code()) {
+                throw timedOut("the mount's operation_timeout");
+            }
             throw e;
         }
-        output.println(new Evicted(true), "The caches of the mount are empty.");
+        return new Evicted(true);
     }
 
     private void requireMount() throws IOException {

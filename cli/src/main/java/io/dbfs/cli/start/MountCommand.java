@@ -217,7 +217,8 @@ public final class MountCommand extends BaseCommand {
     /** Whether the mount of the daemon that has died was unmounted or replaced in the meantime. */
     private static boolean isNeedlessSuccessor(MountPlan plan) {
         return System.getenv(Keeper.SUCCESSOR_VARIABLE) != null
-                && !(MountPoints.typeAt(plan.mountPoint()).isPresent() && MountPoints.isDead(plan.mountPoint()));
+                && !(MountPoints.typeAt(plan.mountPoint()).isPresent()
+                        && MountPoints.probe(plan.mountPoint()) == MountPoints.State.DEAD);
     }
 
     private void serve(MountPlan plan, KeeperLink keeper, PrintWriter out) throws IOException, InterruptedException {

@@ -7,10 +7,18 @@ import io.dbfs.client.connection.Watches;
 import io.dbfs.client.handle.KernelView;
 import io.dbfs.client.read.BlockCache;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.concurrent.CallDeadline;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Empties a mount's caches, so that the next operations ask the servers. Unwritten data is not affected. Thread-safe; blocks. */
 public record CacheEviction(
-        NamesClient names, Watches watches, AttributeService stats, BlockCache blocks, KernelView kernel) {
+        NamesClient names,
+        Watches watches,
+        AttributeService stats,
+        BlockCache blocks,
+        KernelView kernel,
+        Supplier<CallDeadline> deadlines) {
     /** The kernel's names and attributes are not dropped, because they expire within seconds. */
     public void run() {
         names.returnLeases();
@@ -19,7 +27,10 @@ public record CacheEviction(
         blocks.clear();
         for (InodeId file : kernel.pages().forgetAll()) {
             // One at a time, because the queue of notices is bounded.
-            kernel.notices().drop(file, Span.ALL).join();
+            CompletableFuture<Void> dropped = kernel.notices().drop(file, Span.ALL);
+            // A read that waits for an unreachable node keeps its pages locked.
+            deadlines.get().awaitDone("the kernel to drop the pages of " + file, dropped);
+            dropped.join();
         }
     }
 }

@@ -115,6 +115,21 @@ class FileCopierTest {
     }
 
     @Test
+    void aCopyFromBelowFeatureLevelThreeKeepsItsStampThroughAFailback() {
+        copying = new MirrorSide(1, FeatureLevel.RELEASE_0_3);
+        begin();
+        serving.append(INODE, 1);
+        long version = serving.attributes(INODE).getVersion();
+        copyAndCheck(FileCopier.Cause.DIFFERS, false, "first copy");
+        assertFalse(copying.attributes(INODE).hasStamp());
+
+        replace();
+        copyAndCheck(FileCopier.Cause.DIFFERS, false, "after the failover");
+
+        assertEquals(version, MirrorFile.stamp(copying.attributes(INODE)));
+    }
+
+    @Test
     void belowFeatureLevelThreeAFileThatTheSourceLacksStaysInPlace() {
         serving = new MirrorSide(0, FeatureLevel.RELEASE_0_3);
         begin();

@@ -94,10 +94,10 @@ public final class HostKeeper {
 
     private static boolean isServed(Path socket) {
         try {
-            UnixSocket.connect(socket, Duration.ZERO).close();
+            UnixSocket.connect(socket, KeeperSocket.CONNECT_TIMEOUT).close();
             return true;
-        } catch (IOException nobody) {
-            return false;
+        } catch (IOException failure) {
+            return KeeperSocket.isTimeout(failure);
         }
     }
 

@@ -4,7 +4,9 @@ import io.dbfs.daemon.keeper.KeeperSocket.Message;
 import io.dbfs.daemon.keeper.KeeperSocket.Verb;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +16,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostKeeperLink {
 
+    /** Much longer than the 30 s for which the previous owner may flush. */
+    static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(90);
+
+    private static final Duration WELCOME_TIMEOUT = Duration.ofSeconds(10);
+
     private final Custody custody;
     private final Consumer<Message> receiver;
     private @Nullable KeeperSocket socket;
     private Optional<Path> path;
     private boolean owns = true;
     private boolean replacesOwner;
+    private OptionalLong claimedNanos = OptionalLong.empty();
     private String daemon = "";
     private RestartCounts counts = RestartCounts.NONE;
 
@@ -33,7 +41,7 @@ final class HostKeeperLink {
     /**
      * Puts the host keeper's mount into custody, if there is one, and returns its counts.
      *
-     * @throws IOException if the host keeper refuses this keeper
+     * @throws IOException if the host keeper refuses this keeper or does not respond
      * @throws IllegalArgumentException if no host keeper could listen on the path
      */
     RestartCounts join() throws IOException {
@@ -44,18 +52,12 @@ final class HostKeeperLink {
                     file + ": no host keeper is running; until one starts, the mount does not survive this process"));
             return counts;
         }
-        host.send(Verb.HELLO, null, HostKeeper.pidNamespace());
-        Message message = host.receive();
-        for (; message.verb() != Verb.WELCOME; message = host.receive()) {
-            switch (message.verb()) {
-                case KEEP_MEMORY, KEEP_MOUNT -> custody.keep(message);
-                case FAILED -> {
-                    host.close();
-                    throw new IOException(
-                            "the host keeper at " + path.orElseThrow() + " cannot be used: " + message.argument(0));
-                }
-                default -> Keeper.report("the keeper ignores a message of a later release");
-            }
+        Message message;
+        try {
+            message = greet(host);
+        } catch (IOException e) {
+            host.close();
+            throw KeeperSocket.isTimeout(e) ? unresponsive(e) : e;
         }
         replacesOwner = Boolean.parseBoolean(message.argument(0));
         if (!replacesOwner && custody.hasMount() && !custody.isMounted()) {
@@ -68,11 +70,39 @@ final class HostKeeperLink {
         return counts;
     }
 
+    /** Returns the {@link Verb#WELCOME}. */
+    private Message greet(KeeperSocket host) throws IOException {
+        host.setTimeout(WELCOME_TIMEOUT);
+        host.send(Verb.HELLO, null, HostKeeper.pidNamespace());
+        Message message = host.receive();
+        for (; message.verb() != Verb.WELCOME; message = host.receive()) {
+            switch (message.verb()) {
+                case KEEP_MEMORY, KEEP_MOUNT -> custody.keep(message);
+                case FAILED ->
+                    throw new IOException(
+                            "the host keeper at " + path.orElseThrow() + " cannot be used: " + message.argument(0));
+                default -> Keeper.report("the keeper ignores a message of a later release");
+            }
+        }
+        host.setTimeout(Duration.ZERO);
+        return message;
+    }
+
+    private IOException unresponsive(IOException cause) {
+        return new IOException(
+                "the host keeper at " + path.orElseThrow()
+                        + " is not responding; resume its process or container, and try again",
+                cause);
+    }
+
     /** Returns null if there is no host keeper at the moment. */
-    private @Nullable KeeperSocket connect() {
+    private @Nullable KeeperSocket connect() throws IOException {
         try {
             return path.isPresent() ? KeeperSocket.connect(path.get()) : null;
-        } catch (IOException absent) {
+        } catch (IOException failure) {
+            if (KeeperSocket.isTimeout(failure)) {
+                throw unresponsive(failure);
+            }
             return null;
         }
     }
@@ -98,13 +128,20 @@ final class HostKeeperLink {
     }
 
     /** Asks for the mount, unless this keeper has it. The answer is a {@link Verb#TAKE_OVER}. */
-    void claim() {
+    void claim(long nowNanos) {
         if (!owns) {
+            claimedNanos = OptionalLong.of(nowNanos);
             send(Verb.READY);
         }
     }
 
+    /** Whether the host keeper or the previous owner has left a {@link #claim} unanswered for too long. */
+    boolean isHandoverOverdue(long nowNanos) {
+        return nowNanos - claimedNanos.orElse(nowNanos) >= HANDOVER_TIMEOUT.toNanos();
+    }
+
     void granted() {
+        claimedNanos = OptionalLong.empty();
         owns = true;
     }
 
@@ -120,7 +157,13 @@ final class HostKeeperLink {
 
     /** Gives a running mount to a host keeper that has started later than this keeper, or has been restarted. */
     void reconnect() {
-        KeeperSocket host = socket == null && owns && custody.hasMount() ? connect() : null;
+        KeeperSocket host;
+        try {
+            host = socket == null && owns && custody.hasMount() ? connect() : null;
+        } catch (IOException unresponsive) {
+            // The mount works without a host keeper, and the next call tries again.
+            return;
+        }
         if (host != null) {
             use(host);
             custody.share(host);

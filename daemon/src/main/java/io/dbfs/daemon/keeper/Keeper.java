@@ -270,7 +270,7 @@ public final class Keeper {
             counts = counts.reloaded();
         }
         daemon.reach(Stage.READY);
-        host.claim();
+        host.claim(time.monotonicNanos());
     }
 
     private void serving() {
@@ -319,6 +319,11 @@ public final class Keeper {
             left();
         } else if (status.isPresent()) {
             exited(status.getAsInt());
+        } else if (host.isHandoverOverdue(time.monotonicNanos())) {
+            report(custody.mountPoint() + ": not taken over, because the host keeper or the previous keeper is not"
+                    + " responding; resume its process or container, and try again");
+            current.watched().kill();
+            exitStatus = OptionalInt.of(1);
         } else if (current.stage() == Stage.READY && retiring == null && host.owns()) {
             host.announce(current.watched());
             current.reach(Stage.TAKING_OVER);

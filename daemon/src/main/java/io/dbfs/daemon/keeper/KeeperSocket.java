@@ -1,6 +1,8 @@
 package io.dbfs.daemon.keeper;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.dbfs.common.Errno;
+import io.dbfs.natives.NativeException;
 import io.dbfs.natives.ProcessUser;
 import io.dbfs.natives.ReadableFile;
 import io.dbfs.natives.UnixSocket;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * daemons of later releases: verbs and arguments may be added, but never changed. One thread receives at a time.
  */
 public final class KeeperSocket implements AutoCloseable {
+    /** Connecting only waits if the peer has stopped accepting connections, and its queue is full. */
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
     private static final String SEPARATOR = "\0";
 
     private final UnixSocket socket;
@@ -87,13 +92,12 @@ public final class KeeperSocket implements AutoCloseable {
      * @throws IOException if there is none with this name
      */
     public static KeeperSocket connect(String name) throws IOException {
-        // No timeout: the keeper bounds every wait, and closes its connections if it dies.
-        return ofThisUser(UnixSocket.connect(name, Duration.ZERO), name);
+        return ofThisUser(UnixSocket.connect(name, CONNECT_TIMEOUT), name);
     }
 
     /** As {@link #connect(String)}, to a host keeper. */
     static KeeperSocket connect(Path file) throws IOException {
-        return ofThisUser(UnixSocket.connect(file, Duration.ZERO), file.toString());
+        return ofThisUser(UnixSocket.connect(file, CONNECT_TIMEOUT), file.toString());
     }
 
     private static KeeperSocket ofThisUser(UnixSocket socket, String name) throws IOException {
@@ -101,7 +105,18 @@ public final class KeeperSocket implements AutoCloseable {
             socket.close();
             throw new IOException("socket " + name + " belongs to another user");
         }
+        socket.setTimeout(Duration.ZERO);
         return new KeeperSocket(socket);
+    }
+
+    /** Limits the wait for each message. Zero, which is the default, means no limit. */
+    void setTimeout(Duration timeout) throws IOException {
+        socket.setTimeout(timeout);
+    }
+
+    /** Whether a failure means that the peer exists but does not respond. */
+    static boolean isTimeout(IOException failure) {
+        return failure instanceof NativeException call && call.errno() == Errno.EAGAIN.code();
     }
 
     public synchronized void send(Verb verb, @Nullable ReadableFile file, String... arguments) throws IOException {

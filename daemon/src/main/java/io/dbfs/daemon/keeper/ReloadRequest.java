@@ -7,9 +7,13 @@ import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** Asks a mount's keeper to hand the mount to a daemon of this installation. */
 public final class ReloadRequest {
+    /** Longer than the time that the keeper gives a new daemon to start. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
     private ReloadRequest() {}
 
     /**
@@ -33,6 +37,7 @@ public final class ReloadRequest {
             throw CommandFailure.usage("mount --reload: must be run through the dbfs launcher script");
         }
         try (KeeperSocket socket = KeeperSocket.connect(keeper.socket())) {
+            socket.setTimeout(TIMEOUT);
             socket.send(Verb.RELOAD, null, launcher, System.getProperty("dbfs.build", ""));
             Message answer = socket.receive();
             if (answer.verb() != Verb.SERVING) {
@@ -40,6 +45,10 @@ public final class ReloadRequest {
             }
             return answer.argument(0);
         } catch (IOException e) {
+            if (KeeperSocket.isTimeout(e)) {
+                throw CommandFailure.failed(mountPoint
+                        + ": its keeper is not responding, but the reload may still complete; see the mount's log");
+            }
             throw CommandFailure.failed(
                     mountPoint + ": not reloaded, because its keeper did not answer: " + e.getMessage());
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.TimeSource;
+import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.daemon.keeper.KeeperSocket.Message;
 import io.dbfs.daemon.keeper.KeeperSocket.Verb;
 import io.dbfs.natives.ReadableFile;
@@ -15,11 +16,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -180,5 +184,40 @@ final class HostKeeperTest {
         UnixListener.bind(socket).close();
         host = HostKeeper.start(socket, time);
         assertEquals(Verb.WELCOME, firstAnswer());
+    }
+
+    @Test
+    @Tag("slow")
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aStartingKeeperGivesUpOnAFrozenHostKeeper() throws IOException {
+        Path frozen = directory.resolve("frozen");
+        UnixListener neverAccepts = UnixListener.bind(frozen);
+        try (neverAccepts) {
+            DaemonCommand command = new DaemonCommand("true", "", List.of("--host-keeper", frozen.toString()));
+            IOException failure = assertThrows(IOException.class, () -> new Keeper(command, time, Duration.ZERO));
+            assertTrue(failure.toString().contains("is not responding"), failure::toString);
+        }
+    }
+
+    @Test
+    void aKeeperGivesUpIfTheMountIsNotHandedOver() throws Exception {
+        KeeperSocket frozenOwner = mount();
+        Path started = directory.resolve("started");
+        String script = "printf '%s\\n' $$ $DBFS_KEEPER > \"$0.new\"; mv \"$0.new\" \"$0\"; exec sleep 60";
+        List<String> arguments = List.of("-c", script, started.toString(), "--host-keeper", socket.toString());
+        FutureTask<Integer> status =
+                new FutureTask<>(new Keeper(new DaemonCommand("bash", "", arguments), time, Duration.ZERO)::run);
+        DaemonThreads.start("keeper", status);
+        Await.until("the daemon runs", () -> Files.exists(started));
+        List<String> pidAndSocket = Files.readAllLines(started);
+        try (KeeperSocket daemon = KeeperSocket.connect(pidAndSocket.get(1))) {
+            daemon.send(Verb.HELLO, null, pidAndSocket.get(0));
+            daemon.send(Verb.READY, null);
+            expect(Verb.RETIRE, frozenOwner);
+
+            nanos.addAndGet(HostKeeperLink.HANDOVER_TIMEOUT.toNanos());
+
+            assertEquals(1, status.get());
+        }
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -33,6 +34,17 @@ public final class MountPoints {
 
     /** The C library's text for ENOTCONN; the JDK reports errors of stat(2) only as text. */
     private static final String NOT_CONNECTED = "Transport endpoint is not connected";
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** The condition of a mount. */
+    public enum State {
+        SERVED,
+        /** Its daemon has exited or was killed, and calls fail. */
+        DEAD,
+        /** Calls wait, for example because a host keeper holds the mount without a daemon. */
+        UNRESPONSIVE
+    }
 
     private MountPoints() {}
 
@@ -58,7 +70,7 @@ public final class MountPoints {
         if (type.isEmpty()) {
             return false;
         }
-        if (!isDead(directory)) {
+        if (isServed(directory)) {
             throw new MountException(directory + " is mounted already (" + type.get() + ")");
         }
         Unmounter.of(directory).force();
@@ -121,7 +133,33 @@ public final class MountPoints {
         }
     }
 
-    /** Whether the process that served the mount has exited or was killed. */
+    /** Determines the condition of a mount within a few seconds. */
+    public static State probe(Path directory) {
+        try {
+            return MountCalls.within(PROBE_TIMEOUT, () -> isDead(directory) ? State.DEAD : State.SERVED)
+                    .orElse(State.UNRESPONSIVE);
+        } catch (IOException e) {
+            throw new MountException("mount point " + directory + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Returns true if a mount is served, and false if it is dead.
+     *
+     * @throws MountException if it does not respond
+     */
+    public static boolean isServed(Path directory) {
+        State state = probe(directory);
+        if (state == State.UNRESPONSIVE) {
+            throw new MountException(
+                    directory + " is mounted already, but its daemon is not responding; if a host keeper"
+                            + " holds it, run `dbfs mount --host-keeper SOCKET`, or else `dbfs umount --force`, which may lose"
+                            + " the latest changes");
+        }
+        return state == State.SERVED;
+    }
+
+    /** Whether the process that served the mount has exited or was killed. Blocks while the mount does not respond. */
     public static boolean isDead(Path directory) {
         if (MountTable.read()
                 .deviceAt(directory)

@@ -39,7 +39,7 @@ public final class PersistentMountRemoval {
             HostFstab.requireRoot();
         }
         for (ServerUnit unit : units) {
-            if (!force && isMounted(mountPoint) && !MountPoints.isDead(mountPoint)) {
+            if (!force && isMounted(mountPoint) && MountPoints.probe(mountPoint) != MountPoints.State.DEAD) {
                 Stopper.requireUnused(mountPoint);
                 Stopper.requireSynced(mountPoint, out::println);
             }

@@ -75,8 +75,8 @@ public final class PersistentMountSetup {
         Optional<Fstab.Entry> before = Fstab.read(HostFstab.FILE).find(mountPoint);
         Fstab.Entry entry = entry(before, source, options);
         MountPlan plan = planner.apply(entry.source(), entry.options());
-        boolean mounted =
-                MountPoints.typeAt(mountPoint).equals(Optional.of(MountPoints.DBFS)) && !MountPoints.isDead(mountPoint);
+        boolean mounted = MountPoints.typeAt(mountPoint).equals(Optional.of(MountPoints.DBFS))
+                && MountPoints.isServed(mountPoint);
         if (mounted && before.equals(Optional.of(entry))) {
             ServerUnit.reloadAll();
             out.println(mountPoint + ": is already mounted persistently");

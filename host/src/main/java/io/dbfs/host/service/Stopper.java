@@ -15,7 +15,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -29,8 +28,6 @@ public final class Stopper {
 
     /** Longer than an election and a cluster's replacement by its mirror. */
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(20);
-
-    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
     private Stopper() {}
 
@@ -80,18 +77,18 @@ public final class Stopper {
         if (!type.get().equals(MountPoints.DBFS)) {
             throw CommandFailure.failed(located + ": the filesystem mounted there is " + type.get() + ", not dbfs");
         }
-        Optional<Boolean> dead = isDead(located);
-        if (dead.isEmpty() && force) {
+        MountPoints.State state = MountPoints.probe(located);
+        if (state == MountPoints.State.UNRESPONSIVE && force) {
             Mounts.abort(located);
             out.println(located + ": unmounted by force, because no daemon answered");
             return;
         }
-        if (dead.isEmpty()) {
+        if (state == MountPoints.State.UNRESPONSIVE) {
             throw CommandFailure.failed(
                     located + ": no daemon answers; if a host keeper holds the mount, run `dbfs mount --host-keeper`"
                             + " first, or add --force, which may lose the latest changes");
         }
-        if (dead.get()) {
+        if (state == MountPoints.State.DEAD) {
             MountPoints.clearDeadMount(located);
             out.println(located + ": removed the stale mount left by a killed daemon");
             return;
@@ -169,23 +166,6 @@ public final class Stopper {
             }
             awaitEnd(ending, "; its log: " + run.log());
         });
-    }
-
-    /** Returns empty if nothing answers on the mount, as when a host keeper holds it without a daemon. */
-    private static Optional<Boolean> isDead(Path located) {
-        FutureTask<Boolean> probe = new FutureTask<>(() -> MountPoints.isDead(located));
-        DaemonThreads.start("probe", probe);
-        try {
-            return Optional.of(probe.get(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (TimeoutException e) {
-            return Optional.empty();
-        } catch (ExecutionException e) {
-            throw CommandFailure.failed(
-                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw CommandFailure.failed("interrupted");
-        }
     }
 
     /**

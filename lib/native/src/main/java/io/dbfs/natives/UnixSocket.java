@@ -55,8 +55,7 @@ public final class UnixSocket implements AutoCloseable {
     private static UnixSocket connect(UnixAddress address, Duration timeout) throws NativeException {
         UnixSocket socket = new UnixSocket(UnixAddress.socket());
         try {
-            socket.limitSending(timeout);
-            socket.limit(SO_RCVTIMEO, timeout);
+            socket.setTimeout(timeout);
             socket.descriptor.call(
                     "connect", number -> SystemCalls.C.connect(number, address.memory(), address.length()));
             return socket;
@@ -69,6 +68,12 @@ public final class UnixSocket implements AutoCloseable {
     /** Sets the timeout for sending to a peer that does not receive; without it, sending may block for ever. */
     public void limitSending(Duration timeout) throws NativeException {
         limit(SO_SNDTIMEO, timeout);
+    }
+
+    /** Sets the timeout for each message sent or received from now on; zero removes it. */
+    public void setTimeout(Duration timeout) throws NativeException {
+        limitSending(timeout);
+        limit(SO_RCVTIMEO, timeout);
     }
 
     private void limit(int option, Duration timeout) throws NativeException {

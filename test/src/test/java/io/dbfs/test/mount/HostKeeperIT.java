@@ -78,10 +78,17 @@ final class HostKeeperIT {
                                     && status.getRestarts().getReloads() == 2));
 
             // A mount without a daemon is only unmounted by force, and the next container mounts anew.
-            Shell.run(home, "home='" + home + "'\n" + KeptMount.FUNCTIONS + FUNCTIONS + """
+            Shell.run(
+                    home,
+                    "home='" + home + "'\nsupernode="
+                            + deployment.supernodeAddresses().get(0) + "\n" + KeptMount.FUNCTIONS + FUNCTIONS + """
                     keeper=$(parent)
                     kill $keeper
                     until_true "[[ ! -e /proc/$keeper/fd/0 ]]"
+                    fails timeout -s KILL 30 ./dbfs mount $supernode mnt 2> refusal
+                    grep 'daemon is not responding' refusal
+                    fails timeout -s KILL 30 ./dbfs warmup --evict --timeout 1s mnt 2> refusal
+                    grep 'not emptied within' refusal
                     fails ./dbfs umount mnt
                     ./dbfs umount --force mnt
                     start_container
