@@ -1,6 +1,7 @@
 package io.dbfs.test.history;
 
 import io.dbfs.test.disk.MemoryDisks;
+import io.dbfs.test.disk.NameDurability;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.HostNetwork;
 import io.dbfs.test.harness.NetworkHost;
@@ -59,7 +60,8 @@ final class FaultySystem implements AutoCloseable {
                     directory,
                     seed,
                     Stream.concat(numbered("supernode", SUPERNODES), numbered("node", nodes))
-                            .toList());
+                            .toList(),
+                    NameDurability.STRICT);
             disks = Optional.of(mounted);
             for (NetworkHost namespace : namespaces) {
                 addHost(new FaultyHost(namespace, address(hosts.size()), directory, mounted), nodes, nodeSettings);
