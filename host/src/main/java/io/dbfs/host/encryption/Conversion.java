@@ -153,7 +153,7 @@ public final class Conversion {
     }
 
     private void moveDirectory(Path source, Path target) throws IOException {
-        PrivateDirectory.prepare(target);
+        PrivateDirectory.prepareChild(target);
         List<Path> children;
         try (Stream<Path> entries = Files.list(source)) {
             children = entries.toList();

@@ -163,10 +163,9 @@ public final class Vault implements Closeable {
     /** Moves all files into the encrypted subdirectory, unless that is complete. An interrupted conversion continues where it was. */
     void convert(BooleanSupplier cancelled) throws IOException {
         if (keys.getConverting()) {
-            PrivateDirectory.prepare(contents());
+            PrivateDirectory.prepareChild(contents());
             Fscrypt.setPolicy(contents(), keys.getDirectoryId().toByteArray());
             DurableFiles.sync(contents());
-            DurableFiles.sync(data);
             new Conversion(data, cancelled).run();
             store(keys.toBuilder().setConverting(false));
         }

@@ -38,7 +38,16 @@ public final class PrivateDirectory {
      * one. If another user owns it, only logs a warning.
      */
     public static void prepare(Path path) throws IOException {
-        DurableFiles.createDirectories(path, CREATED);
+        restrict(DurableFiles.createDirectories(path, CREATED));
+    }
+
+    /** As {@link #prepare}, with a single flush, for a directory whose parent is already durable. */
+    public static void prepareChild(Path path) throws IOException {
+        restrict(Files.createDirectories(path, CREATED));
+        DurableFiles.sync(path.resolveSibling("."));
+    }
+
+    private static void restrict(Path path) throws IOException {
         Set<PosixFilePermission> found = Files.getPosixFilePermissions(path);
         Set<PosixFilePermission> kept = EnumSet.copyOf(OWNER_ALONE);
         kept.retainAll(found);

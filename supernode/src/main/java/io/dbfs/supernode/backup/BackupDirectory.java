@@ -138,7 +138,7 @@ final class BackupDirectory implements AutoCloseable {
 
     /** Returns an empty directory for the files of a new backup. {@link #close} deletes it unless {@link #commit} was called. */
     Path begin() throws IOException {
-        PrivateDirectory.prepare(directory.resolve(UNFINISHED));
+        PrivateDirectory.prepareChild(directory.resolve(UNFINISHED));
         return directory.resolve(UNFINISHED);
     }
 
