@@ -60,8 +60,9 @@ public final class QuotasService extends QuotasGrpc.QuotasImplBase {
     @Override
     public void getHeadroom(GetHeadroomRequest request, StreamObserver<GetHeadroomReply> client) {
         Optional<ExportScope.Holder> limited = ExportScope.holder();
-        CompletableFuture<Boolean> caughtUp =
-                request.getFresh() && namespace.leads() ? usage.catchUp() : CompletableFuture.completedFuture(false);
+        CompletableFuture<Boolean> caughtUp = request.getFresh() && namespace.leads()
+                ? usage.catchUp(/* awaitsRescan= */ false)
+                : CompletableFuture.completedFuture(false);
         namespace
                 .replies()
                 .send(
@@ -102,7 +103,7 @@ public final class QuotasService extends QuotasGrpc.QuotasImplBase {
         }
         return namespace
                 .awaitJournals()
-                .thenCompose(flushed -> usage.catchUp())
+                .thenCompose(flushed -> usage.catchUp(/* awaitsRescan= */ true))
                 .thenCompose(caughtUp -> answer(queries -> {
                     if (usage.isRecounting()) {
                         return question.apply(new UsageQueries(queries.names(), Optional.empty()));

@@ -105,23 +105,24 @@ public final class Usage implements AutoCloseable {
     }
 
     /** Completes with whether the index has caught up with the changes so far. It gives up after some seconds. */
-    CompletableFuture<Boolean> catchUp() {
+    CompletableFuture<Boolean> catchUp(boolean awaitsRescan) {
         Optional<IndexKeeper.Opened<UsageIndex>> opened = complete();
         if (opened.isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
         long deadlineNanos = keeper.time().monotonicNanos() + FRESH_NANOS;
         try {
-            return CompletableFuture.supplyAsync(() -> await(opened.get().feed(), deadlineNanos), waiting);
+            return CompletableFuture.supplyAsync(
+                    () -> await(opened.get().feed(), deadlineNanos, awaitsRescan), waiting);
         } catch (RejectedExecutionException busy) {
             return CompletableFuture.failedFuture(
                     new FsException(Errno.EAGAIN, "too many requests wait for the usage index"));
         }
     }
 
-    private boolean await(IndexFeed feed, long deadlineNanos) {
+    private boolean await(IndexFeed feed, long deadlineNanos, boolean awaitsRescan) {
         try {
-            return freshness.awaitAvailable(feed, deadlineNanos);
+            return freshness.awaitAvailable(feed, deadlineNanos, awaitsRescan);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return false;

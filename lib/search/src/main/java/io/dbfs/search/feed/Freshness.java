@@ -96,8 +96,10 @@ public final class Freshness {
      * Waits for what the groups that answer have acknowledged, without asking mounts to flush. Returns whether the index has caught up.
      *
      * @param deadlineNanos by the clock of this object
+     * @param awaitsRescan whether to wait for the rescan after a failover too, which does not affect the result
      */
-    public boolean awaitAvailable(IndexFeed index, long deadlineNanos) throws InterruptedException {
+    public boolean awaitAvailable(IndexFeed index, long deadlineNanos, boolean awaitsRescan)
+            throws InterruptedException {
         Map<Integer, Long> wanted = new HashMap<>();
         Failovers failovers = index.failovers();
         for (int group : groups.groups()) {
@@ -122,8 +124,9 @@ public final class Freshness {
                 return false;
             }
         }
-        // A long rescan must not keep mounts from settling their quota estimates.
-        boolean unused = index.await(Positions.FAILOVERS, failovers.count(), deadlineNanos);
+        if (awaitsRescan) {
+            boolean unused = index.await(Positions.FAILOVERS, failovers.count(), deadlineNanos);
+        }
         return true;
     }
 
