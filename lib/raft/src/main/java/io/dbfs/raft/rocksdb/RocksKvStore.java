@@ -186,6 +186,10 @@ public final class RocksKvStore implements DurableKvStore {
         if (!Files.isDirectory(checkpoint)) {
             throw new IOException("no checkpoint: " + checkpoint);
         }
+        if (!Files.exists(checkpoint.resolve("CURRENT"))) {
+            // Without this file, RocksDB would create an empty database.
+            throw new DamagedStorageException(checkpoint, "the file CURRENT is missing");
+        }
         Database old = database;
         Database restored = Database.open(generations.adopt(checkpoint, old.directory()), limits, damaged);
         long index = AppliedIndex.read(restored, restored.readOptions());

@@ -34,6 +34,26 @@ final class RocksKvStoreTest extends KvStoreContract {
     }
 
     @Test
+    void checkpointThatLacksFilesIsDamaged() throws IOException {
+        for (String missing : List.of("", "CURRENT", "MANIFEST", ".sst")) {
+            Path checkpoint = folder.resolve("checkpoint" + missing);
+            try (DurableKvStore store = open(folder.resolve("store" + missing))) {
+                store.commit(4, List.of(put("a", "1")));
+                store.checkpoint(checkpoint);
+                try (Stream<Path> files = Files.list(checkpoint)) {
+                    for (Path file : files.toList()) {
+                        if (checkpoint.relativize(file).toString().contains(missing)) {
+                            Files.delete(file);
+                        }
+                    }
+                }
+                assertThrows(DamagedStorageException.class, () -> store.restore(checkpoint), missing);
+                assertEquals(List.of("a=1"), listing(store));
+            }
+        }
+    }
+
+    @Test
     void closedStoreOpensAgainAsItWas() throws IOException {
         try (DurableKvStore store = open(folder)) {
             store.commit(4, List.of(put("a", "1")));
