@@ -39,7 +39,7 @@ final class ChunkNodes implements AutoCloseable {
             services.add(service);
             RpcServer server = RpcServer.start(
                     "127.0.0.1:0",
-                    List.of(new ChunkControlService(() -> self, store).bindService()),
+                    List.of(new ChunkControlService(() -> self, store, torn -> {}).bindService()),
                     List.of(service),
                     Runnable::run);
             servers.add(server);

@@ -80,8 +80,8 @@ final class GatedChunkStore implements ChunkStore {
     }
 
     @Override
-    public CompletableFuture<Void> sync(Collection<ChunkId> ids) {
-        return store.sync(ids);
+    public CompletableFuture<Void> sync(Collection<ChunkId> ids, Consumer<ChunkId> torn) {
+        return store.sync(ids, torn);
     }
 
     @Override

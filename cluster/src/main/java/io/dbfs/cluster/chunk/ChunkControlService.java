@@ -15,6 +15,7 @@ import io.dbfs.rpc.request.ServedRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +23,11 @@ import org.jspecify.annotations.Nullable;
 public final class ChunkControlService extends ChunkControlGrpc.ChunkControlImplBase {
     private final Supplier<NodeId> self;
     private final ChunkStore store;
+    private final Consumer<ChunkId> damaged;
 
     /** {@code self}: this node's id, which is known only after it has joined. */
-    public ChunkControlService(Supplier<NodeId> self, ChunkStore store) {
+    public ChunkControlService(Supplier<NodeId> self, ChunkStore store, Consumer<ChunkId> damaged) {
+        this.damaged = damaged;
         this.self = self;
         this.store = store;
     }
@@ -40,7 +43,7 @@ public final class ChunkControlService extends ChunkControlGrpc.ChunkControlImpl
             return;
         }
         CompletableFuture<Void> durable =
-                store.sync(request.getChunkIdsList().stream().map(ChunkId::new).toList());
+                store.sync(request.getChunkIdsList().stream().map(ChunkId::new).toList(), damaged);
         ServedRequest.waitFor(RequestWait.until(durable, RequestWait.DISK));
         CompletableFuture<Void> unused = durable.whenComplete((ignored, failure) -> reply(responses, refusal(failure)));
     }

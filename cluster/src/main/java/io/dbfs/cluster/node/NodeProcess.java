@@ -212,7 +212,7 @@ final class NodeProcess implements AutoCloseable {
 
     private RpcServer serve(CapabilityGuard guard) throws IOException {
         List<ServerServiceDefinition> services = new ArrayList<>();
-        services.add(new ChunkControlService(this::self, parts.store()).bindService());
+        services.add(new ChunkControlService(this::self, parts.store(), report::damaged).bindService());
         services.add(scrubService().bindService());
         parts.group()
                 .ifPresent(group -> services.add(new PromotionService(parts.self(), group, channels).bindService()));

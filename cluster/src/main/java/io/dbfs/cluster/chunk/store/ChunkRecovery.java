@@ -3,6 +3,7 @@ package io.dbfs.cluster.chunk.store;
 import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
 import java.io.IOException;
@@ -117,17 +118,23 @@ final class ChunkRecovery implements AutoCloseable {
      * As {@link #require}, without blocking. Fails if a power loss has torn the chunk, because its writer may have survived and must
      * not be told that the chunk is durable.
      */
-    CompletableFuture<Void> recovered(ChunkId id) {
+    CompletableFuture<Void> recovered(ChunkId id, Consumer<ChunkId> torn) {
         return (isComplete() || !pending.containsKey(files.folder(id))) && !folders.mayBeTorn(id)
                 ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.runAsync(() -> requireIntact(id), threads);
+                : CompletableFuture.runAsync(() -> requireIntact(id, torn), threads);
     }
 
-    private void requireIntact(ChunkId id) {
+    private void requireIntact(ChunkId id, Consumer<ChunkId> torn) {
         require(id);
         if (folders.mayBeTorn(id)) {
             try {
                 int unused = WholeChunkReader.verify(files.find(id), bytes -> {});
+                folders.verified(id);
+            } catch (FsException e) {
+                if (e.errno() == Errno.EIO) {
+                    torn.accept(id);
+                }
+                throw e;
             } catch (IOException e) {
                 throw DiskErrors.of("verification of chunk " + id, e);
             }

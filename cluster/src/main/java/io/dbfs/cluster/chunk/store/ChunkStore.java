@@ -82,7 +82,12 @@ public interface ChunkStore extends AutoCloseable {
      * Makes sealed chunks durable. Completes when all are, or exceptionally with an FsException if one is not stored here or its
      * sync failed.
      */
-    CompletableFuture<Void> sync(Collection<ChunkId> ids);
+    default CompletableFuture<Void> sync(Collection<ChunkId> ids) {
+        return sync(ids, torn -> {});
+    }
+
+    /** As {@link #sync(Collection)}, and reports the chunks that a power loss has torn. */
+    CompletableFuture<Void> sync(Collection<ChunkId> ids, Consumer<ChunkId> torn);
 
     /** Deletes a sealed chunk; false if there is none. Reads in progress may still succeed. */
     boolean delete(ChunkId id);

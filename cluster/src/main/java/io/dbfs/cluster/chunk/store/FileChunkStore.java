@@ -184,9 +184,9 @@ public final class FileChunkStore implements ChunkStore {
     }
 
     @Override
-    public CompletableFuture<Void> sync(Collection<ChunkId> ids) {
+    public CompletableFuture<Void> sync(Collection<ChunkId> ids, Consumer<ChunkId> torn) {
         return CompletableFuture.allOf(ids.stream()
-                .map(id -> recovery.recovered(id).thenCompose(done -> durable(id)))
+                .map(id -> recovery.recovered(id, torn).thenCompose(done -> durable(id)))
                 .toArray(CompletableFuture<?>[]::new));
     }
 

@@ -91,6 +91,15 @@ final class FolderRecovery {
         return recent != null && recent.get(ChunkFiles.positionInFolder(id));
     }
 
+    /** Records that a chunk is intact, so that later syncs do not read it again. */
+    void verified(ChunkId id) {
+        atRisk.computeIfPresent(files.folder(id), (folder, recent) -> {
+            BitSet rest = (BitSet) recent.clone();
+            rest.clear(ChunkFiles.positionInFolder(id));
+            return rest.isEmpty() ? null : rest;
+        });
+    }
+
     private Optional<ChunkEntry> describe(ChunkFiles.Sealed chunk) throws IOException {
         ChunkId id = chunk.id();
         Path file = chunk.path();

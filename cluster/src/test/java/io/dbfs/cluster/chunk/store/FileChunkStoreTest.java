@@ -53,6 +53,22 @@ class FileChunkStoreTest extends ChunkStoreContract {
     }
 
     @Test
+    void syncReportsATornChunkAndVerifiesAnIntactOneOnce() throws IOException {
+        ChunkBytes.write(store, ID, new byte[BLOCK]);
+        reopen();
+        List<ChunkId> torn = new ArrayList<>();
+        store.sync(List.of(ID), torn::add).join();
+        overwrite(0, new byte[] {1});
+        store.sync(List.of(ID), torn::add).join();
+        assertEquals(List.of(), torn);
+        reopen();
+        assertThrows(
+                CompletionException.class,
+                () -> store.sync(List.of(ID), torn::add).join());
+        assertEquals(List.of(ID), torn);
+    }
+
+    @Test
     void reopenedStoreHasTheSameChunks() throws IOException {
         byte[] bytes = ChunkBytes.random(3, 200_000);
         ChunkBytes.write(store, ID, bytes);
@@ -247,7 +263,7 @@ class FileChunkStoreTest extends ChunkStoreContract {
                         files, new FolderRecovery(files, syncer), found -> counted.add(found.size()), Instant.MAX)) {
             assertEquals(List.of(), counted);
 
-            recovery.recovered(far).join();
+            recovery.recovered(far, torn -> {}).join();
             assertEquals(List.of(1), counted);
             assertTrue(Files.exists(unfinished));
 

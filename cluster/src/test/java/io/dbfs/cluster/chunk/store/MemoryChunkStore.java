@@ -130,7 +130,7 @@ public final class MemoryChunkStore implements ChunkStore {
     }
 
     @Override
-    public CompletableFuture<Void> sync(Collection<ChunkId> ids) {
+    public CompletableFuture<Void> sync(Collection<ChunkId> ids, Consumer<ChunkId> torn) {
         return stored.keySet().containsAll(ids)
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.failedFuture(
