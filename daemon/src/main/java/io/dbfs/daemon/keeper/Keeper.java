@@ -321,7 +321,8 @@ public final class Keeper {
             exited(status.getAsInt());
         } else if (host.isHandoverOverdue(time.monotonicNanos())) {
             report(custody.mountPoint() + ": not taken over, because the host keeper or the previous keeper is not"
-                    + " responding; resume its process or container, and try again");
+                    + " responding; resume its process or container, and try again. The previous daemon may exit when it"
+                    + " resumes, and programs then wait until dbfs mount --host-keeper runs again");
             current.watched().kill();
             exitStatus = OptionalInt.of(1);
         } else if (current.stage() == Stage.READY && retiring == null && host.owns()) {
