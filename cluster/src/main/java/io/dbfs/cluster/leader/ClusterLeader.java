@@ -174,7 +174,7 @@ public final class ClusterLeader implements AutoCloseable {
                 nanoClock);
         changeLog = new ChangeLogService(group.group(), replies);
         backup = new BackupService(group.group(), replies, ReleasePause.NONE, nanoClock, () -> false);
-        history = new HistoryService(group, replies);
+        history = new HistoryService(group, replies, lostChunks);
         sweeper = new HistorySweeper(group.group());
         ContentsQueries queries = new ContentsQueries(nodes);
         copied = new CopiedChanges(group, nanoClock);
@@ -185,7 +185,7 @@ public final class ClusterLeader implements AutoCloseable {
         retained = new RetainedService(group, replies, nodes, packPorts);
         membersService = new MembersService(group, this, replies, nodes, returned, work, maintenance, audits);
         locksService = new LocksService(group, replies, settings.lockLease(), nanoClock);
-        checksService = new ContentsChecksService(group, replies, nodes, work, settling);
+        checksService = new ContentsChecksService(group, replies, nodes, work, settling, lostChunks);
         group.group().addListener(chunkIds::onLeadership);
         group.group().addListener(this::takeOver);
         group.group().addListener(now -> background.execute(() -> onLeadership(now)));

@@ -10,6 +10,7 @@ import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.leader.ClusterLeader;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.work.CopyHistogram;
+import io.dbfs.cluster.leader.work.LostChunks;
 import io.dbfs.cluster.mirror.MirrorWorker;
 import io.dbfs.cluster.supernode.SupernodeRequests;
 import io.dbfs.common.Errno;
@@ -335,7 +336,7 @@ final class Reporter {
             // It has just joined and has no replicated state yet.
             return report;
         }
-        long lost = led.leader().orElseThrow().lostChunks().count(view);
+        LostChunks.Count lost = led.leader().orElseThrow().lostChunks().countWithProgress(view);
         return report.setReplicas(record.getReplicas())
                 .addAllMembers(
                         view.nodes().stream().map(node -> member(node, members)).toList())
@@ -351,11 +352,12 @@ final class Reporter {
                         .setSnapshotMetadataBytes(view.history().summary().getBytes())
                         .addAllEpochs(view.history().epochs())
                         .setChunksBelowCopies(record.getChunksBelowCopies())
-                        .setChunksLost(lost)
+                        .setChunksLost(lost.chunks())
+                        .setCountingLost(lost.incomplete())
                         .setChunksMisplaced(record.getChunksMisplaced())
                         .setFewestReplicas(ReplicaCounts.fewest(record))
                         .setMostReplicas(ReplicaCounts.most(record))
-                        .addAllChunksByCopies(CopyHistogram.of(view, lost))
+                        .addAllChunksByCopies(CopyHistogram.of(view, lost.chunks()))
                         .setRollback(view.timeline().rollback())
                         .addAllPins(view.pins()));
     }

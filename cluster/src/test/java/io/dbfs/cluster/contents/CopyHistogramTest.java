@@ -24,6 +24,20 @@ final class CopyHistogramTest {
     private final LostChunks lost = new LostChunks(dead::contains);
 
     @Test
+    void aCountIsIncompleteUntilALargeIndexIsScanned() {
+        LongStream.rangeClosed(1, LostChunks.SCAN_MAX).forEach(chunk -> commit(chunk, 1, 2));
+        commit(LostChunks.SCAN_MAX + 1, 3, 4);
+        drain(LostChunks.SCAN_MAX + 1, 1, 2, 3, 4);
+        try (ContentsView view = machine.view()) {
+            assertEquals(new LostChunks.Count(0, true), lost.countWithProgress(view));
+            assertEquals(new LostChunks.Count(0, false), lost.countWithProgress(view));
+            dead.addAll(List.of(3, 4));
+            assertEquals(new LostChunks.Count(0, true), lost.countWithProgress(view));
+            assertEquals(new LostChunks.Count(1, false), lost.countWithProgress(view));
+        }
+    }
+
+    @Test
     void chunksAreCountedByTheirCopies() {
         commit(1, 1, 2);
         commit(2, 1, 2, 3);

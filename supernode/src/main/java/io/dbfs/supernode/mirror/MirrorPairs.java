@@ -313,7 +313,10 @@ public final class MirrorPairs {
                     new FsException(Errno.EBUSY, "cluster " + follower + " does not have all files yet" + remedy));
         }
         ClusterFigures figures = report.get().getFigures();
-        if ((figures.getChunksLost() > 0 || figures.getRollback().getAuditing()) && !request.getForce()) {
+        if ((figures.getChunksLost() > 0
+                        || figures.getCountingLost()
+                        || figures.getRollback().getAuditing())
+                && !request.getForce()) {
             String cause = figures.getChunksLost() > 0 ? " has lost chunks" : " is still checking for lost chunks";
             return Optional.of(new FsException(
                     Errno.EBUSY,

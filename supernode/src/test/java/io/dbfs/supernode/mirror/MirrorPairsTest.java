@@ -266,7 +266,9 @@ class MirrorPairsTest {
         assertEquals(Errno.EBUSY, refusal(request(MirrorChange.FAIL)));
         report(report(MIRROR, 1, false).setLag(COPIED).setFigures(ClusterFigures.getDefaultInstance()));
         fail();
-        for (ClusterFigures figures : List.of(auditing, lost)) {
+        ClusterFigures counting =
+                ClusterFigures.newBuilder().setCountingLost(true).build();
+        for (ClusterFigures figures : List.of(counting, auditing, lost)) {
             report(report(HOME, 2, false).setLag(COPIED).setFigures(figures));
             assertEquals(Errno.EBUSY, refusal(request(MirrorChange.RECOVER)));
         }

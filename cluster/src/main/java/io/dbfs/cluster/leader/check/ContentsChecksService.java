@@ -3,6 +3,7 @@ package io.dbfs.cluster.leader.check;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.cluster.leader.member.NodeWatch;
+import io.dbfs.cluster.leader.work.LostChunks;
 import io.dbfs.cluster.leader.work.NodeWork;
 import io.dbfs.cluster.leader.work.SettlePolicy;
 import io.dbfs.machine.runtime.Timeline;
@@ -27,9 +28,16 @@ public final class ContentsChecksService extends ContentsChecksGrpc.ContentsChec
     private final NodeWatch nodes;
     private final NodeWork work;
     private final SettlePolicy settling;
+    private final LostChunks lost;
 
     public ContentsChecksService(
-            ContentsGroup group, Replies replies, NodeWatch nodes, NodeWork work, SettlePolicy settling) {
+            ContentsGroup group,
+            Replies replies,
+            NodeWatch nodes,
+            NodeWork work,
+            SettlePolicy settling,
+            LostChunks lost) {
+        this.lost = lost;
         this.settling = settling;
         this.group = group;
         this.replies = replies;
@@ -41,7 +49,7 @@ public final class ContentsChecksService extends ContentsChecksGrpc.ContentsChec
     public void checkFiles(CheckFilesRequest request, StreamObserver<CheckFilesReply> observer) {
         replies.send(
                 "checkFiles",
-                group.readForClient(view -> new FileCheck(view).run(request.getFrom())),
+                group.readForClient(view -> new FileCheck(view, lost).run(request.getFrom())),
                 CheckFilesReply.getDefaultInstance(),
                 observer);
     }

@@ -2,6 +2,7 @@ package io.dbfs.cluster.leader.check;
 
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.leader.work.LostChunks;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.CheckFilesReply;
@@ -11,13 +12,10 @@ import io.dbfs.proto.ContentsFaultKind;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.FilePosition;
-import io.dbfs.proto.NodeRecord;
-import io.dbfs.proto.NodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Compares a bounded number of extents with the records of their chunks. Not thread-safe. */
 public final class FileCheck {
@@ -29,12 +27,9 @@ public final class FileCheck {
     private final Set<Integer> living;
     private int extents;
 
-    public FileCheck(ContentsView view) {
+    public FileCheck(ContentsView view, LostChunks lost) {
         this.view = view;
-        living = view.nodes().stream()
-                .filter(node -> node.getState() != NodeState.GONE)
-                .map(NodeRecord::getNodeId)
-                .collect(Collectors.toSet());
+        living = lost.readableNodes(view);
     }
 
     /** @param from where to go on; the default instance begins with the first file */

@@ -2,6 +2,7 @@ package io.dbfs.cluster.leader.snapshot;
 
 import io.dbfs.cluster.leader.check.FileCheck;
 import io.dbfs.cluster.leader.group.ContentsGroup;
+import io.dbfs.cluster.leader.work.LostChunks;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.machine.FeatureLevel;
@@ -25,8 +26,10 @@ import java.util.concurrent.CompletableFuture;
 public final class HistoryService extends ClusterHistoryGrpc.ClusterHistoryImplBase {
     private final ContentsGroup group;
     private final Replies replies;
+    private final LostChunks lost;
 
-    public HistoryService(ContentsGroup group, Replies replies) {
+    public HistoryService(ContentsGroup group, Replies replies, LostChunks lost) {
+        this.lost = lost;
         this.group = group;
         this.replies = replies;
     }
@@ -83,7 +86,7 @@ public final class HistoryService extends ClusterHistoryGrpc.ClusterHistoryImplB
     public void checkSavedExtents(CheckSavedExtentsRequest request, StreamObserver<CheckSavedExtentsReply> client) {
         replies.send(
                 "check saved extents",
-                group.read(view -> view.history().check(request, new FileCheck(view)::fault)),
+                group.read(view -> view.history().check(request, new FileCheck(view, lost)::fault)),
                 CheckSavedExtentsReply.getDefaultInstance(),
                 client);
     }

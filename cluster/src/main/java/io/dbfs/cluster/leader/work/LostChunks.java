@@ -37,11 +37,17 @@ public final class LostChunks {
     @GuardedBy("this")
     private Scan current = new Scan();
 
+    @GuardedBy("this")
+    private boolean incomplete;
+
     /** One pass over the index. */
     private static final class Scan {
         private long after;
         private long lost;
         private boolean foundReadable;
+
+        /** The readable nodes when a pass over a large index began. */
+        private Optional<Set<Integer>> readable = Optional.empty();
     }
 
     /** @param isDead whether a node has stopped responding, which the record of a draining node does not show */
@@ -55,14 +61,27 @@ public final class LostChunks {
         Set<Integer> readable = indexed == 0 ? Set.of() : readableNodes(view);
         synchronized (this) {
             Scan scan = indexed <= SCAN_MAX ? new Scan() : current;
+            if (indexed > SCAN_MAX && scan.readable.isEmpty()) {
+                scan.readable = Optional.of(readable);
+            }
             if (indexed == 0 || advance(scan, view, readable)) {
                 previous = scan;
                 current = new Scan();
             }
+            incomplete = indexed > SCAN_MAX && !previous.readable.equals(Optional.of(readable));
             return previous.foundReadable || current.foundReadable
                     ? Math.min(indexed, Math.max(previous.lost, current.lost))
                     : indexed;
         }
+    }
+
+    /** An incomplete count may be too low: no pass has finished since the readable nodes changed. */
+    public record Count(long chunks, boolean incomplete) {}
+
+    /** As {@link #count}, for callers that must not mistake an incomplete count for the absence of loss. */
+    public synchronized Count countWithProgress(ContentsView view) {
+        long chunks = count(view);
+        return new Count(chunks, incomplete);
     }
 
     /** Returns whether the scan has reached the end of the index. */
@@ -130,8 +149,8 @@ public final class LostChunks {
                         .noneMatch(node -> readable.contains(node) && WholeReplicas.isWholeOn(record, node)));
     }
 
-    /** Active nodes are included because their chunks stay in the index for a while after a drain is cancelled. */
-    private Set<Integer> readableNodes(ContentsView view) {
+    /** Returns the nodes that can serve reads. Active nodes are included because their chunks stay in the index for a while after a drain is cancelled. */
+    public Set<Integer> readableNodes(ContentsView view) {
         return view.nodes().stream()
                 .filter(node -> node.getState() == NodeState.ACTIVE
                         || (node.getState() == NodeState.LEAVING

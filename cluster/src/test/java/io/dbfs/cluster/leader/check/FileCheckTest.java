@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.cluster.contents.state.ContentsTables;
 import io.dbfs.cluster.contents.state.ContentsTables.ExtentKey;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.leader.work.LostChunks;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.ApplyContext;
@@ -30,6 +31,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class FileCheckTest {
+    private static final int DEAD_NODE = 2;
+
     private final MemoryKvStore store = new MemoryKvStore();
     private final Transaction state = new Transaction(store.live(), new ApplyContext(1, 0, 0, FeatureLevel.NEWEST));
 
@@ -76,8 +79,25 @@ final class FileCheckTest {
 
     private CheckFilesReply check(FilePosition from) {
         try (ContentsView view = new ContentsView(store.view(KvStore.NEWEST))) {
-            return new FileCheck(view).run(from);
+            return new FileCheck(view, new LostChunks(node -> node == DEAD_NODE)).run(from);
         }
+    }
+
+    @Test
+    void aChunkOnADrainingNodeIsLostOnlyIfTheNodeIsDead() {
+        node(1, NodeState.LEAVING);
+        node(DEAD_NODE, NodeState.LEAVING);
+        chunk(10, 100, 1);
+        chunk(11, 100, DEAD_NODE);
+        file(5, 200);
+        extent(5, 0, 100, 10);
+        extent(5, 100, 100, 11);
+        store.commit(1, state.mutations());
+        assertEquals(
+                List.of(100L),
+                check(FilePosition.getDefaultInstance()).getFaultsList().stream()
+                        .map(ContentsFault::getOffset)
+                        .toList());
     }
 
     @Test
