@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -103,13 +104,16 @@ public final class PlacementPool {
                 pause(RETRY_AFTER_REFUSAL.toNanos());
             }
             awaitAllocation();
-            long deadline = nanoTime.getAsLong() + RECLAIM_TIMEOUT.toNanos();
+            OptionalLong fullSince = OptionalLong.empty();
             ChunkPlacement found = poll(bytes, avoid);
             while (found == null) {
                 long retryNanos = refill(bytes, avoid);
                 found = poll(bytes, Set.of());
                 if (found == null) {
-                    if (retryNanos == 0 || nanoTime.getAsLong() - deadline >= 0) {
+                    // The time before the first reply may have been an outage.
+                    long now = nanoTime.getAsLong();
+                    fullSince = OptionalLong.of(fullSince.orElse(now));
+                    if (retryNanos == 0 || now - fullSince.getAsLong() >= RECLAIM_TIMEOUT.toNanos()) {
                         throw new FsException(
                                 Errno.ENOSPC, "the cluster has no space for a chunk of " + bytes + " bytes");
                     }
@@ -206,6 +210,11 @@ public final class PlacementPool {
         PlacementOffer reply;
         try {
             reply = allocate(bytes, avoided);
+            // After an outage or a pause, the placements may expire before they can be used.
+            if (!reply.places().isEmpty()
+                    && nanoTime.getAsLong() - now > reply.validFor().toNanos() / 2) {
+                return refill(bytes, avoid);
+            }
         } catch (FsException full) {
             if (full.errno() == Errno.ENOSPC && reclaimable.release()) {
                 return RETRY_WHILE_RELEASING.toNanos();

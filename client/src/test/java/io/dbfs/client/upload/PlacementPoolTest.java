@@ -75,14 +75,36 @@ final class PlacementPoolTest {
 
     @Test
     void waitingForSpaceEndsInTime() {
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < 4; i++) {
             cluster.next(() -> {
                 nanos += PlacementPool.RECLAIM_TIMEOUT.toNanos() / 2;
                 return reply(0, BYTES, 1).get();
             });
         }
         TestMount.assertErrno(Errno.ENOSPC, () -> pool.take(BYTES, Set.of()));
-        assertTrue(cluster.replies.size() >= 1, "it failed before the third reply");
+        assertTrue(cluster.replies.size() >= 1, "it failed before the last reply");
+    }
+
+    @Test
+    void placementsThatExpiredDuringAnOutageAreRequestedAgain() {
+        cluster.next(() -> {
+            nanos += Duration.ofDays(1).toNanos();
+            return reply(1, BYTES, 0).get();
+        });
+        cluster.next(reply(2, BYTES, 0));
+
+        assertEquals(new ChunkId(2), pool.take(BYTES, Set.of()).chunk());
+    }
+
+    @Test
+    void anOutageDoesNotCountAsWaitingForSpace() {
+        cluster.next(() -> {
+            nanos += 2 * PlacementPool.RECLAIM_TIMEOUT.toNanos();
+            return reply(0, BYTES, 1).get();
+        });
+        cluster.next(reply(1, BYTES, 0));
+
+        assertEquals(new ChunkId(1), pool.take(BYTES, Set.of()).chunk());
     }
 
     @Test
