@@ -173,6 +173,32 @@ final class MirrorCommandsTest {
         expect(0, "10000000", "du", "/", "--json", "--scan");
     }
 
+    @Test
+    @Tag("slow")
+    void aDeletionThatTheMirrorMissedIsRepeatedAfterAFailover() {
+        InodeId deleted = create("deleted");
+        InodeId unused = create("kept");
+        awaitCopies(2);
+        mount.unlink(Caller.ROOT, InodeId.ROOT, Name.of("deleted"));
+        mount.forget(deleted, 1);
+        awaitCopies(1);
+        standby.apply(ContentsCommand.newBuilder()
+                .setMirrorContents(MirrorContents.newBuilder()
+                        .setEpoch(1)
+                        .setSource(FileAttributes.newBuilder()
+                                .setInode(deleted.value())
+                                .setExists(true)
+                                .setVersion(1)
+                                .setSize(1)))
+                .build());
+        awaitOutput("\"files\":2", "cluster", "list", "--json");
+
+        expect(0, "may be missing", "cluster", "fail", "main");
+
+        awaitOutput("no inconsistencies", "fsck");
+        expect(0, "5000000", "du", "/", "--json", "--scan");
+    }
+
     private <T extends AutoCloseable> T started(T part) {
         running.push(part);
         return part;

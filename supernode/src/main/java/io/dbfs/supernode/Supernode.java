@@ -49,6 +49,7 @@ import io.dbfs.supernode.quota.Usage;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.registry.ServedHomes;
 import io.dbfs.supernode.release.ContentsDropper;
+import io.dbfs.supernode.release.MissedDeletions;
 import io.dbfs.supernode.release.ReleaseWorker;
 import io.dbfs.supernode.replica.Namespace;
 import io.dbfs.supernode.session.MountProfiles;
@@ -92,6 +93,7 @@ final class Supernode implements AutoCloseable {
     private final SessionKeeper keeper;
     private final OrphanHolders orphans;
     private final ReleaseWorker releases;
+    private final MissedDeletions missedDeletions;
     private final SessionOwners owners;
     private final InvalidationSubscribers subscribers;
     private final WatchService watching;
@@ -163,6 +165,7 @@ final class Supernode implements AutoCloseable {
         keeper = new SessionKeeper(namespace, leases);
         orphans = new OrphanHolders(namespace);
         releases = new ReleaseWorker(namespace, registry, dropper);
+        missedDeletions = new MissedDeletions(namespace, releases, dropper);
         owners = new SessionOwners(namespace);
         subscribers = new InvalidationSubscribers(nanoTime);
         directoryLeases =
@@ -316,6 +319,7 @@ final class Supernode implements AutoCloseable {
         directoryLeases.tick();
         orphans.tick();
         releases.tick();
+        missedDeletions.tick();
         backup.tick();
         indexer.tick();
         mirrors.tick();

@@ -17,11 +17,11 @@ import io.dbfs.proto.ListHeldRequest;
 import io.dbfs.proto.NamespaceChecksGrpc;
 import io.dbfs.proto.ReadTreeReply;
 import io.dbfs.proto.ReadTreeRequest;
-import io.dbfs.proto.RollbackStatus;
 import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.StrayReply;
 import io.dbfs.proto.StrayRequest;
 import io.dbfs.proto.TimelineCommand;
+import io.dbfs.supernode.release.MissedDeletions;
 import io.dbfs.supernode.release.ReleaseWorker;
 import io.dbfs.supernode.replica.Namespace;
 import io.dbfs.supernode.session.OrphanHolders;
@@ -124,19 +124,11 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
                 .send(
                         "find a deleted file",
                         namespace.read(names -> FindDeletedReply.newBuilder()
-                                .setDeleted(isDeleted(names, namespace.rollback(), InodeId.of(request.getInode())))
+                                .setDeleted(MissedDeletions.isDeleted(
+                                        names, namespace.rollback(), InodeId.of(request.getInode())))
                                 .build()),
                         FindDeletedReply.getDefaultInstance(),
                         client);
-    }
-
-    /** An inode was deleted if this namespace has issued its ID, no longer has it, and has not gone back in time. */
-    static boolean isDeleted(NamesReader names, RollbackStatus rollback, InodeId inode) {
-        return !rollback.getSuspected()
-                && rollback.getLostUntilNanos() == 0
-                && inode.value() <= names.namespace().getLastInode()
-                && names.inode(inode).isEmpty()
-                && !names.leases().isReserved(inode);
     }
 
     private static StrayReply reply(List<InodeId> strays) {

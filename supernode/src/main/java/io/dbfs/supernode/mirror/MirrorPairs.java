@@ -193,6 +193,7 @@ public final class MirrorPairs {
             ClusterPair.Builder next = Pairs.started(pair);
             if (namespace.featureLevel() >= FeatureLevel.RELEASE_0_4) {
                 next.clearGaps().addAllGaps(Pairs.gapsAfterFailover(pair, lag, time.epochNanos()));
+                next.setMissedDeletions(pair.getMissedDeletions() || !pair.getPlanned());
             }
             return put(next.setEpoch(pair.getEpoch() + 1)
                     .setMirrorServes(!pair.getMirrorServes())

@@ -1,6 +1,7 @@
 package io.dbfs.supernode.release;
 
 import io.dbfs.common.InodeId;
+import io.dbfs.proto.ListFilesReply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -13,4 +14,7 @@ public interface ContentsDropper {
      * @param leader "host:port" of the API of the cluster's leader, as last reported
      */
     CompletableFuture<Void> drop(String leader, List<InodeId> inodes);
+
+    /** Returns the next page of the files that have contents in a cluster, in the order of their inodes. Does not block. */
+    CompletableFuture<ListFilesReply> list(String leader, long after);
 }

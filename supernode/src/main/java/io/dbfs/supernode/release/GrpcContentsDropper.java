@@ -7,6 +7,9 @@ import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.ContentsOutcome;
 import io.dbfs.proto.DropOperation;
+import io.dbfs.proto.ListFilesReply;
+import io.dbfs.proto.ListFilesRequest;
+import io.dbfs.proto.MirrorSourceGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.ReplyFuture;
 import java.util.List;
@@ -36,6 +39,18 @@ public final class GrpcContentsDropper implements ContentsDropper {
             return hint.isEmpty() || hint.equals(leader)
                     ? CompletableFuture.failedFuture(failure)
                     : send(hint, operation);
+        });
+    }
+
+    @Override
+    public CompletableFuture<ListFilesReply> list(String leader, long after) {
+        ReplyFuture<ListFilesReply> page = new ReplyFuture<>();
+        MirrorSourceGrpc.newStub(channels.control(leader))
+                .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
+                .listFiles(ListFilesRequest.newBuilder().setAfter(after).build(), page);
+        return page.thenApply(reply -> {
+            Refusals.check(reply.getRefusal());
+            return reply;
         });
     }
 

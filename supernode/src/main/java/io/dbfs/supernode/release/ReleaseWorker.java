@@ -92,7 +92,8 @@ public final class ReleaseWorker implements ReleasePause {
                         batch.size() < BATCH_MAX ? CompletableFuture.completedFuture(null) : releaseAll(cluster));
     }
 
-    private String leader(ClusterId home) {
+    /** Returns the leader of the cluster that serves the files of a home, or an empty string. */
+    String leader(ClusterId home) {
         return registry.leader(namespace
                 .readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs()))
                 .serverOf(home));

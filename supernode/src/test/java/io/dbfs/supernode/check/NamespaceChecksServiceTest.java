@@ -9,6 +9,7 @@ import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.names.NamesMachine;
 import io.dbfs.proto.RollbackStatus;
+import io.dbfs.supernode.release.MissedDeletions;
 import io.dbfs.supernode.replica.Namespace;
 import java.time.InstantSource;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +35,6 @@ final class NamespaceChecksServiceTest {
     }
 
     private boolean isDeleted(RollbackStatus rollback) {
-        return namespace.readHere(names -> NamespaceChecksService.isDeleted(names, rollback, new InodeId(500)));
+        return namespace.readHere(names -> MissedDeletions.isDeleted(names, rollback, new InodeId(500)));
     }
 }

@@ -13,6 +13,7 @@ import io.dbfs.names.operation.HomeChoice;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.InodeType;
+import io.dbfs.proto.ListFilesReply;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.RegisteredCluster;
@@ -29,14 +30,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class ReleaseWorkerTest {
+class ReleaseWorkerTest implements ContentsDropper {
     private final LocalGroup group =
             new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
     private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
     private final ClusterRegistry registry = new ClusterRegistry(() -> 0, new SplittableRandom(1));
     private final List<List<InodeId>> drops = new ArrayList<>();
     private CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
-    private final ReleaseWorker worker = new ReleaseWorker(namespace, registry, this::drop);
+    private final ReleaseWorker worker = new ReleaseWorker(namespace, registry, this);
     private ClusterId cluster = new ClusterId(1);
 
     @BeforeEach
@@ -119,7 +120,13 @@ class ReleaseWorkerTest {
         assertEquals(0, pending());
     }
 
-    private CompletableFuture<Void> drop(String leader, List<InodeId> inodes) {
+    @Override
+    public CompletableFuture<ListFilesReply> list(String leader, long after) {
+        throw new AssertionError("files are only listed after a failover");
+    }
+
+    @Override
+    public CompletableFuture<Void> drop(String leader, List<InodeId> inodes) {
         assertEquals("leader:1", leader);
         drops.add(inodes);
         return answer;
