@@ -119,11 +119,7 @@ final class WatchCompletenessTest extends GatewaySystem {
 
         List<String> expected = List.of("CREATED /published/tree", "CREATED /published/tree/sub/later");
         assertEquals(expected, replay(ROOT, "/published", cursor));
-        assertEquals(
-                expected,
-                replay(ROOT, "/", cursor).stream()
-                        .filter(event -> !event.contains(" /other/.dbfs-restore-"))
-                        .toList());
+        assertEquals(expected, replay(ROOT, "/", cursor));
     }
 
     @Test

@@ -55,6 +55,10 @@ public final class NameCommandCodec {
                     .setDevice(create.device())
                     .setSymlinkTarget(ByteString.copyFrom(create.symlinkTarget()))
                     .setHomeCluster(create.home() == null ? 0 : create.home().value())
+                    .setPolicySource(
+                            create.policySource() == null
+                                    ? 0
+                                    : create.policySource().value())
                     .setExclusive(create.exclusive()));
         } else if (command instanceof NameCommand.Link link) {
             return operation.setLink(LinkOperation.newBuilder()

@@ -6,6 +6,7 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
+import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem.RenameMode;
 import io.dbfs.common.fs.FileSystem.XattrMode;
 import java.util.List;
@@ -39,7 +40,9 @@ public sealed interface NameCommand {
      * @param device Linux dev_t of a device node, otherwise 0
      * @param symlinkTarget of a symlink, otherwise empty
      * @param exclusive an existing entry fails with EEXIST; otherwise an existing regular file is returned as it is
+     * @param policySource the directory whose policies a staging directory inherits
      */
+    // Not grouped: one component per field of the request.
     record Create(
             EntryName entry,
             InodeType type,
@@ -47,7 +50,8 @@ public sealed interface NameCommand {
             long device,
             byte[] symlinkTarget,
             boolean exclusive,
-            @Nullable ClusterId home)
+            @Nullable ClusterId home,
+            @Nullable InodeId policySource)
             implements OfEntry {
         private static final byte[] NO_TARGET = {};
         private static final int SYMLINK_MODE = 0777;
@@ -59,25 +63,38 @@ public sealed interface NameCommand {
         }
 
         public static Create file(EntryName entry, int mode, boolean exclusive) {
-            return new Create(entry, InodeType.REGULAR, mode & PERMISSIONS, 0, NO_TARGET, exclusive, null);
+            return new Create(entry, InodeType.REGULAR, mode & PERMISSIONS, 0, NO_TARGET, exclusive, null, null);
         }
 
         /** A new regular file whose contents are to be in a given cluster. */
         public static Create fileIn(EntryName entry, int mode, ClusterId home) {
-            return new Create(entry, InodeType.REGULAR, mode & PERMISSIONS, 0, NO_TARGET, true, home);
+            return new Create(entry, InodeType.REGULAR, mode & PERMISSIONS, 0, NO_TARGET, true, home, null);
         }
 
         public static Create directory(EntryName entry, int mode) {
-            return new Create(entry, InodeType.DIRECTORY, mode & PERMISSIONS, 0, NO_TARGET, true, null);
+            return new Create(entry, InodeType.DIRECTORY, mode & PERMISSIONS, 0, NO_TARGET, true, null, null);
+        }
+
+        /** A directory among the transfers, for a tree that will be moved to {@code destination}. */
+        public static Create stagingDirectory(Name name, int mode, InodeId destination) {
+            return new Create(
+                    new EntryName(InodeId.TRANSFERS, name),
+                    InodeType.DIRECTORY,
+                    mode & PERMISSIONS,
+                    0,
+                    NO_TARGET,
+                    true,
+                    null,
+                    destination);
         }
 
         /** The mode includes the type bits, as in mknod(2). */
         public static Create node(EntryName entry, int mode, long device) {
-            return new Create(entry, InodeType.ofMode(mode), mode & PERMISSIONS, device, NO_TARGET, true, null);
+            return new Create(entry, InodeType.ofMode(mode), mode & PERMISSIONS, device, NO_TARGET, true, null, null);
         }
 
         public static Create symlink(EntryName entry, byte[] target) {
-            return new Create(entry, InodeType.SYMLINK, SYMLINK_MODE, 0, target, true, null);
+            return new Create(entry, InodeType.SYMLINK, SYMLINK_MODE, 0, target, true, null, null);
         }
 
         @Override

@@ -77,6 +77,12 @@ public record ObjectOperations(
     }
 
     @Override
+    public FileSystem.Entry makeStagingDirectory(Name name, int mode, InodeId destination) {
+        NameCommand.Create create = NameCommand.Create.stagingDirectory(name, mode, destination);
+        return names.made(create.entry(), names.execute(Caller.ROOT, create).inode());
+    }
+
+    @Override
     public void replace(Caller caller, InodeId parent, Name name, InodeId newParent, Name newName, InodeId expected) {
         names.execute(
                 caller,

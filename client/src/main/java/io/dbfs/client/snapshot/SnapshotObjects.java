@@ -102,6 +102,12 @@ record SnapshotObjects(
     }
 
     @Override
+    public FileSystem.Entry makeStagingDirectory(Name name, int mode, InodeId destination) {
+        ReadOnlySnapshots.requireLive(destination);
+        return live.makeStagingDirectory(name, mode, destination);
+    }
+
+    @Override
     public void replace(Caller caller, InodeId parent, Name name, InodeId newParent, Name newName, InodeId expected) {
         ReadOnlySnapshots.requireLive(parent);
         ReadOnlySnapshots.requireLive(newParent);

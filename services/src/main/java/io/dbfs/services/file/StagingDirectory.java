@@ -6,6 +6,7 @@ import io.dbfs.common.AttributeChange;
 import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
+import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
@@ -33,16 +34,27 @@ public final class StagingDirectory implements AutoCloseable {
     private final Name name = Name.of("restore-" + UUID.randomUUID());
     private final Attributes directory;
 
-    /** Creates the directory. It starts in the destination, because that is the only way to inherit the destination's policy. */
+    /** Creates the directory with the policies of the destination. */
     public StagingDirectory(FileSystem fileSystem, InodeId destination) {
         this.fileSystem = fileSystem;
-        Name first = Name.of(".dbfs-" + name);
         try (References references = new References(fileSystem)) {
-            directory = references.add(fileSystem
-                    .quotas()
-                    .overdraw(() -> fileSystem.makeDirectory(Caller.ROOT, destination, first, MODE)));
+            directory = fileSystem.quotas().overdraw(() -> create(destination, references));
         }
+    }
+
+    private Attributes create(InodeId destination, References references) {
+        try {
+            return references.add(fileSystem.objects().makeStagingDirectory(name, MODE, destination));
+        } catch (FsException e) {
+            if (e.errno() != Errno.EOPNOTSUPP) {
+                throw e;
+            }
+        }
+        // Until the upgrade is finalized, a directory can only inherit policies by starting in the destination.
+        Name first = Name.of(".dbfs-" + name);
+        Attributes made = references.add(fileSystem.makeDirectory(Caller.ROOT, destination, first, MODE));
         fileSystem.rename(Caller.ROOT, destination, first, InodeId.TRANSFERS, name, RenameMode.NO_REPLACE);
+        return made;
     }
 
     public InodeId inode() {

@@ -129,13 +129,11 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
         if (diskExhausted.getAsBoolean() && grows(request)) {
             throw new FsException(Errno.ENOSPC, "the supernode's disk is full");
         }
-        if (isConditional(request) && namespace.featureLevel() < FeatureLevel.RELEASE_0_3) {
-            // A follower's feature level may be out of date.
-            if (!namespace.leads()) {
-                throw namespace.notLeader();
-            }
-            throw new FsException(
-                    Errno.EOPNOTSUPP, "conditional changes require a finalized upgrade: dbfs upgrade finalize");
+        if (isConditional(request)) {
+            requireLevel(FeatureLevel.RELEASE_0_3, "conditional changes");
+        }
+        if (request.getCreate().getPolicySource() != 0) {
+            requireLevel(FeatureLevel.RELEASE_0_4, "staging directories with a policy");
         }
         if (!createsRegularFile(request)) {
             return HomeChoice.NONE;
@@ -154,6 +152,16 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
         return new HomeChoice(
                 usual.value(),
                 registry.chooseMirroredHome().map(ClusterId::value).orElse(0));
+    }
+
+    private void requireLevel(int level, String features) {
+        if (namespace.featureLevel() < level) {
+            // A follower's feature level may be out of date.
+            if (!namespace.leads()) {
+                throw namespace.notLeader();
+            }
+            throw new FsException(Errno.EOPNOTSUPP, features + " require a finalized upgrade: dbfs upgrade finalize");
+        }
     }
 
     /** A directory whose files must have a mirror overrides the request. */

@@ -31,6 +31,12 @@ public interface ObjectAccess {
      */
     FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, InodeId neighbour);
 
+    /**
+     * Creates a directory of root in {@link InodeId#TRANSFERS}, with the replica and mirror policies of {@code destination}. Fails with
+     * EOPNOTSUPP until the upgrade to release 0.4 is finalized.
+     */
+    FileSystem.Entry makeStagingDirectory(Name name, int mode, InodeId destination);
+
     /** Renames a file onto another; fails with ESTALE, atomically, unless the new name leads to {@code expected}. */
     void replace(Caller caller, InodeId parent, Name name, InodeId newParent, Name newName, InodeId expected);
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.access.AccessLists;
 import io.dbfs.names.access.Protection;
 import io.dbfs.names.state.NamesLimits;
@@ -76,6 +77,7 @@ public record Create(CreateOperation request, Caller caller, HomeChoice home) im
     }
 
     private Inode.Builder make(NamesTransaction transaction, Inode.Builder parent) {
+        InodeOrBuilder policies = policySource(transaction, parent);
         Inode.Builder inode =
                 owned(transaction.create(request.getType()), parent, caller).setMode(request.getMode() & PERMISSIONS);
         switch (request.getType()) {
@@ -83,7 +85,7 @@ public record Create(CreateOperation request, Caller caller, HomeChoice home) im
             case DIRECTORY ->
                 inode.setParent(parent.getId())
                         .setMode(inode.getMode() | (parent.getMode() & SET_GID))
-                        .setMirrored(parent.getMirrored());
+                        .setMirrored(policies.getMirrored());
             case SYMLINK -> {
                 inode.setMode(SYMLINK_MODE).setSize(request.getSymlinkTarget().size());
                 NamesTables.SYMLINKS.put(transaction.state(), new InodeId(inode.getId()), request.getSymlinkTarget());
@@ -92,11 +94,19 @@ public record Create(CreateOperation request, Caller caller, HomeChoice home) im
             case FIFO, SOCKET -> {}
             case INODE_TYPE_UNSPECIFIED, UNRECOGNIZED -> throw new IllegalStateException("validated before");
         }
-        SetStorageClass.inherit(parent, inode);
+        SetStorageClass.inherit(policies, inode);
         if (request.getType() != InodeType.SYMLINK) {
             AccessLists.inherit(transaction, parent, inode, request.getUmask());
         }
         return inode;
+    }
+
+    private InodeOrBuilder policySource(NamesTransaction transaction, InodeOrBuilder parent) {
+        return request.getPolicySource() != 0
+                        && parent.getId() == InodeId.TRANSFERS.value()
+                        && transaction.state().at().level() >= FeatureLevel.RELEASE_0_4
+                ? transaction.get(InodeId.of(request.getPolicySource()))
+                : parent;
     }
 
     /** Sets a new inode's owner and group: the caller's, or the parent's group if that has set-group-id. */
