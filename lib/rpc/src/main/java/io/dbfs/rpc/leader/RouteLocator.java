@@ -1,19 +1,23 @@
 package io.dbfs.rpc.leader;
 
 import io.dbfs.common.ClusterId;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.proto.GetRoutesReply;
 import io.dbfs.proto.GetRoutesRequest;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.Route;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Locates a cluster's leader through the supernode. The supernode notices a new leader with a delay, so when the leader it names
- * fails, the cluster's other nodes are tried in turn.
+ * fails, the cluster's other nodes are tried in turn. So are the nodes of its last reply while the supernode is
+ * unavailable, because a mount that cannot find a running cluster loses its locks.
  */
 final class RouteLocator extends FollowedLeader {
     private static final Logger LOG = LoggerFactory.getLogger(RouteLocator.class);
@@ -21,6 +25,9 @@ final class RouteLocator extends FollowedLeader {
     private final ClusterId cluster;
     private final boolean forContents;
     private final GroupCalls supernode;
+    private final LongSupplier nanoTime;
+    private final AtomicInteger attemptsWithoutSupernode = new AtomicInteger();
+    private volatile Route knownNodes = Route.getDefaultInstance();
     private volatile String suspect = "";
     private volatile int turn;
 
@@ -29,6 +36,7 @@ final class RouteLocator extends FollowedLeader {
         super("", nanoTime);
         this.forContents = forContents;
         this.cluster = cluster;
+        this.nanoTime = nanoTime;
         this.supernode = supernode;
     }
 
@@ -36,16 +44,38 @@ final class RouteLocator extends FollowedLeader {
     public String locate(long deadlineNanos) {
         String leader = current();
         if (leader.isEmpty()) {
-            GetRoutesRequest request = GetRoutesRequest.newBuilder()
-                    .addClusterIds(cluster.value())
-                    .setForContents(forContents)
-                    .build();
-            GetRoutesReply reply =
-                    supernode.call(RemoteCall.of(RegistryGrpc.getGetRoutesMethod(), request), deadlineNanos);
-            leader = choose(reply.getRoutesCount() == 0 ? Route.getDefaultInstance() : reply.getRoutes(0));
+            leader = choose(route(deadlineNanos));
             adopt("", leader);
         }
         return leader;
+    }
+
+    private Route route(long deadlineNanos) {
+        Route known = knownNodes;
+        if (attemptsWithoutSupernode.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+            return known;
+        }
+        GetRoutesRequest request = GetRoutesRequest.newBuilder()
+                .addClusterIds(cluster.value())
+                .setForContents(forContents)
+                .build();
+        long reservedForNodes = known.getNodesCount() == 0 ? 0 : (deadlineNanos - nanoTime.getAsLong()) / 2;
+        try {
+            GetRoutesReply reply = supernode.call(
+                    RemoteCall.of(RegistryGrpc.getGetRoutesMethod(), request), deadlineNanos - reservedForNodes);
+            Route route = reply.getRoutesCount() == 0 ? Route.getDefaultInstance() : reply.getRoutes(0);
+            if (route.getNodesCount() == 0) {
+                return known.toBuilder().setLeader(route.getLeader()).build();
+            }
+            knownNodes = route.toBuilder().clearLeader().build();
+            return route;
+        } catch (FsException e) {
+            if (e.errno() != Errno.ETIMEDOUT || known.getNodesCount() == 0) {
+                throw e;
+            }
+            attemptsWithoutSupernode.set(known.getNodesCount() - 1);
+            return known;
+        }
     }
 
     private String choose(Route route) {

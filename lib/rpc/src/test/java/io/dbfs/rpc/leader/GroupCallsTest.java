@@ -3,8 +3,12 @@ package io.dbfs.rpc.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import io.dbfs.common.ClusterId;
+import io.dbfs.proto.GetRoutesReply;
 import io.dbfs.proto.GetRoutesRequest;
+import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.RegistryGrpc;
+import io.dbfs.proto.Route;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -17,8 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retries of a client when a server does not reply. */
 final class GroupCallsTest {
@@ -65,10 +72,43 @@ final class GroupCallsTest {
         assertEquals(List.of(), second.asked);
     }
 
-    /** Replies to everything with an empty message, or lets calls time out while it is stopped. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewLeaderOfAClusterIsFoundWhileTheSupernodeIsDownOrHasNoReports(boolean isDown) {
+        Server supernode = new Server();
+        supernode.reply = GetRoutesReply.newBuilder()
+                .addRoutes(Route.newBuilder()
+                        .setLeader("a:1")
+                        .addNodes(NodeAddress.newBuilder().setAddress("a:1"))
+                        .addNodes(NodeAddress.newBuilder().setAddress("b:1")))
+                .build()
+                .toByteArray();
+        AtomicLong now = new AtomicLong();
+        GroupCalls.Waits waits = new GroupCalls.Waits(now::get, now::addAndGet, new Random(0));
+        RetryPolicy policy = RetryPolicy.of(Duration.ofSeconds(4));
+        GroupCalls routes = new GroupCalls(
+                "supernode", new FixedLocator(() -> List.of("s:1"), now::get), address -> supernode, policy, waits);
+        GroupCalls cluster = new GroupCalls(
+                "cluster",
+                new RouteLocator(new ClusterId(1), true, routes, now::get),
+                Map.<String, Channel>of("a:1", first, "b:1", second)::get,
+                policy,
+                waits);
+        assertEquals("a:1", cluster.leader(cluster.deadlineNanos()));
+        first.stopped = true;
+        supernode.stopped = isDown;
+        supernode.reply = new byte[0];
+
+        assertNotNull(cluster.call(RegistryGrpc.getGetRoutesMethod(), GetRoutesRequest.getDefaultInstance()));
+
+        assertEquals(List.of(CALL), second.asked);
+    }
+
+    /** Replies to everything with the same message, or lets calls time out while it is stopped. */
     private static final class Server extends Channel {
         private final List<String> asked = new CopyOnWriteArrayList<>();
         private volatile boolean stopped;
+        private byte[] reply = {};
 
         @Override
         public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
@@ -95,7 +135,7 @@ final class GroupCallsTest {
                     if (listener != null && stopped) {
                         listener.onClose(Status.DEADLINE_EXCEEDED, new Metadata());
                     } else if (listener != null) {
-                        listener.onMessage(method.parseResponse(new ByteArrayInputStream(new byte[0])));
+                        listener.onMessage(method.parseResponse(new ByteArrayInputStream(reply)));
                         listener.onClose(Status.OK, new Metadata());
                     }
                 }
