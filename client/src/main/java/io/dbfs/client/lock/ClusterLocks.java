@@ -293,7 +293,9 @@ final class ClusterLocks {
 
     /** Called while the lease has expired here and cannot be renewed. */
     private void failWaits() {
-        if (!timeouts.hard()) {
+        if (!timeouts.hard()
+                && nanoTime.getAsLong() - ledger.renewedNanos()
+                        >= timeouts.operationTimeout().toNanos()) {
             ledger.waiting()
                     .forEach(wait -> giveUp(wait, new FsException(Errno.ENOLCK, "the lock lease cannot be renewed")));
         }

@@ -231,6 +231,11 @@ final class LockLedger {
         return waits.remove(wait);
     }
 
+    /** Returns the time at which the last successful renewal was sent. */
+    synchronized long renewedNanos() {
+        return lease.validUntilNanos() - lease.length().toNanos();
+    }
+
     synchronized long leaseNumber() {
         return lease.number();
     }

@@ -33,6 +33,7 @@ final class MemoryLocks implements LocksClient {
     private long lastTicket;
     private boolean asked;
     private boolean answers;
+    private Runnable beforeRenewal = () -> {};
 
     /** A file with one type of lock, flock or fcntl. */
     record Place(InodeId inode, boolean flock) {}
@@ -42,6 +43,11 @@ final class MemoryLocks implements LocksClient {
     /** The owner of a file's lock; 0 for none. */
     synchronized long holder(Place place) {
         return held.getOrDefault(place, 0L);
+    }
+
+    /** The action can throw to make the renewal fail. */
+    synchronized void beforeRenewal(Runnable action) {
+        beforeRenewal = action;
     }
 
     synchronized boolean isEmpty() {
@@ -124,6 +130,7 @@ final class MemoryLocks implements LocksClient {
 
     @Override
     public synchronized LockNews keep(LockRenewal renewal, Duration patience) {
+        beforeRenewal.run();
         asked = true;
         notifyAll();
         try {

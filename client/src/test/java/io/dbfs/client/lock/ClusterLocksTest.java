@@ -1,0 +1,70 @@
+package io.dbfs.client.lock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.client.kept.LockRecords;
+import io.dbfs.client.lock.LockOwners.Owner;
+import io.dbfs.client.model.lock.LockCommand;
+import io.dbfs.common.ClusterId;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.fs.FileSystem.Lock;
+import io.dbfs.common.kept.KeptStore;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Timeout(60)
+final class ClusterLocksTest {
+    private static final InodeId FILE = new InodeId(5);
+
+    /** The lease lasts 30 s. */
+    @ParameterizedTest
+    @CsvSource({"10, 3", "50, 5"})
+    void aQueuedRequestFailsInAnOutageOnlyAfterTheLeaseAndTheOperationTimeout(int timeoutSeconds, int renewals) {
+        AtomicInteger failed = new AtomicInteger();
+        MemoryLocks cluster = new MemoryLocks();
+        CompletableFuture<Void> outage = new CompletableFuture<>();
+        cluster.beforeRenewal(() -> {
+            failed.incrementAndGet();
+            throw new FsException(Errno.ETIMEDOUT);
+        });
+        LockTimeouts timeouts = new LockTimeouts(
+                Duration.ofSeconds(timeoutSeconds), false, () -> TimeUnit.SECONDS.toNanos(10L * failed.get()));
+        ClusterLocks locks = new ClusterLocks(
+                cluster,
+                inode -> {},
+                7,
+                timeouts,
+                Runnable::run,
+                keeper -> new Thread(() -> {
+                    outage.join();
+                    keeper.run();
+                }),
+                new LockRecords(KeptStore.NONE, new ClusterId(1)));
+        try {
+            assertTrue(acquire(locks, 1).granted().isDone());
+            CompletableFuture<?> queued = acquire(locks, 2).granted();
+            CompletableFuture<Integer> failedAtEnd = queued.handle((granted, failure) -> failed.get());
+
+            outage.complete(null);
+
+            assertEquals(renewals, failedAtEnd.join());
+            assertTrue(queued.isCompletedExceptionally());
+        } finally {
+            locks.close();
+        }
+    }
+
+    private static LockWait acquire(ClusterLocks locks, long owner) {
+        return locks.acquire(
+                new Owner(FILE, owner),
+                new LockCommand.Acquire(FILE, owner, new Lock(true, true, 0, Long.MAX_VALUE, 0), true));
+    }
+}
