@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.KernelCache;
 import io.dbfs.common.fs.ReplyReceipt;
+import io.dbfs.natives.MemoryPages;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,7 @@ public final class KernelNotices {
     /** How long a notice about attributes can be paused. Another mount waits for it, and servers allow 0.85 s. */
     static final Duration ATTRIBUTES_DELAY_MAX = Duration.ofMillis(500);
 
+    private static final Duration LOCKED_PAGE_WAIT = Duration.ofMillis(200);
     private static final Duration RETRY = Duration.ofMillis(1);
     private static final long INODES_MAX = 16_384;
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
@@ -205,6 +207,19 @@ public final class KernelNotices {
     /** Drops pages that must not be used again. Completes when they are gone, exceptionally when that is uncertain. */
     public CompletableFuture<Void> drop(InodeId inode, Span span) {
         return drop(urgent, inode, span);
+    }
+
+    /**
+     * Drops the pages of a write that is about to fail, and waits for that. The kernel has already copied the data into them, and
+     * some kernels would return it to readers. A partial last page can be locked until the reply, so the wait is then short.
+     */
+    public void dropRefused(InodeId inode, Span span) {
+        boolean endsWithFullPage =
+                span.length() >= MemoryPages.BYTES && (span.offset() + span.length()) % MemoryPages.BYTES == 0;
+        Duration wait = endsWithFullPage ? ProtectedReplies.PROTECTION_MAX : LOCKED_PAGE_WAIT;
+        // A failure of the notice has been logged, and must not replace the error of the write.
+        CompletableFuture.anyOf(drop(inode, span).exceptionally(failure -> null), timer.after(wait))
+                .join();
     }
 
     @CanIgnoreReturnValue

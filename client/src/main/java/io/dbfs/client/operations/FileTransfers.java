@@ -1,6 +1,7 @@
 package io.dbfs.client.operations;
 
 import io.dbfs.client.attributes.AttributeService;
+import io.dbfs.client.coherence.Span;
 import io.dbfs.client.file.WriteMode;
 import io.dbfs.client.handle.FileHandle;
 import io.dbfs.client.handle.KernelView;
@@ -10,6 +11,7 @@ import io.dbfs.client.kept.KeptBatch;
 import io.dbfs.client.lock.FileLocks;
 import io.dbfs.client.quota.FileQuotas;
 import io.dbfs.common.Caller;
+import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.natives.MemoryPages;
@@ -94,7 +96,16 @@ public final class FileTransfers {
         OpenFile file = handle.file();
         OpenFlags flags = currentFlags.isPresent() ? new OpenFlags(currentFlags.getAsInt()) : handle.flags();
         if (!KeptBatch.hasEarlierWrite()) {
-            admitAndWrite(caller, handle, offset, source, flags);
+            int count = source.remaining();
+            try {
+                admitAndWrite(caller, handle, offset, source, flags);
+            } catch (FsException failure) {
+                if (handle.usesPages(flags)) {
+                    kernel.pages().lost(file.inode());
+                    kernel.notices().dropRefused(file.inode(), new Span(offset, count));
+                }
+                throw failure;
+            }
         }
         if (flags.syncs()) {
             files.sync(file, handle.errors(), handle.namesSync());

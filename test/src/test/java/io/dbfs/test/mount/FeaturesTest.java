@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.DefaultSystem;
 import io.dbfs.test.harness.Deployment;
+import io.dbfs.test.harness.Descriptors;
 import io.dbfs.test.harness.MountProcess;
 import io.dbfs.test.harness.Shell;
 import java.io.IOException;
@@ -63,6 +64,26 @@ final class FeaturesTest {
         }
 
         assertEquals("3145728\n", Shell.run(directory, "head -c 3M /dev/zero >file && stat -c %s file"));
+    }
+
+    @Test
+    void aRefusedWriteLeavesNothingInThePageCache() {
+        dbfs("quota", "set", path, "--bytes", "40K");
+        try (Descriptors program = Descriptors.in(directory)) {
+            assertEquals("ok", program.ask("open file file"));
+            assertEquals("ok", program.ask("write file 0 20000 a"));
+            assertEquals("ok", program.ask("fsync file"));
+            assertEquals("20000 a", program.ask("read file"));
+
+            assertEquals("EDQUOT", program.ask("write file 0 65536 b"));
+            assertEquals("20000 a", program.ask("read file"));
+
+            assertEquals("EDQUOT", program.ask("write file 467 60000 c"));
+            assertEquals("ok", program.ask("open again file"));
+            assertEquals("20000 a", program.ask("read again"));
+        } finally {
+            dbfs("quota", "remove", path);
+        }
     }
 
     @Test
