@@ -10,6 +10,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.Version;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.common.config.BackgroundTimer;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.rpc.Channels;
 import io.grpc.ServerInterceptors;
@@ -42,7 +43,7 @@ public final class GatewayServices implements AutoCloseable {
     private static final int THREADS = 64;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
-    private static final long EXPIRY_MINUTES = 10;
+    private static final Duration SWEEP_INTERVAL = BackgroundTimer.TRANSFER_SWEEP.duration();
     /** How long a client may hardly move while others wait. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -79,8 +80,8 @@ public final class GatewayServices implements AutoCloseable {
         threads = new ThreadPoolExecutor(
                 THREADS, THREADS, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), DaemonThreads.factory("gateway"));
         threads.allowCoreThreadTimeOut(true);
-        Future<?> unused =
-                expiry.scheduleWithFixedDelay(this::deleteExpired, EXPIRY_MINUTES, EXPIRY_MINUTES, TimeUnit.MINUTES);
+        Future<?> unused = expiry.scheduleWithFixedDelay(
+                this::deleteExpired, SWEEP_INTERVAL.toSeconds(), SWEEP_INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** For the process's gRPC server. Their methods do not block its threads. */
@@ -200,7 +201,7 @@ public final class GatewayServices implements AutoCloseable {
         }
         if (connected != null) {
             try {
-                connected.transfers().deleteExpired(Duration.ofMinutes(EXPIRY_MINUTES));
+                connected.transfers().deleteExpired(SWEEP_INTERVAL);
             } catch (RuntimeException e) {
                 LOG.warn("expired transfers will be deleted later: {}", e.toString());
             }

@@ -1,6 +1,7 @@
 package io.dbfs.cluster.contents;
 
 import io.dbfs.cluster.contents.state.ContentsState;
+import io.dbfs.common.config.BackgroundTimer;
 import io.dbfs.machine.StateMachine;
 import io.dbfs.proto.ContentsRecord;
 import io.dbfs.proto.FormCluster;
@@ -8,12 +9,11 @@ import io.dbfs.proto.InternalOutcome;
 import io.dbfs.proto.ReserveChunkIds;
 import io.dbfs.proto.SetSpread;
 import io.dbfs.proto.VoidChunks;
-import java.util.concurrent.TimeUnit;
 
 /** Commands on the cluster's own record: formation, reserved chunk ids, number of hosts, the low watermark. */
 final class ClusterRecordCommands {
-    /** How long chunks that a restored state does not know are kept: time to find a newer backup. */
-    private static final long UNKNOWN_KEPT_NANOS = TimeUnit.DAYS.toNanos(7);
+    private static final long UNKNOWN_KEPT_NANOS =
+            BackgroundTimer.UNKNOWN_CHUNK.duration().toNanos();
 
     private ClusterRecordCommands() {}
 

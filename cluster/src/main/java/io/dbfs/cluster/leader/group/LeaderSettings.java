@@ -1,5 +1,6 @@
 package io.dbfs.cluster.leader.group;
 
+import io.dbfs.common.config.BackgroundTimer;
 import java.time.Duration;
 
 /**
@@ -55,9 +56,9 @@ public record LeaderSettings(
                 Duration.ofSeconds(3),
                 Duration.ofSeconds(30),
                 Duration.ofMinutes(10),
-                Duration.ofMinutes(5),
-                Duration.ofMinutes(10),
-                Duration.ofMinutes(10),
+                BackgroundTimer.PLACEMENT.duration(),
+                BackgroundTimer.UNCOMMITTED_CHUNK.duration(),
+                BackgroundTimer.CHUNK_AUDIT.duration(),
                 Duration.ofSeconds(30));
     }
 

@@ -3,7 +3,7 @@ package io.dbfs.cluster.leader.work;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.member.FillLevels;
 import io.dbfs.common.ChunkId;
-import java.time.Duration;
+import io.dbfs.common.config.BackgroundTimer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiPredicate;
@@ -22,7 +22,8 @@ final class RebalancePlanner {
     /** Chunks considered for one request. */
     private static final int SCAN_MAX = 1024;
     /** When none of a node's chunks suits another one, they are not considered again for so long. */
-    private static final long REST_NANOS = Duration.ofMinutes(10).toNanos();
+    private static final long REST_NANOS =
+            BackgroundTimer.REBALANCE_PAUSE.duration().toNanos();
 
     private final LongSupplier nanoClock;
     /** Bounded by the pairs of nodes. */

@@ -2,6 +2,7 @@ package io.dbfs.cluster.leader.work;
 
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.leader.member.NodeWatch;
+import io.dbfs.common.config.BackgroundTimer;
 import io.dbfs.proto.ChunkRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class SettlePolicy {
     /** How long data must be unchanged. */
-    public static final Duration DELAY = Duration.ofMinutes(5);
+    public static final Duration DELAY = BackgroundTimer.SETTLE.duration();
 
     private static final Duration DELAY_WHEN_FULL = Duration.ofSeconds(15);
 

@@ -2,6 +2,7 @@ package io.dbfs.cluster.leader.work;
 
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.config.BackgroundTimer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,7 +15,7 @@ import java.util.function.LongSupplier;
  */
 public final class WorkBackoff {
     public static final Duration FIRST = Duration.ofSeconds(5);
-    static final Duration MAX = Duration.ofMinutes(5);
+    static final Duration MAX = BackgroundTimer.WORK_RETRY.duration();
     /** Maximum number of entries; beyond it the oldest is evicted, and its work may be retried at once. */
     static final int ENTRIES_MAX = 100_000;
 

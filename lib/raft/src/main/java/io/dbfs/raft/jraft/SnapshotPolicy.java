@@ -1,5 +1,6 @@
 package io.dbfs.raft.jraft;
 
+import io.dbfs.common.config.BackgroundTimer;
 import java.time.Duration;
 
 /**
@@ -11,9 +12,9 @@ import java.time.Duration;
  * @param retainedBytes how large the log may become for a member, or twice the size of the snapshot if that is more
  */
 public record SnapshotPolicy(Duration interval, long logBytes, long retainedBytes) {
-    /** Tests of whole systems shorten the interval with the system property. */
-    static final SnapshotPolicy DEFAULT = new SnapshotPolicy(
-            Duration.ofSeconds(Long.getLong("dbfs.raft_snapshot_seconds", 60)), 256L << 20, 1L << 30);
+
+    static final SnapshotPolicy DEFAULT =
+            new SnapshotPolicy(BackgroundTimer.RAFT_SNAPSHOT.duration(), 256L << 20, 1L << 30);
 
     /** The log's index takes up to 8 bytes of heap for each entry. */
     static final long RETAINED_ENTRIES_MAX = 4_000_000;
