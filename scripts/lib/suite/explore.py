@@ -15,6 +15,9 @@ from .steps import print_outcome, run_step
 SYSTEM_TESTS = "scripts/system-tests"
 # A part plans to use this share of its time. The rest is for its start and its final checks.
 PLANNED_SHARE = 0.6
+MAIN_PART = "thrasher"
+# The thrasher needs this long for its last action and its final checks.
+THRASHER_END_MINUTES = 6
 
 
 @dataclass(frozen=True)
@@ -56,6 +59,10 @@ def fuzz(_seed: int, minutes: float) -> list[str]:
 
 POSIX_TESTS = "-DexcludedGroups=long --only io.dbfs.test.posix.*Test"
 PARTS = {
+    MAIN_PART: Part(
+        "all features together, under faults (docs/testing.md)", 10,
+        lambda seed, minutes: [
+            f"{SYSTEM_TESTS}/thrash --seed {seed} --minutes {max(1, int(minutes) - THRASHER_END_MINUTES)}"]),
     "histories": Part(
         "histories of concurrent calls under all kinds of faults (docs/history-checking.md)", 5,
         lambda seed, minutes: [f"{SYSTEM_TESTS}/history --seed {seed} --runs {scaled(minutes, 0.7)} --seconds 60"]),
@@ -81,9 +88,9 @@ PARTS = {
 HELP = """\
 usage: scripts/explore --minutes N [--seed N] [PART...]
 
-Searches for new bugs with fresh seeds, random order and load, and stops after N minutes. The time is divided among
-the parts. If it is too short for all of them, the seed selects some. The output of each part goes to
-target/explore/PART.log. Turn each failure into a regression test with a fixed seed.
+Searches for new bugs with fresh seeds, random order and load, and stops after N minutes. The thrasher gets at least
+half of the time, and the other parts share the rest. If it is too short for all of them, the seed selects some. The
+output of each part goes to target/explore/PART.log. Turn each failure into a regression test with a fixed seed.
 
   --minutes N  the total time
   --seed N     the seed of the selection and of all parts except fuzz and catchup (default: a fresh one)
@@ -100,12 +107,18 @@ def fresh_seed() -> int:
 
 
 def choose(minutes: float, seed: int) -> list[str]:
-    """Returns parts that fit into the time, in random order."""
-    chosen: list[str] = []
+    """Returns the main part, and others that fit into the time, in random order."""
+    chosen = [MAIN_PART]
     for name in random.Random(seed).sample(list(PARTS), len(PARTS)):
-        if sum(PARTS[part].minutes for part in [*chosen, name]) <= minutes:
+        if name != MAIN_PART and sum(shares([*chosen, name])) <= minutes:
             chosen.append(name)
-    return chosen or [min(PARTS, key=lambda name: PARTS[name].minutes)]
+    return chosen
+
+
+def shares(names: list[str]) -> list[int]:
+    """Returns the proportions in which these parts share the time."""
+    others = sum(PARTS[name].minutes for name in names if name != MAIN_PART)
+    return [max(PARTS[name].minutes, others if name == MAIN_PART else 0) for name in names]
 
 
 def has_passed(deadline: float) -> Callable[[], bool]:
@@ -132,7 +145,7 @@ def main(_checkout: Checkout, arguments: list[str]) -> int:
     options = parse(arguments)
     names = options.parts or choose(options.minutes, options.seed)
     print(f"exploring for {options.minutes:g} min with seed {options.seed}: {' '.join(names)}", flush=True)
-    if (needed := sum(PARTS[name].minutes for name in names)) > options.minutes:
+    if (needed := sum(shares(names))) > options.minutes:
         print(f"these parts may not finish in less than {needed} minutes", flush=True)
     start = time.monotonic()
     end = start + options.minutes * 60
@@ -140,7 +153,7 @@ def main(_checkout: Checkout, arguments: list[str]) -> int:
     for number, name in enumerate(names):
         part, now = PARTS[name], time.monotonic()
         # The time that a part leaves unused goes to those after it.
-        seconds = max(1, (end - now) * part.minutes / sum(PARTS[later].minutes for later in names[number:]))
+        seconds = max(1, (end - now) * shares(names)[number] / sum(shares(names)[number:]))
         commands = part.commands(options.seed, seconds / 60)
         log = Path(f"target/explore/{name}.log")
         results.append(run_step(name, commands, log, has_passed(now + seconds), part.busy_loops))

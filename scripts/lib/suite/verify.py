@@ -64,7 +64,7 @@ STEPS_AT_ONCE = 2
 BUILD = "scripts/lib/archive-classes"
 
 # The parts of scripts/explore can also be named here. They then run to completion, in a size for this many minutes.
-FULL_MINUTES = {"histories": 240, "takeover": 34, "catchup": 54}
+FULL_MINUTES = {"thrasher": 126, "histories": 240, "takeover": 34, "catchup": 54}
 UNLIMITED_MINUTES = 24 * 60
 
 HELP = """\

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /** Directories on disks of their own, served by a process of its own, which can lose power. Used by one thread. */
-public final class MemoryDisks implements AutoCloseable {
+public final class MemoryDisks implements FaultyDisks, AutoCloseable {
     private static final int HEAP_MEGABYTES = 3072;
     private static final int CLOSE_SECONDS = 60;
 
@@ -62,11 +62,13 @@ public final class MemoryDisks implements AutoCloseable {
     }
 
     /** Takes away what was not synced. No process may use the disk. */
+    @Override
     public void losePower(String name) {
         ask("lose", name);
     }
 
     /** Changes what the disk does with writes. */
+    @Override
     public void become(DiskState state, String name) {
         ask(state.name().toLowerCase(Locale.ROOT), name);
     }

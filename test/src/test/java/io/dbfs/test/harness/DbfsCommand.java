@@ -65,17 +65,22 @@ public final class DbfsCommand {
 
     /** Runs it in this JVM, which saves the start of a process. The certificates are those in the given directory. */
     public static synchronized Result runInProcess(Path security, String... arguments) {
+        System.setProperty("dbfs.security", security.toString());
+        try {
+            return runInProcess(arguments);
+        } finally {
+            System.clearProperty("dbfs.security");
+        }
+    }
+
+    /** Runs it in this JVM with the certificates that the system property {@code dbfs.security} names. Thread-safe. */
+    public static Result runInProcess(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine command = Dbfs.commandLineFor(arguments)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true));
-        System.setProperty("dbfs.security", security.toString());
-        try {
-            return new Result(command.execute(arguments), out.toString(), err.toString());
-        } finally {
-            System.clearProperty("dbfs.security");
-        }
+        return new Result(command.execute(arguments), out.toString(), err.toString());
     }
 
     /** The same on a host without certificates, with the token of a user in the environment. */

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 /** Hosts on one switch, with addresses 10.77.0.1 and so on, or with IPv6 addresses only. */
 public final class HostNetwork implements AutoCloseable {
     private static final Duration READY = Duration.ofMinutes(3);
+    private static final int OWN_NUMBER = 100;
     private static final Pattern TOKEN = Pattern.compile("DBFS1-[^\\s']+");
 
     private final List<NetworkHost> everything = new ArrayList<>();
@@ -46,6 +47,16 @@ public final class HostNetwork implements AutoCloseable {
             host.connect(bridge, addresses.apply(hosts.size()));
         }
         return hosts;
+    }
+
+    /** Lets this JVM reach the hosts. It must have a network namespace of its own, as under {@code scripts/test}. */
+    public void connectThisProcess() {
+        // The kernel removes the interface of an earlier network in the background.
+        Await.until(
+                "this JVM has only a loopback interface",
+                Duration.ofSeconds(10),
+                () -> Shell.run(Path.of("/"), "ip -o link show up").lines().count() == 1);
+        everything.get(0).connectThisProcess(addresses.apply(OWN_NUMBER));
     }
 
     private NetworkHost start(Path parent, String name) throws IOException {

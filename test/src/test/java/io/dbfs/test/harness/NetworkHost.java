@@ -204,7 +204,7 @@ public final class NetworkHost implements AutoCloseable {
         return new ServerProcess(name, log, () -> {
             ProcessBuilder builder = DbfsCommand.builder(
                     SharedClasses.flagsWithTests(), mainClass, SERVER_HEAP_MEGABYTES, List.of(arguments));
-            builder.command().addAll(0, List.of("nsenter", "--target=" + first.pid(), "--net", "--uts"));
+            builder.command().addAll(0, enterNetwork());
             builder.environment().putAll(environment);
             return builder;
         });
@@ -221,6 +221,24 @@ public final class NetworkHost implements AutoCloseable {
                 isCutOff
                         ? "ip neigh replace " + address + " lladdr 02:00:00:00:00:01 dev eth0 nud permanent"
                         : "ip neigh del " + address + " dev eth0");
+    }
+
+    /** Returns the command that runs another one with the network and the name of this host. */
+    public List<String> enterNetwork() {
+        return List.of("nsenter", "--target=" + first.pid(), "--net", "--uts");
+    }
+
+    /** Connects the network namespace of this JVM to this switch. */
+    void connectThisProcess(String address) {
+        Shell.run(
+                directory,
+                "ip link add " + testPort() + " type veth peer name tests netns " + first.pid() + "; ip addr add "
+                        + address + " dev " + testPort() + "; ip link set " + testPort() + " up");
+        run("ip link set tests master switch up");
+    }
+
+    private String testPort() {
+        return "switch" + first.pid();
     }
 
     private List<String> enter() {

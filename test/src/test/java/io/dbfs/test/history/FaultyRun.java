@@ -2,6 +2,8 @@ package io.dbfs.test.history;
 
 import io.dbfs.test.disk.DiskState;
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.FaultyHost;
+import io.dbfs.test.harness.FlippedBits;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.history.FaultySystem.Recorder;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.dbfs.test.history;
 import io.dbfs.test.disk.MemoryDisks;
 import io.dbfs.test.disk.NameDurability;
 import io.dbfs.test.harness.Await;
+import io.dbfs.test.harness.FaultyHost;
 import io.dbfs.test.harness.HostNetwork;
 import io.dbfs.test.harness.NetworkHost;
 import io.dbfs.test.harness.ServerProcess;

@@ -1,5 +1,6 @@
 package io.dbfs.test.security;
 
+import io.dbfs.test.disk.ImageDisks;
 import io.dbfs.test.harness.NetworkHost;
 import io.dbfs.test.harness.Shell;
 import java.nio.file.Path;
@@ -10,10 +11,6 @@ import java.util.stream.Collectors;
 /** The ext4 images that test hosts use for their data. */
 record EncryptedDisks(Path directory) {
     static final String DATA = "/var/lib/dbfs";
-
-    /** The ioctl EXT4_IOC_SHUTDOWN without a flush of the journal, which discards everything that is not durable. */
-    private static final String SHUTDOWN = "python3 -c 'import fcntl, os, struct; fcntl.ioctl(os.open(\"" + DATA
-            + "\", 0), 0x8004587d, struct.pack(\"I\", 2))'";
 
     Path image(String name) {
         return directory.resolve(name + ".image");
@@ -32,7 +29,7 @@ record EncryptedDisks(Path directory) {
 
     /** Cuts the power of a host, which also removes its keys from the kernel, and detaches its disk. */
     void powerOff(NetworkHost host) {
-        host.run(SHUTDOWN);
+        host.run(ImageDisks.shutdown(DATA));
         host.powerOff();
         host.run("umount " + DATA);
     }

@@ -1,10 +1,7 @@
-package io.dbfs.test.history;
+package io.dbfs.test.harness;
 
 import io.dbfs.test.disk.DiskState;
-import io.dbfs.test.disk.MemoryDisks;
-import io.dbfs.test.harness.NetworkHost;
-import io.dbfs.test.harness.ServerProcess;
-import io.dbfs.test.harness.WallClock;
+import io.dbfs.test.disk.FaultyDisks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,12 +11,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A host with a network interface, a wall clock, servers with a disk each, and a mount. All of them can fail. Used by one thread. */
-final class FaultyHost implements AutoCloseable {
+/** A host with a network interface, a wall clock, servers with a disk each, and a mount. All of them can fail. Thread-safe. */
+public final class FaultyHost implements AutoCloseable {
     private final NetworkHost network;
     private final String address;
     private final Path directory;
-    private final MemoryDisks disks;
+    private final FaultyDisks disks;
     private final WallClock clock;
     private final List<ServerProcess> servers = new ArrayList<>();
     private final List<ServerProcess> processes = new ArrayList<>();
@@ -28,10 +25,11 @@ final class FaultyHost implements AutoCloseable {
 
     private final Set<ServerProcess> paused = new LinkedHashSet<>();
     private final Set<ServerProcess> impaired = new LinkedHashSet<>();
+    private final Set<ServerProcess> full = new LinkedHashSet<>();
     private final Set<String> unreachable = new LinkedHashSet<>();
 
     /** @param directory for settings and logs, shared by all hosts */
-    FaultyHost(NetworkHost network, String address, Path directory, MemoryDisks disks) throws IOException {
+    public FaultyHost(NetworkHost network, String address, Path directory, FaultyDisks disks) throws IOException {
         this.network = network;
         this.address = address;
         this.directory = directory;
@@ -39,13 +37,13 @@ final class FaultyHost implements AutoCloseable {
         this.clock = new WallClock(directory.resolve(address + ".clock"));
     }
 
-    void addServer(String name, String role, String settings) throws IOException {
+    public synchronized void addServer(String name, String role, String settings) throws IOException {
         Path file = Files.writeString(directory.resolve(name + ".yaml"), "role: " + role + "\n" + settings);
         servers.add(add(name, "io.dbfs.cli.Dbfs", role, "-c", file.toString()));
     }
 
     /** Adds a process, which the next {@link #mend} starts. */
-    ServerProcess add(String name, String mainClass, String... arguments) {
+    public synchronized ServerProcess add(String name, String mainClass, String... arguments) {
         ServerProcess process =
                 network.process(name, directory.resolve(name + ".log"), clock.environment(), mainClass, arguments);
         processes.add(process);
@@ -53,45 +51,70 @@ final class FaultyHost implements AutoCloseable {
         return process;
     }
 
-    List<ServerProcess> servers() {
+    /** Starts a process that the faults of this host affect from now on. */
+    public synchronized void start(ServerProcess process) {
+        process.start();
+        processes.add(process);
+    }
+
+    /** As {@link #start}, for a server that has a disk of its name. */
+    public synchronized void startServer(ServerProcess server) {
+        start(server);
+        servers.add(server);
+    }
+
+    /** Kills a process, which {@link #mend} then does not restart. Later faults ignore it. */
+    public synchronized void remove(ServerProcess process) {
+        process.close();
+        Stream.of(servers, processes, down, paused).forEach(members -> members.remove(process));
+    }
+
+    private boolean runs(ServerProcess process) {
+        return processes.contains(process) && process.isAlive() && !down.contains(process) && !paused.contains(process);
+    }
+
+    public synchronized List<ServerProcess> servers() {
         return List.copyOf(servers);
     }
 
-    WallClock clock() {
+    public WallClock clock() {
         return clock;
     }
 
-    void kill(ServerProcess process) {
-        process.close();
-        paused.remove(process);
-        down.add(process);
+    public synchronized void kill(ServerProcess process) {
+        if (processes.contains(process)) {
+            process.close();
+            paused.remove(process);
+            down.add(process);
+        }
     }
 
-    void killAll() {
+    public synchronized void killAll() {
         processes.forEach(this::kill);
     }
 
     /** SIGTERM; a process that another fault has hit already is killed. */
-    void stop(ServerProcess process) {
-        if (!down.contains(process) && !paused.contains(process)) {
+    public synchronized void stop(ServerProcess process) {
+        if (runs(process)) {
             process.stop();
         }
         kill(process);
     }
 
-    void pause(ServerProcess process) {
-        if (!down.contains(process) && paused.add(process)) {
+    public synchronized void pause(ServerProcess process) {
+        if (runs(process)) {
+            paused.add(process);
             process.pause();
         }
     }
 
-    void losePower() {
+    public synchronized void losePower() {
         killAll();
         servers.forEach(server -> disks.losePower(server.name()));
     }
 
     /** A server may stop when its disk is full or broken, and is restarted with a good one. */
-    void impair(ServerProcess server, DiskState state) {
+    public synchronized void impair(ServerProcess server, DiskState state) {
         disks.become(state, server.name());
         impaired.add(server);
         if (state != DiskState.SLOW) {
@@ -99,28 +122,40 @@ final class FaultyHost implements AutoCloseable {
         }
     }
 
+    /** Fills the disk of a server, which is afterwards restarted only if it has exited. */
+    public synchronized void fillDisk(ServerProcess server) {
+        disks.become(DiskState.FULL, server.name());
+        full.add(server);
+        impaired.add(server);
+    }
+
     /** Drops what this host sends to the other one. */
-    void cutOff(FaultyHost other) {
+    public synchronized void cutOff(FaultyHost other) {
         if (!other.address.equals(address) && unreachable.add(other.address)) {
             network.cutOff(other.address, true);
         }
     }
 
     /** Ends all faults but that of the clock. */
-    void mend() {
+    public synchronized void mend() {
         unreachable.forEach(other -> network.cutOff(other, false));
         impaired.forEach(server -> disks.become(DiskState.GOOD, server.name()));
         paused.forEach(ServerProcess::resume);
+        full.stream()
+                .filter(server -> processes.contains(server) && !server.isAlive())
+                .forEach(down::add);
         down.forEach(ServerProcess::close);
         down.forEach(ServerProcess::start);
-        Stream.of(unreachable, impaired, paused, down).forEach(Set::clear);
+        Stream.of(unreachable, impaired, full, paused, down).forEach(Set::clear);
     }
 
     /** The names of the processes that have ended without a fault. */
-    Stream<String> crashed() {
+    public synchronized Stream<String> crashed() {
         return processes.stream()
-                .filter(process -> !process.isAlive() && !down.contains(process))
-                .map(ServerProcess::name);
+                .filter(process -> !process.isAlive() && !down.contains(process) && !full.contains(process))
+                .map(ServerProcess::name)
+                .toList()
+                .stream();
     }
 
     @Override

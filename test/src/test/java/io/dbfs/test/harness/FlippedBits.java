@@ -1,6 +1,5 @@
-package io.dbfs.test.history;
+package io.dbfs.test.harness;
 
-import io.dbfs.test.harness.Shell;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -9,13 +8,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.random.RandomGenerator;
 
 /** Damages the chunk files of a running node. */
-final class FlippedBits {
+public final class FlippedBits {
     private static final int FILES_MAX = 50;
 
     private FlippedBits() {}
 
     /** Flips one bit in each of the newest chunks, which are the ones that will be read. Returns how many were flipped. */
-    static int inChunks(Path disk, RandomGenerator random) {
+    public static int inChunks(Path disk, RandomGenerator random) {
         // Unlike Files.walk, find goes on when files vanish.
         String newest = Shell.run(
                 Path.of("/"),

@@ -1,0 +1,77 @@
+package io.dbfs.test.thrasher;
+
+import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+/** Programs on both mounts increment counters under locks. No increment that was synced may be lost. Thread-safe. */
+final class Locks {
+    static final String DIRECTORY = "/locks";
+    /** The kinds of locks. Each protects the counter in the file of its name. */
+    static final List<String> KINDS = List.of("flock", "lockf");
+
+    private final Thrasher run;
+    private final Map<String, NavigableSet<Long>> synced = new ConcurrentHashMap<>();
+
+    Locks(Thrasher run) {
+        this.run = run;
+    }
+
+    void work(Round round, ClientMount mount, String kind, Program program, Dice dice) {
+        while (!round.isOver()) {
+            long start = System.nanoTime();
+            try (Program.Descriptor file = program.open(mount.at(DIRECTORY + "/" + kind), "RDWR")) {
+                increment(round, file, kind);
+                // Some locks are held through a whole fault, and are released by a close during it.
+                for (int left = dice.oneIn(4) ? dice.between(1, 30) : 0; left > 0 && !round.isOver(); left--) {
+                    dice.idle(500, 500);
+                }
+            } catch (CallFailure failure) {
+                Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+                run.journal().error(failure, elapsed, round.allowsWithLock(failure, mount, elapsed));
+                return;
+            }
+            dice.idle(0, 300);
+        }
+    }
+
+    private void increment(Round round, Program.Descriptor file, String kind) {
+        Program program = file.program();
+        program.call(kind, file.number());
+        long highest = values(kind).last();
+        String text = program.read("pread", file.number()).toStringUtf8();
+        long value = text.isEmpty() ? 0 : Long.parseLong(text);
+        program.call(
+                "write", file.number(), 0, ByteString.copyFromUtf8(String.format(Locale.ROOT, "%012d", value + 1)));
+        program.call("fsync", file.number());
+        if ((!values(kind).add(value + 1) || value < highest) && !round.had(Round.Event.FAILOVER)) {
+            throw new AssertionError("the counter under " + kind + " was " + value + ", although "
+                    + values(kind).last() + " had been synced");
+        }
+        run.journal().countStep("LOCK");
+    }
+
+    private NavigableSet<Long> values(String kind) {
+        return synced.computeIfAbsent(kind, any -> new ConcurrentSkipListSet<>(Set.of(0L)));
+    }
+
+    /** Accepts that the counters have gone back. */
+    void forget() {
+        synced.clear();
+    }
+
+    /** Checks the counters while no program holds a lock. This blocks if a lock has not been released. */
+    void check(Program program, ClientMount mount) {
+        for (String kind : KINDS) {
+            try (Program.Descriptor file = program.open(mount.at(DIRECTORY + "/" + kind), "RDWR CREAT")) {
+                increment(new Round(), file, kind);
+            }
+        }
+    }
+}

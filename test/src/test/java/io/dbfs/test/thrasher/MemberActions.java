@@ -1,0 +1,99 @@
+package io.dbfs.test.thrasher;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Set;
+
+/** Adds and removes servers. */
+record MemberActions(Thrasher run, Dice dice) {
+    private static final Set<Round.Event> MAINTENANCE = Set.of(Round.Event.MAINTENANCE);
+
+    void drainNode() {
+        ensureSpareNode();
+        Site.Server node = dice.oneOf(run.site().group(Site.MAIN));
+        run.round(Action.DRAIN_NODE.label(), Site.MAIN, MAINTENANCE, round -> {
+            run.admin().run("node drain " + node.name() + (dice.oneIn(3) ? "" : " --wait"));
+            dice.idle(0, 3_000);
+            run.admin().run("node undrain " + node.name());
+        });
+    }
+
+    /** Removes a node, either after a drain or after the loss of its disk. */
+    void replaceNode() {
+        ensureSpareNode();
+        Site.Server node = dice.oneOf(run.site().group(Site.MAIN));
+        boolean isLost = dice.oneIn(2) && run.site().shape().replicasMin() > 1;
+        run.journal().print(node.name() + (isLost ? " loses its disk" : " is drained and removed"));
+        if (isLost) {
+            run.site().stop(node);
+        }
+        run.round(
+                Action.REPLACE_NODE.label(), Site.MAIN, isLost ? Set.of(Round.Event.DISK_LOSS) : MAINTENANCE, round -> {
+                    if (!isLost) {
+                        run.admin().run("node drain " + node.name() + " --wait");
+                    }
+                    run.admin()
+                            .runUntil(
+                                    "node remove " + node.name(),
+                                    result -> result.status() == 0
+                                            || listed("node", node).isEmpty());
+                    run.tasks().await(node.name() + " has left", () -> listed("node", node));
+                    run.site().discard(node);
+                });
+    }
+
+    private void ensureSpareNode() {
+        if (run.site().group(Site.MAIN).size() < run.site().serverHosts().size()) {
+            run.round(
+                    "add-node",
+                    Site.MAIN,
+                    MAINTENANCE,
+                    round -> awaitNodes(List.of(run.site().join(Site.MAIN))));
+        }
+    }
+
+    void replaceSupernode() {
+        Site.Server old = dice.oneOf(run.site().group(Site.SUPERNODE));
+        run.round(Action.REPLACE_SUPERNODE.label(), Site.SUPERNODE, MAINTENANCE, round -> {
+            if (dice.oneIn(2)) {
+                run.site().stop(old);
+            }
+            run.admin().run("supernode add " + run.site().join(Site.SUPERNODE).address());
+            run.admin()
+                    .runUntil(
+                            "supernode remove " + old.address(),
+                            result -> result.status() == 0
+                                    || listed("supernode", old).isEmpty());
+            run.tasks().await(old.name() + " has left", () -> listed("supernode", old));
+            run.site().discard(old);
+        });
+    }
+
+    /** Adds the second cluster, or aims faults at it if it exists. */
+    void addCluster() {
+        run.round(Action.SECOND_CLUSTER.label(), Site.SECOND, MAINTENANCE, round -> {
+            if (run.site().group(Site.SECOND).isEmpty()) {
+                run.site()
+                        .createGroup(Site.SECOND, run.site().smallClusterHosts())
+                        .forEach(run.site()::start);
+            }
+            awaitNodes(run.site().group(Site.SECOND));
+        });
+    }
+
+    private void awaitNodes(List<Site.Server> nodes) {
+        run.tasks()
+                .await(
+                        "the new nodes have joined",
+                        () -> nodes.stream()
+                                .filter(node -> listed("node", node).isEmpty())
+                                .map(Site.Server::name)
+                                .toList());
+    }
+
+    private List<JsonObject> listed(String role, Site.Server server) {
+        return run.admin().list(role + " list").stream()
+                .filter(member -> Admin.text(member, "address").equals(server.address()))
+                .toList();
+    }
+}

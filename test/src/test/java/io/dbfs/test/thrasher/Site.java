@@ -1,0 +1,309 @@
+package io.dbfs.test.thrasher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.dbfs.cli.Dbfs;
+import io.dbfs.common.crypto.RecoveryKey;
+import io.dbfs.common.security.Role;
+import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.host.encryption.EncryptionMark;
+import io.dbfs.supernode.authority.NewSystem;
+import io.dbfs.test.disk.ImageDisks;
+import io.dbfs.test.harness.FaultyHost;
+import io.dbfs.test.harness.HostNetwork;
+import io.dbfs.test.harness.NetworkHost;
+import io.dbfs.test.harness.ServerProcess;
+import io.dbfs.test.harness.Shell;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The hosts, disks and processes of a system with TLS. Thread-safe once it has started. */
+final class Site implements AutoCloseable {
+    /** The names of the Raft groups. */
+    static final String SUPERNODE = "supernode";
+
+    static final String MAIN = "main";
+    static final String STANDBY = "standby";
+    static final String SECOND = "second";
+
+    /** One of the addresses is unused at any time, so that a process can be replaced. */
+    static final String SUPERNODES = "10.77.0.1:7400,10.77.0.2:7400,10.77.0.3:7400,10.77.0.4:7400";
+
+    private static final int SERVER_HOSTS = 4;
+
+    record Host(String name, String address, NetworkHost network, FaultyHost faults, SecurityDirectory security) {}
+
+    /** A supernode process or a storage node. */
+    record Server(String group, String address, Host host, ServerProcess process) {
+        String name() {
+            return process.name();
+        }
+    }
+
+    private final Path directory;
+    private final Shape shape;
+    private final HostNetwork network = new HostNetwork();
+    private final ImageDisks disks;
+    private final List<Host> hosts = new ArrayList<>();
+    private final List<Server> servers = new CopyOnWriteArrayList<>();
+    private final Set<Server> stopped = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger serial = new AtomicInteger();
+
+    Site(Path directory, Shape shape) {
+        this.directory = directory;
+        this.shape = shape;
+        this.disks = new ImageDisks(directory);
+    }
+
+    /** Creates the hosts, and starts the supernode and the main cluster. */
+    void create() throws IOException {
+        String[] names = {"host1", "host2", "host3", "host4", "client1", "client2"};
+        for (NetworkHost host : network.start(directory, names)) {
+            String name = names[hosts.size()];
+            String address = "10.77.0." + (hosts.size() + 1);
+            hosts.add(new Host(
+                    name,
+                    address,
+                    host,
+                    new FaultyHost(host, address, directory, disks),
+                    new SecurityDirectory(file(name + "/security"))));
+        }
+        network.connectThisProcess();
+        NewSystem.found(
+                hosts.stream()
+                        .map(host -> new NewSystem.Host(host.security(), host.name(), List.of(Role.values())))
+                        .toList(),
+                Instant.now(),
+                false);
+        System.setProperty(
+                "dbfs.security", clientHosts().get(0).security().path().toString());
+        if (shape.encrypted()) {
+            saveRecoveryKey(RecoveryKey.create().text());
+        }
+        createGroup(SUPERNODE, serverHosts().subList(0, 3)).forEach(this::start);
+        createGroup(MAIN, serverHosts().subList(0, 3)).forEach(this::start);
+    }
+
+    Shape shape() {
+        return shape;
+    }
+
+    ImageDisks disks() {
+        return disks;
+    }
+
+    Path file(String name) {
+        return directory.resolve(name);
+    }
+
+    Path recoveryKey() {
+        return file("recovery-key");
+    }
+
+    void saveRecoveryKey(String text) {
+        write("recovery-key", text);
+    }
+
+    /** Does what {@code dbfs join} does for a new server of an encrypted system. */
+    private void markEncrypted(Server server) {
+        try {
+            new EncryptionMark(
+                            server.host().security().of(server.group().equals(SUPERNODE) ? Role.SUPERNODE : Role.NODE))
+                    .write(RecoveryKey.parse(Files.readString(recoveryKey())).publicKey());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    boolean isEncrypted() {
+        return Files.exists(recoveryKey());
+    }
+
+    Path configuration(Server server) {
+        return file(server.name() + ".yaml");
+    }
+
+    List<Host> hosts() {
+        return List.copyOf(hosts);
+    }
+
+    List<Host> serverHosts() {
+        return hosts().subList(0, SERVER_HOSTS);
+    }
+
+    /** Returns the hosts of the mirror and the second cluster. */
+    List<Host> smallClusterHosts() {
+        return hosts().subList(SERVER_HOSTS - shape.replicasMax(), SERVER_HOSTS);
+    }
+
+    List<Host> clientHosts() {
+        return hosts().subList(SERVER_HOSTS, hosts.size());
+    }
+
+    /** Returns the servers that the operator has not stopped. A fault may have killed some of them. */
+    List<Server> running() {
+        return servers.stream().filter(server -> !stopped.contains(server)).toList();
+    }
+
+    List<Server> runningNodes() {
+        return running().stream()
+                .filter(server -> !server.group().equals(SUPERNODE))
+                .toList();
+    }
+
+    List<Server> group(String name) {
+        return servers.stream().filter(server -> server.group().equals(name)).toList();
+    }
+
+    /** Configures the initial members of a group, without starting them. */
+    List<Server> createGroup(String name, List<Host> places) {
+        places.forEach(host -> add(name, host));
+        erase(name);
+        return group(name);
+    }
+
+    /** Gives the stopped members of a group empty disks, and makes them its initial members. */
+    void erase(String name) {
+        group(name)
+                .forEach(server -> format(
+                        server,
+                        "members: " + group(name).stream().map(Server::address).toList()));
+    }
+
+    /** Starts a server that joins a group, on a host that has no member of it. */
+    Server join(String name) {
+        Server server = add(
+                name,
+                serverHosts().stream()
+                        .filter(host -> group(name).stream()
+                                .noneMatch(member -> member.host().equals(host)))
+                        .findFirst()
+                        .orElseThrow());
+        format(server, name.equals(SUPERNODE) ? "join: true" : "");
+        start(server);
+        return server;
+    }
+
+    private Server add(String group, Host host) {
+        int number = serial.incrementAndGet();
+        boolean isNode = !group.equals(SUPERNODE);
+        Server server = new Server(
+                group,
+                host.address() + ":" + (isNode ? 7500 + 2 * number : 7400),
+                host,
+                process(host, group + number, isNode ? "node" : SUPERNODE));
+        stopped.add(server);
+        servers.add(server);
+        return server;
+    }
+
+    /** Prepares a process that reads the configuration file of its name. */
+    ServerProcess process(Host host, String name, String role) {
+        return host.network()
+                .process(
+                        name,
+                        file(name + ".log"),
+                        shape.environment(),
+                        Dbfs.class.getName(),
+                        role,
+                        "-c",
+                        file(name + ".yaml").toString());
+    }
+
+    private void format(Server server, String membership) {
+        if (isEncrypted()) {
+            markEncrypted(server);
+        }
+        String role = server.group().equals(SUPERNODE)
+                ? """
+                role: supernode
+                console: off
+                session_lease: 20s
+                backup_interval: 30s
+                backup_keep: 2
+                """
+                : """
+                role: node
+                cluster: %s
+                name: %s
+                supernodes: [%s]
+                """.formatted(server.group(), server.name(), SUPERNODES) + shape.nodeSettings();
+        // With the default election timeout, this many processes on one machine would do little but elect leaders.
+        write(
+                server.name() + ".yaml",
+                role
+                        + """
+                address: %s
+                data: %s/data
+                security: %s
+                election_timeout: 2s
+                %s
+                """.formatted(
+                                        server.address(),
+                                        disks.create(server.name()),
+                                        server.host().security().path(),
+                                        membership));
+    }
+
+    /** Changes a setting for the next start of a server. */
+    void configure(Server server, String key, String value) {
+        Shell.run(
+                directory,
+                "sed -i '/^%1$s:/d' %3$s; echo '%1$s: %2$s' >>%3$s".formatted(key, value, configuration(server)));
+    }
+
+    Path write(String name, String text) {
+        try {
+            return Files.writeString(file(name), text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void start(Server server) {
+        if (stopped.remove(server)) {
+            server.host().faults().startServer(server.process());
+        }
+    }
+
+    /** Kills a server, which stays down until {@link #start}. */
+    void stop(Server server) {
+        stopped.add(server);
+        server.host().faults().remove(server.process());
+    }
+
+    void discard(Server server) {
+        stop(server);
+        servers.remove(server);
+    }
+
+    /** Ends all faults. */
+    void mend() {
+        hosts.forEach(host -> host.faults().mend());
+    }
+
+    void requireNoCrash() {
+        assertEquals(
+                List.of(),
+                hosts.stream().flatMap(host -> host.faults().crashed()).toList(),
+                "processes that exited without a fault");
+    }
+
+    @Override
+    public void close() {
+        System.clearProperty("dbfs.security");
+        try (network;
+                disks) {
+            hosts.forEach(host -> host.faults().close());
+        }
+    }
+}
