@@ -67,7 +67,8 @@ def describe(path, unread):
         data = "" if path in unread else read(path)
     except OSError as error:
         raise OSError(error.errno, error.strerror, path) from error
-    return {"inode": status.st_ino, "links": status.st_nlink, "size": 0 if path in unread else status.st_size, "data": data}
+    size = 0 if path in unread else status.st_size
+    return {"inode": status.st_ino, "links": status.st_nlink, "size": size, "data": data}
 
 
 CALLS = {
