@@ -38,6 +38,8 @@ public final class SystemIdKeeper {
 
     /** Assigns the id of a new namespace, whose feature level has just been proposed. */
     public void create() {
+        // This leader already serves, and cannot recognize the clients of an earlier system until it has an ID.
+        identity.markNew();
         logFailure(namespace.assignSystemId(uuids.get().toString()).thenRun(this::load));
     }
 
