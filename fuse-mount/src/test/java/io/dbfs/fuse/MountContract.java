@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -115,6 +116,21 @@ abstract class MountContract {
         assertArrayEquals("0123\0\0".getBytes(UTF_8), Files.readAllBytes(file));
         Files.writeString(file, "new");
         assertEquals("new", Files.readString(file));
+    }
+
+    /** The kernel does not wait for the release of a file before {@code close} returns. */
+    @Test
+    void aFileThatWasJustClosedIsRemovedAtOnce() throws IOException {
+        Path directory = Files.createDirectory(root.resolve("directory"));
+        CountDownLatch slowRelease = new CountDownLatch(1);
+        calls.hold("release", slowRelease);
+        Path file = Files.createFile(directory.resolve("file"));
+        CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(slowRelease::countDown);
+
+        Files.delete(file);
+        Files.delete(directory);
+
+        assertEquals(0, calls.count("rename"), "files that libfuse has hidden instead of removing them");
     }
 
     @Test

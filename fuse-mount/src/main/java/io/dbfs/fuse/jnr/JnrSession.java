@@ -6,6 +6,7 @@ import io.dbfs.fuse.libfuse.KernelConnection;
 import io.dbfs.fuse.libfuse.LibFuse;
 import java.lang.ref.Reference;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import jnr.ffi.Memory;
@@ -43,6 +44,8 @@ final class JnrSession implements KernelConnection {
 
     private final Pointer fuse;
     private final Pointer channel;
+    private final long session;
+    private final ReleaseOrder order = new ReleaseOrder();
     private final CountDownLatch running;
 
     JnrSession(LibFuse libfuse, PathOperations operations, Setup setup, int threads) {
@@ -53,6 +56,7 @@ final class JnrSession implements KernelConnection {
         completeStruct();
         this.fuse = setup.run(operations.struct());
         this.channel = libfuse.sessionNextChan(libfuse.getSession(fuse), Pointer.wrap(runtime, 0));
+        this.session = libfuse.getSession(fuse).address();
         this.running = new CountDownLatch(threads);
         for (int i = 1; i <= threads; i++) {
             DaemonThreads.start("fuse-jnr-" + i, this::serve);
@@ -72,20 +76,15 @@ final class JnrSession implements KernelConnection {
 
     private void serve() {
         try {
-            long session = libfuse.getSession(fuse).address();
+
             long size = libfuse.chanBufsize(channel);
             Pointer buffer = Memory.allocateDirect(runtime, Math.toIntExact(size));
             Pointer channelCell = Memory.allocateDirect(runtime, runtime.addressSize());
             try {
-                boolean open = true;
-                while (open) {
-                    channelCell.putPointer(0, channel);
-                    int length = libfuse.chanRecv(channelCell.address(), buffer.address(), size);
-                    if (length > 0) {
-                        libfuse.sessionProcess(session, buffer.address(), length, channel.address());
-                    } else {
-                        open = length == -EINTR || length == -EAGAIN;
-                    }
+                for (Optional<Runnable> next = receive(channelCell, buffer);
+                        next.isPresent();
+                        next = receive(channelCell, buffer)) {
+                    next.get().run();
                 }
             } finally {
                 // libfuse only gets the address, which does not keep the buffer alive.
@@ -96,6 +95,21 @@ final class JnrSession implements KernelConnection {
             LOG.error("serve: a thread of the mount failed", fault);
         } finally {
             running.countDown();
+        }
+    }
+
+    /** Returns the task for the next request, or nothing after the unmount. One thread reads at a time, to know the order. */
+    private synchronized Optional<Runnable> receive(Pointer channelCell, Pointer buffer) {
+        while (true) {
+            channelCell.putPointer(0, channel);
+            int length = libfuse.chanRecv(channelCell.address(), buffer.address(), libfuse.chanBufsize(channel));
+            if (length > 0) {
+                return Optional.of(order.admit(
+                        buffer, () -> libfuse.sessionProcess(session, buffer.address(), length, channel.address())));
+            }
+            if (length != -EINTR && length != -EAGAIN) {
+                return Optional.empty();
+            }
         }
     }
 
