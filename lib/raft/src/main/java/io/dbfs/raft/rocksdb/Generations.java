@@ -68,6 +68,14 @@ final class Generations {
         return next;
     }
 
+    /** Removes an adopted generation that cannot be opened, so that the previous one is current again. */
+    void reject(Path generation) throws IOException {
+        Path unfinished = root.resolve(generation.getFileName() + UNFINISHED);
+        Files.move(generation, unfinished, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.sync(root);
+        FileTrees.delete(unfinished);
+    }
+
     /** The number of a complete generation, 0 for any other file. */
     private static long number(Path directory) {
         String name = directory.getFileName().toString();

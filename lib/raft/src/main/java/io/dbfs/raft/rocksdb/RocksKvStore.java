@@ -191,7 +191,14 @@ public final class RocksKvStore implements DurableKvStore {
             throw new DamagedStorageException(checkpoint, "the file CURRENT is missing");
         }
         Database old = database;
-        Database restored = Database.open(generations.adopt(checkpoint, old.directory()), limits, damaged);
+        Path next = generations.adopt(checkpoint, old.directory());
+        Database restored;
+        try {
+            restored = Database.open(next, limits, damaged);
+        } catch (IOException e) {
+            generations.reject(next);
+            throw e;
+        }
         long index = AppliedIndex.read(restored, restored.readOptions());
         database = restored;
         appliedIndex = index;

@@ -50,6 +50,9 @@ final class RocksKvStoreTest extends KvStoreContract {
                 assertThrows(DamagedStorageException.class, () -> store.restore(checkpoint), missing);
                 assertEquals(List.of("a=1"), listing(store));
             }
+            try (DurableKvStore store = open(folder.resolve("store" + missing))) {
+                assertEquals(List.of("a=1"), listing(store));
+            }
         }
     }
 
