@@ -59,6 +59,21 @@ final class MirrorActions {
         int copied = dice.between(1, 20);
         site.group(cluster).forEach(node -> site.configure(node, "background_bandwidth", "1MiB"));
         site.group(cluster).forEach(site::start);
+        // Faults can hide the progress until the copy is complete, so some restarts precede them.
+        boolean restartsFirst = dice.oneIn(2);
+        if (restartsFirst) {
+            restartAfter(copied, cluster);
+        }
+        run.round(name, cluster, Set.of(Round.Event.MAINTENANCE), round -> {
+            if (!restartsFirst) {
+                restartAfter(copied, cluster);
+            }
+            run.health().awaitServers();
+        });
+    }
+
+    private void restartAfter(int copied, String cluster) {
+        Site site = run.site();
         run.tasks().await(cluster + " has copied " + copied + " files", () -> {
             List<JsonObject> clusters = run.admin().list("cluster list");
             return clusters.stream()
@@ -71,11 +86,6 @@ final class MirrorActions {
         site.group(cluster).forEach(site::stop);
         site.group(cluster).forEach(node -> site.configure(node, "background_bandwidth", "64MiB"));
         site.group(cluster).forEach(site::start);
-        run.round(
-                name,
-                cluster,
-                Set.of(Round.Event.MAINTENANCE),
-                round -> run.health().awaitServers());
     }
 
     void failOverAndBack(Dice dice) throws IOException {
