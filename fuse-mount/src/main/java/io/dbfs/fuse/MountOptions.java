@@ -121,7 +121,8 @@ public record MountOptions(
         return withFlags(all);
     }
 
-    private MountOptions withFlags(List<String> all) {
+    /** Returns these options with other flags, which are passed to libfuse unchecked. */
+    public MountOptions withFlags(List<String> all) {
         return new MountOptions(
                 source,
                 adapter,

@@ -44,7 +44,7 @@ public final class HostBackups {
             BackupSummary summary = BackupSummary.of(unfinished, key, progress);
             DurableFiles.sync(unfinished);
             Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-            DurableFiles.syncWithAncestors(target.resolveSibling("."));
+            DurableFiles.syncWithAncestors(target);
             return summary;
         } finally {
             FileTrees.delete(unfinished);

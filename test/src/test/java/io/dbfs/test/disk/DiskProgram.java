@@ -10,6 +10,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,9 @@ import java.util.TreeMap;
  */
 final class DiskProgram {
     private static final long VALID_NANOS = 1_000_000_000;
+
+    /** The filesystem type differs from that of a DBFS mount, on which servers need fewer syncs. */
+    private static final MountOptions OPTIONS = MountOptions.DEFAULTS.withFlags(List.of("subtype=disk"));
 
     private DiskProgram() {}
 
@@ -44,7 +48,7 @@ final class DiskProgram {
         }
 
         private Mount mount() {
-            return Mounts.mount(surface, directory, MountOptions.DEFAULTS);
+            return Mounts.mount(surface, directory, OPTIONS);
         }
 
         void losePower(SplittableRandom random) {

@@ -52,6 +52,11 @@ public final class DurableFiles {
 
     /** Syncs a file or directory and the directories above it on the same filesystem, except those that this user cannot read. */
     public static void syncWithAncestors(Path path) throws IOException {
+        if (isOnDbfs(path)) {
+            // DBFS commits the path with the file, and an ancestor would report other programs' write errors.
+            sync(path);
+            return;
+        }
         Object device = Files.getAttribute(path, DEVICE);
         for (Path next = path.toRealPath();
                 next != null && device.equals(Files.getAttribute(next, DEVICE));
@@ -61,6 +66,15 @@ public final class DurableFiles {
             } catch (AccessDeniedException e) {
                 LOG.debug("{} cannot be synced without read permission", next, e);
             }
+        }
+    }
+
+    private static boolean isOnDbfs(Path path) {
+        try {
+            return Files.getFileStore(path).type().equals("fuse.dbfs");
+        } catch (IOException e) {
+            LOG.debug("the filesystem of {} is unknown, and is treated as local", path, e);
+            return false;
         }
     }
 
