@@ -35,9 +35,6 @@ public record EncryptionAdmin(SystemAccess access) {
 
     private static final Duration RECOVERY = Duration.ofMinutes(10);
 
-    /** Renewed while a node is converted, so that it ends soon if the command is interrupted. */
-    private static final Duration MAINTENANCE = Duration.ofHours(1);
-
     /** Returns the state as it is known now. */
     public EncryptionView view() {
         return EncryptionView.of(access.statusFromLeader());
@@ -106,8 +103,10 @@ public record EncryptionAdmin(SystemAccess access) {
         NodeAdmin nodes = new NodeAdmin(access);
         Optional<ClusterNode> node =
                 nodes.list().stream().filter(one -> one.member().equals(name)).findFirst();
+        ConversionWindow window =
+                new ConversionWindow(remaining -> node.ifPresent(one -> nodes.maintain(one, remaining)));
         if (member.encryption().equals("none")) {
-            node.ifPresent(one -> nodes.maintain(one, MAINTENANCE));
+            window.open();
             call(
                     EncryptionGrpc.getConvertDirectoryMethod(),
                     ConvertDirectoryRequest.newBuilder().setMember(name).build());
@@ -115,8 +114,8 @@ public record EncryptionAdmin(SystemAccess access) {
         boolean ended = ConversionWait.await(
                 node.map(one -> one.listed().getChunkBytes()).orElse(0L),
                 round -> awaitEndOfTurn(name, round),
-                () -> node.ifPresent(one -> nodes.maintain(one, MAINTENANCE)));
-        node.ifPresent(one -> nodes.maintain(one, Duration.ZERO));
+                window::renew);
+        window.close();
         if (!ended) {
             throw CommandFailure.failed(
                     name
