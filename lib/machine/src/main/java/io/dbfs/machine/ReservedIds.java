@@ -42,15 +42,14 @@ public final class ReservedIds {
         return more.thenCompose(ignored -> take(count));
     }
 
-    /** All ids below this are handed out or will never be; 0 while no range is reserved. */
+    /** All ids below this are handed out or will never be; 0 before the first reservation. */
     public synchronized long next() {
         return next;
     }
 
     /** Discards the current range after a change of leadership. */
     public synchronized void reset() {
-        next = 0;
-        end = 0;
+        end = next;
         pending = null;
         generation++;
     }

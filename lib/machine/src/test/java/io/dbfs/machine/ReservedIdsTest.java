@@ -28,6 +28,7 @@ class ReservedIdsTest {
         assertEquals(1, reservations.size());
         assertEquals(expected, ids.take(64).join());
         ids.reset();
+        assertEquals(expected + 64, ids.next(), "chunks below this are collected if they are not committed");
         assertEquals(1 + 2 * RANGE, ids.take(1).join());
     }
 
