@@ -9,6 +9,7 @@ import io.dbfs.proto.InternalOutcome;
 import io.dbfs.proto.JoinNode;
 import io.dbfs.proto.JoinRequest;
 import io.dbfs.proto.NodeRecord;
+import io.dbfs.proto.NodeState;
 import io.dbfs.proto.RemoveNode;
 import io.dbfs.proto.SetMaintenance;
 import io.dbfs.proto.SetNodeState;
@@ -44,6 +45,11 @@ final class NodeCommands {
 
     static void setState(ContentsState state, SetNodeState command) {
         NodeRecord node = require(state, command.getNodeId());
+        if (command.getAutomatic()
+                && (node.getState() == NodeState.LEAVING || command.getState() == NodeState.LEAVING)) {
+            state.putNode(node.toBuilder().setStopped(command.getStopped()).build());
+            return;
+        }
         state.putNode(node.toBuilder()
                 .setState(command.getState())
                 .setStopped(command.getStopped())

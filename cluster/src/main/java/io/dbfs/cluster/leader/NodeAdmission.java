@@ -111,7 +111,9 @@ final class NodeAdmission {
 
     CompletableFuture<StoppingReply> stopping(StoppingRequest request) {
         NodeRecord node = require(request.getNodeId());
-        return change(LeaderCommands.stopped(node)).thenApply(done -> StoppingReply.getDefaultInstance());
+        return change(LeaderCommands.automatic(
+                        LeaderCommands.stopped(node), group.group().featureLevel()))
+                .thenApply(done -> StoppingReply.getDefaultInstance());
     }
 
     /**

@@ -76,6 +76,14 @@ public final class LeaderCommands {
                 .build();
     }
 
+    /** Marks a change of a node's state as the leader's own, so that it cannot undo a concurrent one by an operator. */
+    public static ContentsCommand automatic(ContentsCommand change, int featureLevel) {
+        return change.toBuilder()
+                .setSetNodeState(
+                        change.getSetNodeState().toBuilder().setAutomatic(featureLevel >= FeatureLevel.RELEASE_0_4))
+                .build();
+    }
+
     /** Records a planned stop of a node. */
     public static ContentsCommand stopped(NodeRecord node) {
         return ContentsCommand.newBuilder()

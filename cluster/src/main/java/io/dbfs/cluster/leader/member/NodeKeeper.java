@@ -106,13 +106,14 @@ public final class NodeKeeper {
         return nodes.record(node).map(NodeRecord::getName).orElse("n" + node);
     }
 
-    private static ContentsCommand change(NodeRecord node, NodeState state) {
+    private ContentsCommand change(NodeRecord node, NodeState state) {
         if (state == NodeState.GONE) {
             LOG.warn("node {} at {} is declared dead; its chunks are re-replicated", node.getName(), node.getAddress());
         } else {
             LOG.info("node {} at {} is back; its replicas count again", node.getName(), node.getAddress());
         }
-        return LeaderCommands.setState(node.getNodeId(), state);
+        return LeaderCommands.automatic(
+                LeaderCommands.setState(node.getNodeId(), state), group.group().featureLevel());
     }
 
     /** Re-evaluates the chunks of a node after its state changed, a part in each tick. */
