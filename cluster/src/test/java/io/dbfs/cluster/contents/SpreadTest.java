@@ -94,6 +94,19 @@ class SpreadTest {
     }
 
     @Test
+    void aNewLeaderFindsChunksThatStillWaitForANodeThatHasReturned() {
+        commit(1, 3);
+        machine.setState(3, NodeState.GONE);
+        refresh();
+        machine.setState(3, NodeState.ACTIVE);
+
+        assertEquals(List.of(CHUNK), wrong());
+        refresh();
+        assertEquals(0, belowCopies());
+        assertEquals(List.of(), wrong());
+    }
+
+    @Test
     void ofSurplusCopiesThatOfANodeShortOfSpaceGoes() {
         spread(3);
         commit(1, 3);

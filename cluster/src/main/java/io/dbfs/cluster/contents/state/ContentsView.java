@@ -191,7 +191,8 @@ public final class ContentsView implements AutoCloseable {
 
     /**
      * Visits chunks with ids above {@code after} in order, until {@code visitor} returns false. The flag says whether the chunk's
-     * record has to be re-evaluated: it has surplus replicas, or is wrongly marked as misplaced or not misplaced.
+     * record has to be re-evaluated: it has surplus replicas, is wrongly marked as misplaced or not misplaced, or waits for repair with an
+     * outdated number of replicas.
      */
     public void chunks(long after, BiPredicate<ChunkId, Boolean> visitor) {
         ContentsRecord cluster = cluster();
@@ -201,7 +202,9 @@ public final class ContentsView implements AutoCloseable {
             ChunkSpread spread = ChunkSpread.of(record, id -> Optional.ofNullable(nodes.get(id)), Set.of());
             int wanted = ReplicaCounts.wanted(cluster, record);
             boolean stale = spread.misplaced(cluster, wanted) != record.getMisplaced()
-                    || !spread.surplus(wanted).isEmpty();
+                    || !spread.surplus(wanted).isEmpty()
+                    || (record.getWaitsAt() != 0
+                            && record.getWaitsAt() != spread.copies().size() + 1);
             return visitor.test(chunk, stale);
         });
     }
