@@ -10,6 +10,7 @@ import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.MountConfig;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.Caller;
+import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.TimeSource;
@@ -20,6 +21,8 @@ import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.FindReply;
 import io.dbfs.proto.FindRequest;
 import io.dbfs.proto.MirrorContents;
+import io.dbfs.proto.NodeReport;
+import io.dbfs.proto.RegistryGrpc;
 import io.dbfs.proto.SearchIndexGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.supernode.MemorySupernode;
@@ -197,6 +200,40 @@ final class MirrorCommandsTest {
 
         awaitOutput("no inconsistencies", "fsck");
         expect(0, "5000000", "du", "/", "--json", "--scan");
+    }
+
+    @Test
+    @Tag("slow")
+    void aRepeatedFailoverDoesNotDescribeTheReverseDirection() {
+        InodeId unused = create("file");
+        awaitCopies(1);
+        expect(0, "may be missing", "cluster", "fail", "main");
+        expect(0, "an earlier failover", "cluster", "fail", "main");
+    }
+
+    @Test
+    @Tag("slow")
+    void aFollowerOfARebuiltClusterMayReportBeforeItsLeader() {
+        InodeId unused = create("file");
+        awaitCopies(1);
+        running.remove(standby);
+        standby.close();
+        NodeReport follower = NodeReport.newBuilder()
+                .setCluster("standby")
+                .setClusterUuid("rebuilt")
+                .setNodeId(2)
+                .setAddress("127.0.0.1:1")
+                .build();
+        try (Channels channels = new Channels()) {
+            Await.until(
+                    "the node is told to wait",
+                    SOON,
+                    () -> RegistryGrpc.newBlockingStub(channels.calls(supernode))
+                                    .reportNode(follower)
+                                    .getRefusal()
+                                    .getErrno()
+                            == Errno.EAGAIN.code());
+        }
     }
 
     private <T extends AutoCloseable> T started(T part) {

@@ -192,7 +192,9 @@ public final class ClusterCommand extends BaseCommand {
         }
         out().println("the mirror now serves the files of " + cluster);
         // The mirror may have fallen out of sync just before the failover, which then records a gap.
-        if (mirror.getInSync() && partnerOf(admin, cluster).getGapsList().equals(mirror.getGapsList())) {
+        if (mirror.getServes()) {
+            out().println("it took over in an earlier failover");
+        } else if (mirror.getInSync() && partnerOf(admin, cluster).getGapsList().equals(mirror.getGapsList())) {
             out().println("nothing is missing: every change was replicated before it was acknowledged");
             return;
         }

@@ -225,6 +225,14 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
                             .build())
                     : CompletableFuture.failedFuture(ClusterNames.taken(registered.get(), report.getClusterUuid()));
         }
+        if (registered.isPresent()
+                && (!report.getLeads()
+                        || registry.isPartial(
+                                List.of(new ClusterId(registered.get().getId()))))) {
+            // A refusal would make the node exit.
+            return CompletableFuture.failedFuture(new FsException(
+                    Errno.EAGAIN, "the rebuilt cluster " + report.getCluster() + " is not registered yet"));
+        }
         return namespace.registerCluster(RegisteredCluster.newBuilder()
                 .setName(report.getCluster())
                 .setUuid(report.getClusterUuid())
@@ -234,9 +242,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
     /** Whether a cluster was lost with all of its nodes, and this report is from a new one that is to replace it. */
     private boolean beginsAgain(RegisteredCluster registered, NodeReport report) {
         ClusterId id = new ClusterId(registered.getId());
-        return report.getLeads()
-                && !registered.getUuid().equals(report.getClusterUuid())
-                && !registry.isPartial(List.of(id))
+        return !registered.getUuid().equals(report.getClusterUuid())
                 && registry.status(id, registered.getName()).getNodesList().stream()
                         .noneMatch(node -> node.getHealth() == Health.HEALTHY)
                 && namespace.readHere(names -> ClusterNames.mayBeginAgain(names, registered.getName()));
