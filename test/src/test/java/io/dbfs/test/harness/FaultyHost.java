@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A host with a network interface, a wall clock, servers with a disk each, and a mount. All of them can fail. Thread-safe. */
@@ -147,6 +148,14 @@ public final class FaultyHost implements AutoCloseable {
         down.forEach(ServerProcess::close);
         down.forEach(ServerProcess::start);
         Stream.of(unreachable, impaired, full, paused, down).forEach(Set::clear);
+    }
+
+    /** Restarts a process that has exited by itself, if the end of its log has the given reason. */
+    public synchronized void restartAfterExit(ServerProcess process, Pattern reason) {
+        if (crashed().anyMatch(process.name()::equals)
+                && reason.matcher(process.logEnd()).find()) {
+            process.start();
+        }
     }
 
     /** The names of the processes that have ended without a fault. */

@@ -32,6 +32,7 @@ record MemberActions(Thrasher run, Dice dice) {
                     if (!isLost) {
                         run.admin().run("node drain " + node.name() + " --wait");
                     }
+                    run.site().expectRemoval(node);
                     run.admin()
                             .runUntil(
                                     "node remove " + node.name(),
@@ -59,6 +60,7 @@ record MemberActions(Thrasher run, Dice dice) {
                 run.site().stop(old);
             }
             run.admin().run("supernode add " + run.site().join(Site.SUPERNODE).address());
+            run.site().expectRemoval(old);
             run.admin()
                     .runUntil(
                             "supernode remove " + old.address(),

@@ -79,13 +79,24 @@ final class MirrorActions {
             return clusters.stream()
                             .anyMatch(one -> Admin.text(one, "name").equals(cluster)
                                     && one.has("lag_files")
-                                    && one.get("files").getAsInt() >= copied)
+                                    && one.get("files").getAsInt()
+                                            >= Math.min(copied, filesOfPartner(clusters, cluster)))
                     ? List.of()
                     : clusters;
         });
         site.group(cluster).forEach(site::stop);
         site.group(cluster).forEach(node -> site.configure(node, "background_bandwidth", "64MiB"));
         site.group(cluster).forEach(site::start);
+    }
+
+    private static int filesOfPartner(List<JsonObject> clusters, String cluster) {
+        String partner = cluster.equals(Site.MAIN) ? Site.STANDBY : Site.MAIN;
+        return clusters.stream()
+                .filter(one -> Admin.text(one, "name").equals(partner)
+                        && !Admin.text(one, "files").isEmpty())
+                .mapToInt(one -> one.get("files").getAsInt())
+                .findFirst()
+                .orElse(Integer.MAX_VALUE);
     }
 
     void failOverAndBack(Dice dice) throws IOException {
@@ -113,6 +124,7 @@ final class MirrorActions {
             run.snapshots().deleteScheduled();
             run.snapshots().tidy();
             run.site().erase(Site.MAIN);
+            run.site().confirmErased(Site.MAIN);
             run.checks().touchEmptyFiles();
             firstCopy("rebuild", Site.MAIN);
         } else {

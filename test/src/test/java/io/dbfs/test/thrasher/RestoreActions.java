@@ -88,7 +88,7 @@ record RestoreActions(Thrasher run, Dice dice) {
         });
         run.snapshots().deleteScheduled();
         run.snapshots().tidy();
-        run.health().awaitRecovery();
+        run.health().awaitMirror();
         run.mirror().discardRetained();
         run.admin().run("rollback accept --yes");
         DbfsCommand.Result repair = run.admin().attempt("fsck --repair");

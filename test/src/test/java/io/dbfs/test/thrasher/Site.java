@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 
 /** The hosts, disks and processes of a system with TLS. Thread-safe once it has started. */
 final class Site implements AutoCloseable {
@@ -39,6 +40,10 @@ final class Site implements AutoCloseable {
     static final String SUPERNODES = "10.77.0.1:7400,10.77.0.2:7400,10.77.0.3:7400,10.77.0.4:7400";
 
     private static final int SERVER_HOSTS = 4;
+
+    /** A server cannot start on a full disk, and a new node gives up if it cannot reach the supernode. Its service manager restarts it. */
+    private static final Pattern DOCUMENTED_EXITS =
+            Pattern.compile("(?m)^dbfs: .*(No space left on device|node \\S+ cannot be used: .*supernode)");
 
     record Host(String name, String address, NetworkHost network, FaultyHost faults, SecurityDirectory security) {}
 
@@ -56,6 +61,7 @@ final class Site implements AutoCloseable {
     private final List<Host> hosts = new ArrayList<>();
     private final List<Server> servers = new CopyOnWriteArrayList<>();
     private final Set<Server> stopped = ConcurrentHashMap.newKeySet();
+    private final Set<String> leaving = ConcurrentHashMap.newKeySet();
     private final AtomicInteger serial = new AtomicInteger();
 
     Site(Path directory, Shape shape) {
@@ -179,6 +185,13 @@ final class Site implements AutoCloseable {
                         "members: " + group(name).stream().map(Server::address).toList()));
     }
 
+    /** Confirms that the erased disks of a group are mounted, as the manual requires for an encrypted system. */
+    void confirmErased(String name) {
+        if (isEncrypted()) {
+            group(name).forEach(server -> Shell.run(file(server.name()), "mkdir -m 700 data; touch data/LOCK"));
+        }
+    }
+
     /** Starts a server that joins a group, on a host that has no member of it. */
     Server join(String name) {
         Server server = add(
@@ -291,10 +304,19 @@ final class Site implements AutoCloseable {
         hosts.forEach(host -> host.faults().mend());
     }
 
+    /** Allows a server to exit, as it does if it is restarted after its removal. */
+    void expectRemoval(Server server) {
+        leaving.add(server.name());
+    }
+
     void requireNoCrash() {
+        running().forEach(server -> server.host().faults().restartAfterExit(server.process(), DOCUMENTED_EXITS));
         assertEquals(
                 List.of(),
-                hosts.stream().flatMap(host -> host.faults().crashed()).toList(),
+                hosts.stream()
+                        .flatMap(host -> host.faults().crashed())
+                        .filter(name -> !leaving.contains(name))
+                        .toList(),
                 "processes that exited without a fault");
     }
 

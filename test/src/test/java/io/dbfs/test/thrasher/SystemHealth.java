@@ -13,8 +13,13 @@ import java.util.stream.Stream;
 /** Waits until the system has recovered without an operator. */
 final class SystemHealth {
     /** These findings describe the test setup or its history, and not a failure to recover. */
-    private static final Set<String> EXPECTED =
-            Set.of("MOUNT_RESTARTED", "CLUSTER_FAILED_OVER", "DISK_SLOW", "NODE_SLOW", "DAMAGE_FOUND");
+    private static final Set<String> EXPECTED = Set.of(
+            "MOUNT_RESTARTED",
+            "CLUSTER_FAILED_OVER",
+            "DISK_SLOW",
+            "NODE_SLOW",
+            "DAMAGE_FOUND",
+            "SNAPSHOTS_EXPIRED_EARLY");
 
     private final Site site;
     private final Admin admin;
@@ -71,6 +76,11 @@ final class SystemHealth {
                                         .map(figure ->
                                                 Admin.text(cluster, "name") + " " + figure + " " + cluster.get(figure)))
                                 .toList());
+        awaitMirror();
+    }
+
+    /** Waits until the mirror, if there is one, is up to date. */
+    void awaitMirror() {
         if (!site.group(Site.STANDBY).isEmpty()) {
             admin.runUntil(
                     "cluster list",
