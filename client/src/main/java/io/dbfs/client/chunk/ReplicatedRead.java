@@ -216,6 +216,9 @@ final class ReplicatedRead {
             over = true;
             cause = Objects.requireNonNull(lastFailure);
         }
+        if (chunk.hasDeadReplica() && !ChunkTransport.isUnreachable(cause)) {
+            cause = new FsException(Errno.ENOTCONN, cause.getMessage() + "; another replica is on a dead node", cause);
+        }
         result.completeExceptionally(new FsException(
                 cause.errno() == Errno.ETIMEDOUT ? Errno.ETIMEDOUT : Errno.EIO,
                 "chunk " + chunk.chunk() + ": no replica could be read; last: " + cause.getMessage(),

@@ -81,7 +81,11 @@ final class ExtentCodec {
                     holders.isEmpty()
                             ? new ExtentSource.Lost(id, chunk.getLength(), 0)
                             : new ExtentSource.Stored(
-                                    new ChunkPlacement(id, holders, PlacementCodec.capability(chunk.getCapability())),
+                                    new ChunkPlacement(
+                                            id,
+                                            holders,
+                                            PlacementCodec.capability(chunk.getCapability()),
+                                            chunk.getDeadReplica()),
                                     chunk.getLength(),
                                     0));
         }

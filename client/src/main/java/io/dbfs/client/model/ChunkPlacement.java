@@ -9,13 +9,20 @@ import java.util.List;
  *
  * @param replicas distinct nodes, in chain order, at least one
  * @param capability of a mount that is limited to an export
+ * @param hasDeadReplica whether a further replica is on a dead node, which may return
  */
-public record ChunkPlacement(ChunkId chunk, List<ChunkReplica> replicas, SignedCapability capability) {
+public record ChunkPlacement(
+        ChunkId chunk, List<ChunkReplica> replicas, SignedCapability capability, boolean hasDeadReplica) {
     public ChunkPlacement {
         replicas = List.copyOf(replicas);
         if (replicas.isEmpty()) {
             throw new IllegalArgumentException("replicas of chunk " + chunk + ": none (expected: at least one)");
         }
+    }
+
+    /** A placement that lists all replicas. */
+    public ChunkPlacement(ChunkId chunk, List<ChunkReplica> replicas, SignedCapability capability) {
+        this(chunk, replicas, capability, false);
     }
 
     /** A placement without a capability. */

@@ -227,6 +227,15 @@ class WireChunkTransportTest {
     }
 
     @Test
+    void aReadIsRetriedIfTheOnlyIntactReplicaMayBeOnADeadNode() {
+        ChunkPlacement live = nodes.placement(9, 1);
+        ChunkPlacement chunk = new ChunkPlacement(live.chunk(), live.replicas(), live.capability(), true);
+        Throwable cause =
+                assertThrows(ExecutionException.class, () -> read(chunk, 0, 10)).getCause();
+        assertTrue(ChunkTransport.isUnreachable(assertInstanceOf(FsException.class, cause)));
+    }
+
+    @Test
     void readFailsWithEioWhenNoReplicaCanGiveIt() {
         CompletableFuture<Void> done = transport.read(nodes.placement(9, 1, 2), 0, ByteBuffer.allocate(10));
         Throwable cause = assertThrows(ExecutionException.class, () -> done.get(60, TimeUnit.SECONDS))

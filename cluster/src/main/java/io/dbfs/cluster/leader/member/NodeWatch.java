@@ -177,7 +177,10 @@ public final class NodeWatch {
         for (Health wanted : List.of(Health.HEALTHY, Health.SUSPECT)) {
             replicas.stream().filter(node -> health(nodes.get(node)) == wanted).forEach(chunk::addReplicas);
         }
-        return chunk.getReplicasCount() == 0 ? chunk.addAllReplicas(replicas) : chunk;
+        return chunk.getReplicasCount() == 0
+                ? chunk.addAllReplicas(replicas)
+                : chunk.setDeadReplica(
+                        replicas.stream().filter(nodes::containsKey).count() > chunk.getReplicasCount());
     }
 
     /** Addresses of these nodes; unknown ones are omitted. */

@@ -74,6 +74,8 @@ class NodeWatchTest {
                 List.of(2, 1), watch.chunk(new ChunkId(1), 1, List.of(1, 2)).getReplicasList());
         at(33);
         assertEquals(List.of(2), watch.chunk(new ChunkId(1), 1, List.of(1, 2)).getReplicasList());
+        assertTrue(watch.chunk(new ChunkId(1), 1, List.of(1, 2)).getDeadReplica());
+        assertFalse(watch.chunk(new ChunkId(1), 1, List.of(9, 2)).getDeadReplica(), "a removed node does not return");
         at(60);
         assertEquals(
                 List.of(1, 2), watch.chunk(new ChunkId(1), 1, List.of(1, 2)).getReplicasList());
