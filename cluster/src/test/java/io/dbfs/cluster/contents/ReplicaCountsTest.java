@@ -8,6 +8,7 @@ import com.google.protobuf.MessageLite;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.Reclassification;
 import io.dbfs.cluster.contents.state.ReplicaCounts;
+import io.dbfs.cluster.leader.group.LeaderCommands;
 import io.dbfs.cluster.leader.work.CopyHistogram;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
@@ -45,6 +46,13 @@ final class ReplicaCountsTest {
     private static final int LENGTH = 1000;
 
     private final Machine machine = Machine.atLevel(FeatureLevel.RELEASE_0_3);
+
+    @Test
+    void aWriterIsToldToStoreAChunkAgainIfOneOfItsNodesWasRemoved() {
+        machine.raise(FeatureLevel.RELEASE_0_4);
+        machine.run(LeaderCommands.remove(2));
+        assertEquals(Optional.of(Errno.ESTALE), write(1, 1, 0, 1, 2));
+    }
 
     @Test
     void raisingTheDefaultIsNotUnderReplicationUntilAReplicaIsLost() {

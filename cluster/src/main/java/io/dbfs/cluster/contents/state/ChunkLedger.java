@@ -88,8 +88,12 @@ public final class ChunkLedger {
         int minimum = placedEarlier ? 1 : ReplicaCounts.minimum(cluster, state.writerClass());
         record.setOwedReplicas(ReplicaCounts.encode(cluster, ReplicaCounts.of(cluster, state.writerClass())));
         if (record.getReplicasCount() < minimum) {
+            // If a node has been removed since the upload, the writer can store the chunk again.
+            boolean isOutdated = state.changes().at().level() >= FeatureLevel.RELEASE_0_4
+                    && chunk.getReplicasList().stream()
+                            .anyMatch(node -> state.node(node).isEmpty());
             throw new FsException(
-                    Errno.EIO,
+                    isOutdated ? Errno.ESTALE : Errno.EIO,
                     "chunk " + Long.toHexString(chunk.getId()) + " has " + record.getReplicasCount()
                             + " replicas (expected: at least " + minimum + ")");
         }
