@@ -138,6 +138,23 @@ class RebalanceTest {
         assertEquals(List.of(damaged), assigned);
     }
 
+    @Test
+    void aMoveThatItsNodeDoesNotReportStopsBlockingTheRepair() {
+        fillThreeNodes(300);
+        stuck = true;
+        assertTrue(run(1) > 0);
+        damaged = assigned.get(0);
+        assigned.clear();
+        machine.run(LeaderCommands.replicas(holderOf(damaged), List.of(), List.of(damaged), List.of()));
+        for (int node = 1; node < NODES; node++) {
+            machine.run(LeaderCommands.drain(node));
+        }
+        refreshNodes();
+
+        assertTrue(run(70) > 0);
+        assertTrue(assigned.contains(damaged));
+    }
+
     private int holderOf(long chunk) {
         return disks.entrySet().stream()
                 .filter(disk -> disk.getValue().stored.contains(chunk))

@@ -32,8 +32,7 @@ import java.util.function.Predicate;
 public final class CopyPlanner {
     /** A copy that is not reported within this time is assigned to another node. */
     private static final long TASK_NANOS = Duration.ofSeconds(60).toNanos();
-    /** Moves wait for bandwidth. */
-    private static final long MOVE_NANOS = Duration.ofMinutes(10).toNanos();
+
     /** Workers of a node that moves leave idle, for repairs. */
     private static final int WORKERS_RESERVED = 2;
 
@@ -168,7 +167,7 @@ public final class CopyPlanner {
                             record -> targets.hasRoom(node, length(record)) && mayMove(record, from, node))
                     : Optional.empty();
             task.ifPresent(found -> {
-                inProgress.put(chunk, new Copying(nanoClock.getAsLong() + MOVE_NANOS, node, from));
+                inProgress.put(chunk, new Copying(nanoClock.getAsLong() + TASK_NANOS, node, from));
                 tasks.add(found.toBuilder().setBackground(true).build());
             });
             return task.isPresent();
@@ -253,6 +252,14 @@ public final class CopyPlanner {
                 .filter(node -> node.getState() == NodeState.ACTIVE)
                 .map(FailureDomain::of)
                 .toList();
+    }
+
+    /** Extends the time of a move that its node reports as running, because moves wait for bandwidth. */
+    synchronized void renewMove(ChunkId chunk, int node) {
+        Copying move = inProgress.get(chunk);
+        if (move != null && move.to() == node && move.from() != 0) {
+            inProgress.put(chunk, new Copying(nanoClock.getAsLong() + TASK_NANOS, node, move.from()));
+        }
     }
 
     /** A copy has ended, successfully or not. */

@@ -134,6 +134,9 @@ public final class NodeWork {
     /** Returns the next work of a node. The deletion of chunks for which {@code isHeld} is true is postponed. */
     public HeartbeatReply next(ContentsView view, HeartbeatRequest report, Predicate<ChunkId> isHeld) {
         int node = report.getNodeId();
+        report.getRunningList().stream()
+                .filter(task -> task.getKind() == TaskKind.TASK_REBALANCE)
+                .forEach(task -> copies.renewMove(new ChunkId(task.getChunk()), node));
         HeartbeatReply.Builder reply = HeartbeatReply.newBuilder()
                 .addAllCopies(copies.plan(view, node, Math.min(COPIES_MAX, report.getIdleWorkers())))
                 .addAllVerify(verify.take(node, VERIFY_MAX).stream()
