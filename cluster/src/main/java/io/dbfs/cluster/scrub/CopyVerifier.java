@@ -64,6 +64,20 @@ public final class CopyVerifier {
         }
     }
 
+    /** Returns whether a damaged replica of the chunk is stored here, without reporting it. Blocks on the disk. */
+    boolean isDamaged(ChunkId chunk, IntConsumer pace) {
+        try {
+            int unused = store.verify(chunk, pace);
+            return false;
+        } catch (FsException failure) {
+            return switch (failure.errno()) {
+                case EIO -> true;
+                case ENOENT -> false;
+                default -> throw failure;
+            };
+        }
+    }
+
     private void reportDamaged(ChunkId chunk, FsException failure) {
         if (failure.errno() != Errno.EIO) {
             throw failure;

@@ -3,6 +3,7 @@ package io.dbfs.cluster.scrub;
 import io.dbfs.cluster.chunk.BackgroundBandwidth;
 import io.dbfs.cluster.chunk.store.ChunkEntry;
 import io.dbfs.cluster.chunk.store.ChunkStore;
+import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.proto.ScrubPass;
@@ -62,6 +63,7 @@ public final class Scrubber {
         }
         try {
             if (pass()) {
+                forgetRepaired();
                 report(progress.end(clock.instant()));
             }
         } catch (FsException failure) {
@@ -72,6 +74,14 @@ public final class Scrubber {
         } finally {
             progress.save();
         }
+    }
+
+    /** A crash can come between a repair and the saving of the progress. */
+    private void forgetRepaired() {
+        progress.replaced(progress.describe().getWaitingList().stream()
+                .map(ChunkId::new)
+                .filter(chunk -> !verifier.isDamaged(chunk, bandwidth::take))
+                .toList());
     }
 
     private boolean isDue() {

@@ -134,6 +134,15 @@ class ScrubberTest {
     }
 
     @Test
+    void aPassNoticesRepairsThatWereNotSavedBeforeACrash() {
+        ScrubProgress progress = ScrubProgress.inMemory();
+        progress.damaged(new ChunkId(3));
+        progress.damaged(new ChunkId(CHUNKS + 1));
+        scrubber(progress).tick();
+        assertEquals(0, progress.describe().getWaitingCount());
+    }
+
+    @Test
     void aDamagedFileOfThePositionBeginsANewPass() throws IOException {
         Files.writeString(directory.resolve("SCRUB"), "format: 1 current { began_mil\u0000");
         ScrubProgress progress = ScrubProgress.load(directory);
