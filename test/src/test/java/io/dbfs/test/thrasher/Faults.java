@@ -131,6 +131,8 @@ final class Faults {
     }
 
     private void cutPower(List<Site.Host> hosts) {
+        // A late commit can record a replica that is lost here, which the next audit then counts as missing.
+        run.health().expectDamage();
         powerless.addAll(hosts);
         if (powerless.size() >= site.shape().replicasMin()) {
             round.record(Round.Event.UNCOMMITTED_LOSS);

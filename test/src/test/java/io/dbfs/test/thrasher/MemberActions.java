@@ -32,6 +32,9 @@ record MemberActions(Thrasher run, Dice dice) {
                     if (!isLost) {
                         run.admin().run("node drain " + node.name() + " --wait");
                     }
+                    if (run.site().shape().replicasMin() == 1) {
+                        round.record(Round.Event.UNCOMMITTED_LOSS);
+                    }
                     run.site().expectRemoval(node);
                     run.admin()
                             .runUntil(

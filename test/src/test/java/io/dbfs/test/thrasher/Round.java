@@ -18,7 +18,7 @@ final class Round {
         SWITCH,
         /** The supernode or too many nodes lack space. */
         NO_SPACE,
-        /** All replicas of an uncommitted chunk may have lost power. */
+        /** All replicas of an uncommitted chunk may have lost power, or their nodes were removed. */
         UNCOMMITTED_LOSS,
         /** A disk is lost, so no further replica may be damaged. */
         DISK_LOSS,

@@ -106,6 +106,7 @@ final class SystemHealth {
     void scrub() {
         if (isDamageExpected) {
             admin.tasks().await("the damage is repaired", this::scrubOnce);
+            awaitRecovery();
         } else {
             scrubOnce().forEach(node -> admin.journal().report("a scrub found damaged or missing replicas: " + node));
         }
@@ -126,7 +127,10 @@ final class SystemHealth {
         });
         return scrubStatus()
                 .filter(node -> node.get("last") instanceof JsonObject last
-                        && last.get("damaged").getAsInt() + last.get("missing").getAsInt() > 0)
+                        && last.get("damaged").getAsInt()
+                                        + node.get("waiting_for_repair").getAsInt()
+                                        + last.get("missing").getAsInt()
+                                > 0)
                 .toList();
     }
 
