@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 
 /** A node that does not reply to syncs, as if its disk hung. Thread-safe. */
@@ -32,6 +33,14 @@ final class SilentNode implements ClientInterceptor {
     void halfSynced(Runnable action) {
         AtomicBoolean answered = new AtomicBoolean();
         silent = node -> answered.getAndSet(true);
+        action.run();
+        silence(0);
+    }
+
+    /** Runs an action that commits one chunk, whose first node does not confirm it. */
+    void headUnsynced(Runnable action) {
+        AtomicInteger head = new AtomicInteger();
+        silent = node -> head.compareAndSet(0, node) || head.get() == node;
         action.run();
         silence(0);
     }

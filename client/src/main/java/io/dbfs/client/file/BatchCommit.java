@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** The content of one commit, made from a write batch. Immutable. */
 public final class BatchCommit {
@@ -126,18 +127,23 @@ public final class BatchCommit {
         return pieces;
     }
 
-    /** The command for the file's cluster; {@code durability} covers this batch's chunks and earlier ones. */
-    public ContentsCommand toCommand(InodeId inode, Durability durability) {
+    /**
+     * The command for the file's cluster.
+     *
+     * @param durability covers this batch's chunks and earlier ones
+     * @param ordering sorts the replicas of a new chunk
+     */
+    public ContentsCommand toCommand(InodeId inode, Durability durability, UnaryOperator<StoredChunk> ordering) {
+        ContentsCommand.NewData data = new ContentsCommand.NewData(
+                newChunks.stream().map(ordering).toList(),
+                kind == WriteBatch.Kind.APPENDED ? relative() : pieces,
+                times.writtenNanos,
+                durability);
         return switch (kind) {
             case POSITIONED ->
-                new ContentsCommand.Commit(
-                        inode, data(pieces, durability), minSize, times.setAtimeNanos, times.setMtimeNanos);
-            case APPENDED -> new ContentsCommand.Append(inode, data(relative(), durability));
+                new ContentsCommand.Commit(inode, data, minSize, times.setAtimeNanos, times.setMtimeNanos);
+            case APPENDED -> new ContentsCommand.Append(inode, data);
         };
-    }
-
-    private ContentsCommand.NewData data(List<Extent> extents, Durability durability) {
-        return new ContentsCommand.NewData(newChunks, extents, times.writtenNanos, durability);
     }
 
     private List<Extent> relative() {

@@ -9,7 +9,7 @@ import java.util.List;
  * A chunk that all nodes of its chain have stored.
  *
  * @param length in bytes
- * @param replicas in chain order
+ * @param replicas in the order in which the cluster should keep them
  * @param capability as in {@link ChunkPlacement}
  * @param checksum the CRC32C of its data, or 0 if it is unknown
  */

@@ -189,7 +189,7 @@ final class BatchCommitter {
             return;
         }
         durability.awaitOneReplica(commit.newChunks());
-        ContentsCommand command = commit.toCommand(inode, durability.state());
+        ContentsCommand command = commit.toCommand(inode, durability.state(), durability::confirmedFirst);
         send(new Sent(batch, commit, stamp(), batch.commitIntent().call(() -> prepare(command))));
     }
 

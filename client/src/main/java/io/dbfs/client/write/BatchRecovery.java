@@ -150,8 +150,12 @@ final class BatchRecovery {
         extents.addAll(
                 inMemory.stream().mapToLong(Extent::length).sum() <= limits.inlineBytes() ? inMemory : store(inMemory));
         extents.sort(Comparator.comparingLong(Extent::offset));
+        ContentsCommand.Durability synced = untilAnswered(() -> sync(stored));
         ContentsCommand.NewData data = new ContentsCommand.NewData(
-                chunksOf(extents), extents, batch.timeNanos(), untilAnswered(() -> sync(stored)));
+                chunksOf(extents).stream().map(durability::confirmedFirst).toList(),
+                extents,
+                batch.timeNanos(),
+                synced);
         ContentsCommand command = batch.isAppended()
                 ? new ContentsCommand.Append(batch.inode(), data)
                 : new ContentsCommand.Commit(batch.inode(), data, 0, batch.atimeNanos(), batch.mtimeNanos());

@@ -7,6 +7,7 @@ import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.ContentsCommand;
+import io.dbfs.client.model.StoredChunk;
 import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.client.upload.StallPolicy;
 import io.dbfs.common.ChunkId;
@@ -16,6 +17,8 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.concurrent.CallDeadline;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,8 @@ public final class FileDurability {
 
     private final LongSupplier nanoTime;
     private final Map<ChunkId, ChunkPlacement> pending = new LinkedHashMap<>();
+    /** The nodes that have confirmed each uncommitted chunk. */
+    private final Map<ChunkId, Set<NodeId>> confirmed = new HashMap<>();
     /** Everything up to this version is durable. */
     private long durable;
     /** Everything up to this version is durable or in {@link #pending}. */
@@ -73,10 +78,12 @@ public final class FileDurability {
     /** Adds a chunk that is stored but may not be durable. */
     void stored(ChunkPlacement chunk) {
         pending.put(chunk.chunk(), chunk);
+        confirmed.put(chunk.chunk(), Set.of());
     }
 
     /** A chunk that was {@link #stored} will not be committed. */
     void forget(ChunkId chunk) {
+        confirmed.remove(chunk);
         pending.remove(chunk);
         if (requests != null) {
             requests.remove(chunk);
@@ -100,6 +107,7 @@ public final class FileDurability {
 
     /** Records a commit that changed {@code before} to {@code after}. All its chunks were {@link #stored} or synced. */
     void committed(ContentsAttributes before, ContentsAttributes after) {
+        confirmed.clear();
         boolean alone = after.version() == before.version() + 1;
         if (alone && before.unsyncedVersion() <= accounted) {
             accounted = after.version();
@@ -144,6 +152,15 @@ public final class FileDurability {
             }
             confirm();
         }
+    }
+
+    /** Lists the confirmed replicas first. The cluster drops surplus replicas from the end, and the others may have lost power. */
+    StoredChunk confirmedFirst(StoredChunk chunk) {
+        Set<NodeId> nodes = confirmed.getOrDefault(chunk.chunk(), Set.of());
+        List<NodeId> replicas = chunk.replicas().stream()
+                .sorted(Comparator.comparing(node -> !nodes.contains(node)))
+                .toList();
+        return new StoredChunk(chunk.chunk(), chunk.length(), replicas, chunk.capability(), chunk.checksum());
     }
 
     /** Returns whether each node has either refused the chunk, or is unreachable and no longer belongs to the cluster. */
@@ -239,6 +256,7 @@ public final class FileDurability {
     }
 
     private void removeConfirmed(SyncRequests syncs) {
+        confirmed.replaceAll((chunk, known) -> pending.containsKey(chunk) ? syncs.confirmedBy(chunk) : known);
         pending.keySet().retainAll(syncs.lacking());
     }
 

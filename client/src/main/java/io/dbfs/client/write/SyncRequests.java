@@ -241,9 +241,14 @@ final class SyncRequests {
 
     /** Whether any node has confirmed the chunk. */
     boolean isOnADisk(ChunkId chunk) {
+        return !confirmedBy(chunk).isEmpty();
+    }
+
+    /** Returns the nodes that have confirmed the chunk. */
+    Set<NodeId> confirmedBy(ChunkId chunk) {
         lock.lock();
         try {
-            return !copies.nodesOf(chunk).isEmpty();
+            return copies.nodesOf(chunk);
         } finally {
             lock.unlock();
         }

@@ -63,6 +63,17 @@ final class ChunkAudits {
         stages.clear();
     }
 
+    /** Requests an audit of a node that has restarted or returned, and may have lost chunks. */
+    void repeat(int node) {
+        stages.remove(node);
+        work.check(node);
+    }
+
+    /** Whether the records have been corrected for the chunks that the node lacked at its last start. */
+    boolean hasReported(int node) {
+        return stages.containsKey(node);
+    }
+
     /** Advances the audit after a rollback, and returns the command that ends it once it is complete. */
     Optional<ContentsCommand> tick() {
         if (!group.readNow(ChunkAudits::isAuditing) || !haveAllReported()) {

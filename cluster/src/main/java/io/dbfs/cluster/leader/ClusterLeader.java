@@ -153,7 +153,7 @@ public final class ClusterLeader implements AutoCloseable {
         keeper = new NodeKeeper(group, nodes, returned);
         maintenance = new Maintenance(nodes, time.wallClock(), this::propose);
         spread = new SpreadKeeper(group, nodes, this::propose);
-        replicaChanges = new ReplicaChanges(group, nodes, ids);
+        replicaChanges = new ReplicaChanges(group, nodes, ids, audits::hasReported);
         Replies replies = locator.replies();
         Allocator allocator = new Allocator(
                 ids,

@@ -236,7 +236,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
         return group.propose(LeaderCommands.join(request)).thenApply(outcome -> {
             Refusals.check(outcome.getRefusal());
             leader.refreshNodes();
-            work.check(outcome.getNodeId());
+            audits.repeat(outcome.getNodeId());
             return JoinReply.newBuilder()
                     .setNodeId(outcome.getNodeId())
                     .setSystemId(leader.systemId())
@@ -269,7 +269,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
             throw new FsException(Errno.ESTALE, "node n" + node + " has joined from another address");
         }
         if (nodes.health(node) == Health.DEAD) {
-            work.check(node);
+            audits.repeat(node);
         }
         requireSameCluster(request.getClusterUuid());
         if (!nodes.onHeartbeat(request)) {

@@ -21,6 +21,7 @@ import io.dbfs.proto.SetReplicasReply;
 import io.dbfs.proto.SetReplicasRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,12 +35,14 @@ final class ReplicaChanges {
     private final ContentsGroup group;
     private final NodeWatch nodes;
     private final ReservedIds ids;
+    private final IntPredicate isAudited;
     private final AtomicBoolean advancing = new AtomicBoolean();
 
-    ReplicaChanges(ContentsGroup group, NodeWatch nodes, ReservedIds ids) {
+    ReplicaChanges(ContentsGroup group, NodeWatch nodes, ReservedIds ids, IntPredicate isAudited) {
         this.group = group;
         this.nodes = nodes;
         this.ids = ids;
+        this.isAudited = isAudited;
     }
 
     /**
@@ -100,10 +103,15 @@ final class ReplicaChanges {
                         outcome -> steps > 1 && isDue() ? advance(steps - 1) : CompletableFuture.completedFuture(null));
     }
 
-    /** Replicas on an unreachable node count until it is declared dead. They must not be the ones that remain, so a change waits. */
+    /**
+     * Replicas on an unreachable node count until it is declared dead, and those that a power loss has destroyed count until
+     * the node's audit. They must not be the ones that remain, so a change waits. Nodes of release 0.3 confirm no audits.
+     */
     private boolean isDue() {
         return Reclassification.isPending(group.readNow(ContentsView::cluster))
-                && active().allMatch(node -> nodes.health(node.getNodeId()) == Health.HEALTHY);
+                && active().allMatch(node -> nodes.health(node.getNodeId()) == Health.HEALTHY)
+                && (!group.hasTimeline()
+                        || active().mapToInt(NodeRecord::getNodeId).allMatch(isAudited));
     }
 
     private Stream<NodeRecord> active() {

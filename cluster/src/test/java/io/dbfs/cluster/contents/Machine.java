@@ -1,6 +1,7 @@
 package io.dbfs.cluster.contents;
 
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.leader.group.ContentsGroup;
 import io.dbfs.common.Errno;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KvStore;
@@ -97,6 +98,10 @@ public final class Machine {
         log.add(command);
         return group.propose(Proposal.idempotent(machine.decode(ByteBuffer.wrap(command))))
                 .join();
+    }
+
+    public ContentsGroup contentsGroup() {
+        return new ContentsGroup(group);
     }
 
     public ContentsView view() {
