@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
+import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
+import io.dbfs.proto.MirrorChange;
 import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +25,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -261,5 +264,19 @@ final class TakeoverTest {
         here().write(here().create("file"), 0, "x".repeat(200_000));
         mount().crashAndRefuseOneCommit(Errno.ESTALE);
         assertEquals(200_000, stored("file").length());
+    }
+
+    @Test
+    @Tag("slow")
+    void aSuccessorMovesStoredChunksToTheClusterThatHasTakenOver() throws IOException {
+        start(false);
+        Fd fd = here().create("file");
+        MemoryCluster mirror = system.startMirror(false);
+        try (mirror) {
+            here().write(fd, 0, "x".repeat(2_500_000));
+            system.awaitChangeOfMirror(MirrorChange.FAIL);
+            mount().crash();
+            assertEquals(2_500_000, other.get("file").length);
+        }
     }
 }

@@ -305,7 +305,7 @@ final class BatchCommitter {
     void recover(List<InheritedBatch> batches) {
         inOrder(() -> BatchRecovery.commitAll(
                 batches,
-                batch -> new BatchRecovery(batch, home.sender(), durability, services.limits(), this::prepare),
+                batch -> new BatchRecovery(batch, home, durability, services.limits(), this::prepare),
                 file.errors()));
     }
 

@@ -14,6 +14,7 @@ import io.dbfs.client.model.Extent;
 import io.dbfs.client.model.ExtentSource;
 import io.dbfs.client.model.StoredChunk;
 import io.dbfs.client.upload.ChunkBuffer;
+import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.client.upload.UploadContext;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
@@ -22,6 +23,7 @@ import io.dbfs.common.NodeId;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.kept.RecordKind;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +46,7 @@ final class BatchRecovery {
 
     private final InheritedBatch batch;
     private final Function<ContentsCommand, Supplier<ContentsOutcome>> cluster;
+    private final HomeCluster home;
     private final UploadContext sender;
     private final FileDurability durability;
     private final WriteLimits limits;
@@ -65,13 +69,14 @@ final class BatchRecovery {
 
     BatchRecovery(
             InheritedBatch batch,
-            UploadContext sender,
+            HomeCluster home,
             FileDurability durability,
             WriteLimits limits,
             Function<ContentsCommand, Supplier<ContentsOutcome>> cluster) {
         this.cluster = cluster;
         this.batch = batch;
-        this.sender = sender;
+        this.home = home;
+        this.sender = home.sender();
         this.durability = durability;
         this.limits = limits;
     }
@@ -119,21 +124,21 @@ final class BatchRecovery {
         }
     }
 
-    /** Stores the bytes from shared memory again if the cluster does not accept their chunks. */
+    /** Stores all bytes again if the cluster does not accept their chunks. */
     private void commitOrRenew() {
         try {
-            commit();
+            commit(/* keepsChunks= */ true);
         } catch (FsException refused) {
             if (!BatchCommitter.mayConcernChunks(refused)) {
                 throw refused;
             }
             sender.placements().expire();
-            commit();
+            commit(/* keepsChunks= */ false);
         }
     }
 
     /** @throws FsException if the data is incomplete or is refused */
-    private void commit() {
+    private void commit(boolean keepsChunks) {
         if (batch.writes().isEmpty()
                 || batch.commit().takeEarlier(RecordKind.DEFERRED_CONTENTS, 0).isPresent()) {
             // Deferred contents have reached the cluster with the journal.
@@ -146,11 +151,11 @@ final class BatchRecovery {
         List<Extent> inMemory = located.stream()
                 .filter(piece -> piece.source() instanceof ExtentSource.Inline)
                 .toList();
-        List<Extent> extents = new ArrayList<>(stored);
+        List<Extent> extents = new ArrayList<>(keepsChunks ? stored : storeAgain(stored));
         extents.addAll(
                 inMemory.stream().mapToLong(Extent::length).sum() <= limits.inlineBytes() ? inMemory : store(inMemory));
         extents.sort(Comparator.comparingLong(Extent::offset));
-        ContentsCommand.Durability synced = untilAnswered(() -> sync(stored));
+        ContentsCommand.Durability synced = untilAnswered(() -> sync(keepsChunks ? stored : List.of()));
         ContentsCommand.NewData data = new ContentsCommand.NewData(
                 chunksOf(extents).stream().map(durability::confirmedFirst).toList(),
                 extents,
@@ -186,6 +191,29 @@ final class BatchRecovery {
             located.addAll(parts);
         }
         return located;
+    }
+
+    /** Copies extents into new chunks, with one of their old chunks in memory at a time. */
+    private List<Extent> storeAgain(List<Extent> extents) {
+        List<Extent> copied = new ArrayList<>();
+        for (List<Extent> pieces : extents.stream()
+                .collect(Collectors.groupingBy(piece -> sourceOf(piece).chunk().chunk()))
+                .values()) {
+            ExtentSource.Stored old = sourceOf(pieces.get(0));
+            durability.forget(old.chunk().chunk());
+            ByteBuffer bytes = untilAnswered(() -> home.readBack(old.chunk(), old.chunkLength()));
+            copied.addAll(store(pieces.stream()
+                    .map(piece -> new Extent(
+                            piece.offset(),
+                            piece.length(),
+                            new ExtentSource.Inline(bytes, sourceOf(piece).from())))
+                    .toList()));
+        }
+        return copied;
+    }
+
+    private static ExtentSource.Stored sourceOf(Extent stored) {
+        return (ExtentSource.Stored) stored.source();
     }
 
     /** Stores bytes from memory durably, in as few chunks as possible, and returns the extents that refer to these. */
@@ -234,7 +262,7 @@ final class BatchRecovery {
             // It has done that itself. If its commit was applied, the chunks may have been deleted since.
             return ContentsCommand.Durability.NONE;
         }
-        stored.forEach(piece -> durability.stored(((ExtentSource.Stored) piece.source()).chunk()));
+        stored.forEach(piece -> durability.stored(sourceOf(piece).chunk()));
         durability.awaitOneReplica(
                 chunksOf(stored).stream().map(StoredChunk::chunk).toList());
         return durability.state();
