@@ -23,6 +23,11 @@ record MountQuotas(Connection connection, NamesClient names, Flusher flusher) im
     }
 
     @Override
+    public Headroom ask(RemoteCall<Headroom> request) {
+        return connection.supernode().call(request);
+    }
+
+    @Override
     public void flushNames() {
         names.syncOf(InodeId.ROOT).run();
     }

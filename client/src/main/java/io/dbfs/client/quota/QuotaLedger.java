@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
  * The quotas that a mount is using, and which directories they apply to. Thread-safe; methods block for requests.
  *
  * <p>If the supernode does not answer, the last known figures stay in force, so that open files remain writable as without quotas.
+ * Only a refusal waits for the supernode, because the estimate does not include deletions.
  */
 public final class QuotaLedger {
     private static final Logger LOG = LoggerFactory.getLogger(QuotaLedger.class);
@@ -62,6 +63,9 @@ public final class QuotaLedger {
 
         /** Sends a request to the supernode. */
         Headroom ask(RemoteCall<Headroom> request, Duration timeout);
+
+        /** Sends a request with the timeout of the current operation. */
+        Headroom ask(RemoteCall<Headroom> request);
 
         /** Sends the buffered changes of the namespace to the supernode. */
         void flushNames();
@@ -192,13 +196,11 @@ public final class QuotaLedger {
         Optional<Subject> full = chargeIfAllowed(subjects, growth, charges);
         long beganNanos = nanoTime.getAsLong();
         while (full.isPresent()) {
-            Optional<Headroom> reply = settle(subjects, Optional.empty());
+            Headroom reply = settle(subjects, Optional.empty());
             full = chargeIfAllowed(subjects, growth, charges);
             long now = nanoTime.getAsLong();
-            boolean hasOrphans =
-                    reply.isPresent() && reply.get().quotas().values().stream().anyMatch(Standing::hasOrphans);
-            boolean mayImprove =
-                    reply.isPresent() && (!reply.get().fresh() || (hasOrphans && now - deletedNanos < SETTLE_NANOS));
+            boolean hasOrphans = reply.quotas().values().stream().anyMatch(Standing::hasOrphans);
+            boolean mayImprove = !reply.fresh() || (hasOrphans && now - deletedNanos < SETTLE_NANOS);
             if (full.isPresent() && (!mayImprove || now - beganNanos >= SETTLE_NANOS)) {
                 if (hasOrphans && deletedNanos - (beganNanos - SETTLE_NANOS) > 0) {
                     stillOpenUntilNanos = now + STILL_OPEN_NANOS;
@@ -226,7 +228,7 @@ public final class QuotaLedger {
 
     /** Returns the usage below a directory, including this mount's changes. */
     Amount below(InodeId directory, List<Subject> subjects) {
-        return settle(subjects, Optional.of(directory)).map(Headroom::moved).orElse(Amount.NONE);
+        return settle(subjects, Optional.of(directory)).moved();
     }
 
     /** Returns the latest figures of some quotas. */
@@ -306,27 +308,24 @@ public final class QuotaLedger {
         }
     }
 
-    private Optional<Headroom> settle(List<Subject> subjects, Optional<InodeId> moved) {
+    private Headroom settle(List<Subject> subjects, Optional<InodeId> moved) {
         Map<Subject, Amount> chargedBefore = new HashMap<>();
         synchronized (this) {
             subjects.forEach(subject -> Optional.ofNullable(accounts.get(subject))
                     .ifPresent(account -> chargedBefore.put(subject, account.charged())));
         }
-        if (!isPaused()) {
-            mount.flushContents();
-            mount.flushNames();
-        }
-        Optional<Headroom> reply = ask(QuotaCalls.headroom(Optional.empty(), subjects, true, moved));
+        mount.flushContents();
+        mount.flushNames();
+        Headroom reply = mount.ask(QuotaCalls.headroom(Optional.empty(), subjects, true, moved));
+        pausedUntilNanos = nanoTime.getAsLong();
         synchronized (this) {
-            reply.ifPresent(this::update);
-            reply.filter(Headroom::fresh)
-                    .ifPresent(fresh -> fresh.quotas().forEach((subject, standing) -> {
-                        QuotaAccount account = accounts.get(subject);
-                        if (account != null) {
-                            account.settle(
-                                    standing, chargedBefore.getOrDefault(subject, Amount.NONE), nanoTime.getAsLong());
-                        }
-                    }));
+            update(reply);
+            reply.quotas().forEach((subject, standing) -> {
+                QuotaAccount account = accounts.get(subject);
+                if (account != null && reply.fresh()) {
+                    account.settle(standing, chargedBefore.getOrDefault(subject, Amount.NONE), nanoTime.getAsLong());
+                }
+            });
         }
         return reply;
     }

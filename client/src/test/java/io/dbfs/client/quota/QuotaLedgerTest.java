@@ -23,6 +23,8 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
 
     private long nowNanos;
     private int exactCounts;
+    private long usedBytes = 100;
+    private int timeouts;
     private final QuotaLedger ledger = new QuotaLedger(this, () -> nowNanos);
 
     @Test
@@ -36,6 +38,17 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
 
         ledger.released();
         assertTrue(countsBeforeRefusal() > 1);
+    }
+
+    @Test
+    void aRefusalNeedsAnExactCountEvenAfterATimeout() {
+        usedBytes = 0;
+        ledger.require(List.of(USER), Amount.ofBytes(60), true);
+        nowNanos += Duration.ofSeconds(2).toNanos();
+        timeouts = 1;
+
+        ledger.require(List.of(USER), Amount.ofBytes(60), true);
+        assertEquals(1, exactCounts);
     }
 
     private int countsBeforeRefusal() {
@@ -53,7 +66,15 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
 
     @Override
     public Headroom ask(RemoteCall<Headroom> request, Duration timeout) {
-        Standing full = new Standing(Amount.ofBytes(100), Amount.ofBytes(100), true);
+        if (timeouts-- > 0) {
+            throw new FsException(Errno.ETIMEDOUT);
+        }
+        return ask(request);
+    }
+
+    @Override
+    public Headroom ask(RemoteCall<Headroom> request) {
+        Standing full = new Standing(Amount.ofBytes(100), Amount.ofBytes(usedBytes), true);
         return new Headroom(List.of(), Map.of(USER, full), true, Amount.NONE);
     }
 

@@ -1,5 +1,7 @@
 package io.dbfs.search.feed;
 
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.ListenableFuture;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.refusal.Refusals;
@@ -13,13 +15,14 @@ import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.changes.GroupLogs;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -163,18 +166,20 @@ public final class Freshness {
     private <Q, A> A askLeader(int group, MethodDescriptor<Q, A> method, Q request, long deadlineNanos)
             throws InterruptedException {
         while (nanoTime.getAsLong() - deadlineNanos < 0) {
-            for (String replica : groups.replicas(group)) {
+            // All replicas are asked at once, so that a suspended follower causes no delay.
+            CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            List<ListenableFuture<A>> calls = groups.replicas(group).stream()
+                    .map(replica ->
+                            ClientCalls.futureUnaryCall(channels.calls(replica).newCall(method, options), request))
+                    .toList();
+            for (ListenableFuture<A> call : Futures.inCompletionOrder(calls)) {
                 try {
-                    A reply = ClientCalls.blockingUnaryCall(
-                            channels.calls(replica),
-                            method,
-                            CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS),
-                            request);
+                    A reply = call.get();
                     if (!Refusals.refused(Refusals.in(reply))) {
                         return reply;
                     }
-                } catch (StatusRuntimeException e) {
-                    // The leader is another one, or is being elected.
+                } catch (ExecutionException e) {
+                    LOG.debug("a replica of {} has not answered: {}", name(group), e.getMessage());
                 }
             }
             TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
