@@ -70,6 +70,11 @@ public final class LocksService extends LocksGrpc.LocksImplBase {
 
     /** Releases the locks of mounts with expired leases; called about once a second by the leader. */
     public void tick() {
+        if (group.serving().duty().getServes() && !group.serving().isValid()) {
+            // Renewals are refused until the supernode allows this cluster to serve again.
+            leases.clear();
+            return;
+        }
         Map<Long, LockHolderRecord> holders = group.readNow(ContentsView::lockHolders);
         Set<Long> expired = Set.copyOf(leases.expired(holders.keySet()));
         inquiries.retain(holders.keySet());

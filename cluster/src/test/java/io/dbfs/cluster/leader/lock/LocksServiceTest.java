@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.cluster.contents.ContentsMachine;
 import io.dbfs.cluster.leader.group.ApiLocator;
 import io.dbfs.cluster.leader.group.ContentsGroup;
+import io.dbfs.cluster.leader.group.LeaderCommands;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.proto.AcquireLock;
+import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.ListLocksReply;
 import io.dbfs.proto.ListLocksRequest;
 import io.dbfs.proto.ListedLock;
@@ -52,11 +55,9 @@ final class LocksServiceTest {
     private final AtomicReference<Runnable> afterNext = new AtomicReference<>(() -> {});
 
     private final AtomicLong nanos = new AtomicLong();
-    private final LocksService service = new LocksService(
-            new ContentsGroup(interrupted()),
-            ((ApiLocator) Optional::empty).replies(),
-            Duration.ofSeconds(30),
-            nanos::get);
+    private final ContentsGroup group = new ContentsGroup(interrupted(), nanos::get);
+    private final LocksService service =
+            new LocksService(group, ((ApiLocator) Optional::empty).replies(), Duration.ofSeconds(30), nanos::get);
 
     private long sequence;
 
@@ -160,5 +161,22 @@ final class LocksServiceTest {
             service.tick();
         }
         assertEquals(LockResult.DONE, acquire(OTHER, 1).getResult());
+    }
+
+    @Test
+    void leasesDoNotExpireWhileAFencedClusterRefusesToRenewThem() {
+        assertEquals(0, acquire(HOLDER, 1).getRefusal().getErrno());
+        ClusterDuty duty = ClusterDuty.newBuilder().setEpoch(1).setServes(true).build();
+        group.propose(LeaderCommands.duty(duty, FeatureLevel.NEWEST)).join();
+        group.serving().reset();
+        for (int second = 0; second < 40; second++) {
+            nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+            service.tick();
+        }
+        group.serving().renew(duty.toBuilder().setLeaseMillis(10_000).build(), nanos.get());
+        service.tick();
+
+        boolean isLocking = group.readNow(view -> view.isLocking(HOLDER));
+        assertTrue(isLocking);
     }
 }
