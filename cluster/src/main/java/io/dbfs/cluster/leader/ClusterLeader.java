@@ -74,7 +74,7 @@ public final class ClusterLeader implements AutoCloseable {
 
     private final ContentsGroup group;
     private final LeaderSettings settings;
-    private final BooleanSupplier room;
+    private final LeaderSpace space;
     private final LongSupplier nanoClock;
     private final Supplier<UUID> uuids;
     private final Supplier<String> systemId;
@@ -90,7 +90,6 @@ public final class ClusterLeader implements AutoCloseable {
     private final ChunkAudits audits;
     private final Packer packer;
     private volatile boolean closed;
-    private volatile boolean votersFull;
     private final NodeKeeper keeper;
     private final Maintenance maintenance;
     private final SpreadKeeper spread;
@@ -136,13 +135,13 @@ public final class ClusterLeader implements AutoCloseable {
         this.systemId = systemId;
         this.group = group;
         this.settings = settings;
-        this.room = room;
         nanoClock = time.monotonic();
         this.uuids = uuids;
         nodes = new NodeWatch(nanoClock, settings.suspectAfter(), settings.deadAfter(), settings.restartTimeout());
         ChunkIds chunkIds = new ChunkIds(group);
         ids = chunkIds.reserved();
         watermark = new AbandonedChunkWatermark(settings.voidAfter());
+        space = new LeaderSpace(nodes, group.group()::members, room, group.group()::stepDown);
         backoff = new WorkBackoff(nanoClock);
         copies = new CopyPlanner(nodes, backoff, nanoClock);
         SettlePolicy settling = new SettlePolicy(nodes, time.wallClock());
@@ -218,12 +217,12 @@ public final class ClusterLeader implements AutoCloseable {
         backup.tick();
         held.expire();
         if (!ready()) {
-            votersFull = false;
+            space.clear();
             onLeadership(group.group().leadership());
             return;
         }
         refreshNodes();
-        votersFull = nodes.areVotersFull(group.group().members());
+        space.tick();
         spread.tick();
         replicaChanges.tick();
         maintenance.tick();
@@ -278,9 +277,8 @@ public final class ClusterLeader implements AutoCloseable {
         return replicaChanges;
     }
 
-    /** Whether commands that grow the state are accepted. */
-    boolean hasRoom() {
-        return !votersFull && room.getAsBoolean();
+    LeaderSpace space() {
+        return space;
     }
 
     /** Has a node verify its replica of a chunk, if that is recorded as intact. */

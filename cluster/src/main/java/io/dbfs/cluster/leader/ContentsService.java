@@ -9,6 +9,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.FeatureLevel;
+import io.dbfs.machine.NotLeaderException;
 import io.dbfs.proto.AbandonChunksReply;
 import io.dbfs.proto.AbandonChunksRequest;
 import io.dbfs.proto.AllocateReply;
@@ -71,7 +72,7 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
     public void execute(ContentsOperation request, StreamObserver<ContentsOutcome> observer) {
         // The client caches the file's attributes after changing it, so it needs later invalidations.
         subscribers.watch(request.getOp().getClient(), changed(request));
-        boolean hasRoom = leader.hasRoom();
+        boolean hasRoom = leader.space().hasRoom();
         // A mirror copies file by file. With hundreds in one commit it would be late, and no client would wait for it
         // any more.
         boolean takesBatches = hasRoom && !leader.awaitsCopies();
@@ -191,7 +192,10 @@ final class ContentsService extends ContentsGrpc.ContentsImplBase {
                     .setRefusal(Refusals.of(Errno.EOPNOTSUPP, "operation unknown to this version"))
                     .build());
         }
-        if (growsTheState(request) && !hasRoom) {
+        if (growsTheState(request) && !hasRoom && group.leads()) {
+            if (leader.space().isYielding()) {
+                return CompletableFuture.failedFuture(new NotLeaderException(""));
+            }
             return CompletableFuture.completedFuture(ContentsOutcome.newBuilder()
                     .setRefusal(Refusals.of(
                             Errno.ENOSPC, "only the reserve is left on the disk of the leader or of too many voters"))

@@ -126,7 +126,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                     "operation of " + request.getSerializedSize() + " bytes (expected: <= " + OPERATION_BYTES_MAX
                             + ")");
         }
-        if (diskExhausted.getAsBoolean() && grows(request)) {
+        if (diskExhausted.getAsBoolean() && grows(request) && namespace.leads()) {
             throw new FsException(Errno.ENOSPC, "the supernode's disk is full");
         }
         if (isConditional(request)) {

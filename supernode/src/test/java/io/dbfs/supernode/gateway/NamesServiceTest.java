@@ -1,10 +1,13 @@
 package io.dbfs.supernode.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
+import io.dbfs.machine.ReplicatedGroup;
+import io.dbfs.machine.ReplicatedGroup.Leadership;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.names.NamesMachine;
@@ -18,6 +21,7 @@ import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.replica.Namespace;
 import io.dbfs.supernode.session.OrphanHolders;
 import io.grpc.stub.StreamObserver;
+import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +35,23 @@ class NamesServiceTest {
     private final LocalGroup group =
             new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
     private boolean diskExhausted;
-    private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+    private boolean leads = true;
+    private final Namespace namespace = new Namespace(withLeadership(), raftAddress -> "", Caller.ROOT);
     private final NamesService service = new NamesService(
             namespace,
             new ClusterRegistry(() -> 0, new SplittableRandom(1)),
             new OrphanHolders(namespace),
             new InvalidationSubscribers(() -> 0),
             () -> diskExhausted);
+
+    private ReplicatedGroup withLeadership() {
+        return (ReplicatedGroup) Proxy.newProxyInstance(
+                ReplicatedGroup.class.getClassLoader(),
+                new Class<?>[] {ReplicatedGroup.class},
+                (proxy, method, arguments) -> method.getName().equals("leadership") && !leads
+                        ? new Leadership(false, "", 1)
+                        : method.invoke(group, arguments));
+    }
 
     @AfterEach
     void close() {
@@ -63,6 +77,13 @@ class NamesServiceTest {
     void anUnknownOutcomeMakesTheClientAskAgain() {
         group.close();
         assertEquals(true, answer(NameOperation.newBuilder()).getRefusal().getNotLeader(), "may have been applied");
+    }
+
+    @Test
+    void onlyTheLeaderRefusesForLackOfSpace() {
+        leads = false;
+        diskExhausted = true;
+        assertNotEquals(Errno.ENOSPC.code(), makeFifo());
     }
 
     private int makeFifo() {
