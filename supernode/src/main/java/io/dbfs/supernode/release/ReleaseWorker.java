@@ -51,15 +51,17 @@ public final class ReleaseWorker implements ReleasePause {
         for (RegisteredCluster cluster : namespace.readHere(NamesReader::clusters)) {
             ClusterId id = new ClusterId(cluster.getId());
             if (busy.add(id)) {
-                CompletableFuture<Void> unused = releaseAll(id).whenComplete((done, failure) -> {
-                    busy.remove(id);
-                    if (failure != null) {
-                        LOG.warn(
-                                "releasing files in cluster {} failed and will be retried: {}",
-                                cluster.getName(),
-                                failure.toString());
-                    }
-                });
+                CompletableFuture<Void> unused = CompletableFuture.completedFuture(id)
+                        .thenCompose(this::releaseAll)
+                        .whenComplete((done, failure) -> {
+                            busy.remove(id);
+                            if (failure != null) {
+                                LOG.warn(
+                                        "releasing files in cluster {} failed and will be retried: {}",
+                                        cluster.getName(),
+                                        failure.toString());
+                            }
+                        });
             }
         }
     }

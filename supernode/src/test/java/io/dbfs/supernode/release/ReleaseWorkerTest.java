@@ -38,6 +38,7 @@ class ReleaseWorkerTest implements ContentsDropper {
     private final List<List<InodeId>> drops = new ArrayList<>();
     private CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
     private final ReleaseWorker worker = new ReleaseWorker(namespace, registry, this);
+    private boolean isClosed;
     private ClusterId cluster = new ClusterId(1);
 
     @BeforeEach
@@ -94,6 +95,17 @@ class ReleaseWorkerTest implements ContentsDropper {
     }
 
     @Test
+    void anExceptionDoesNotLeaveTheClusterBusy() {
+        reportLeader();
+        unlinkFiles(1);
+        isClosed = true;
+        worker.tick();
+        isClosed = false;
+        worker.tick();
+        assertEquals(0, pending());
+    }
+
+    @Test
     void oneBatchAtATimeIsOnItsWay() {
         reportLeader();
         unlinkFiles(1);
@@ -128,6 +140,9 @@ class ReleaseWorkerTest implements ContentsDropper {
     @Override
     public CompletableFuture<Void> drop(String leader, List<InodeId> inodes) {
         assertEquals("leader:1", leader);
+        if (isClosed) {
+            throw new IllegalStateException("the replica is closed");
+        }
         drops.add(inodes);
         return answer;
     }
