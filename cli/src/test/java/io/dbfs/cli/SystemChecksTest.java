@@ -104,6 +104,22 @@ final class SystemChecksTest {
         return run.out();
     }
 
+    /** A restore leaves the tree that it has replaced there for a moment, or for longer if its gateway is killed. */
+    @Test
+    void fsckCountsTheNamesAmongTheTransfers() {
+        try (DbfsFileSystem mount =
+                DbfsFileSystem.connect(MountConfig.of(List.of(supernode), "/other", "localhost", "test"))) {
+            Name name = Name.of("replaced");
+            mount.link(Caller.ROOT, file(mount, InodeId.ROOT, "replaced", 0), InodeId.TRANSFERS, name);
+            try {
+                succeed("fsck");
+            } finally {
+                mount.unlink(Caller.ROOT, InodeId.TRANSFERS, name);
+                mount.unlink(Caller.ROOT, InodeId.ROOT, name);
+            }
+        }
+    }
+
     @Test
     void duCountsFilesWithSeveralNamesOnce() {
         JsonArray rows =

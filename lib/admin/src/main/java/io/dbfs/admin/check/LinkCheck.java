@@ -35,10 +35,10 @@ final class LinkCheck {
 
     private void check(List<Long> inodes, Map<Long, LinkedFile> suspects) {
         Map<Long, Inode> before = inodes(inodes);
-        Map<Long, List<String>> paths = PathFinder.find(system, inodes, progress);
+        Map<Long, Integer> counts = PathFinder.countNames(system, inodes, progress);
         inodes(inodes).forEach((id, inode) -> {
             Inode earlier = before.getOrDefault(id, Inode.getDefaultInstance());
-            int names = paths.getOrDefault(id, List.of()).size();
+            int names = counts.getOrDefault(id, 0);
             // A file that was linked or renamed meanwhile cannot be judged.
             if (earlier.getCtimeNanos() == inode.getCtimeNanos() && names != inode.getLinkCount()) {
                 LinkedFile file = suspects.getOrDefault(id, new LinkedFile(() -> "inode " + id, 0));

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Finds the paths of inodes. Directories store their parent, files do not: finding files requires one scan of all directory
@@ -49,25 +50,39 @@ public final class PathFinder {
         }
         try (Progress.Step step =
                 progress.start("names", system.statusFromLeader().getInodes())) {
-            return new PathFinder(system, step).find(inodes);
+            return new PathFinder(system, step).paths(inodes);
         }
     }
 
-    private Map<Long, List<String>> find(Collection<Long> inodes) {
+    /** Counts the directory entries of each inode, including those among the transfers, which have no path. */
+    public static Map<Long, Integer> countNames(SystemAccess system, Collection<Long> inodes, Progress progress) {
+        Map<Long, Integer> counts = new HashMap<>();
+        try (Progress.Step step =
+                progress.start("names", system.statusFromLeader().getInodes())) {
+            new PathFinder(system, step).scan(inodes, found -> counts.merge(found.getInode(), 1, Integer::sum));
+        }
+        return counts;
+    }
+
+    private Map<Long, List<String>> paths(Collection<Long> inodes) {
         Map<Long, List<String>> paths = new HashMap<>();
+        scan(
+                inodes,
+                found -> directory(found.getDirectory())
+                        .ifPresent(parent -> paths.computeIfAbsent(found.getInode(), key -> new ArrayList<>())
+                                .add(parent + "/" + found.getName().toStringUtf8())));
+        return paths;
+    }
+
+    private void scan(Collection<Long> inodes, Consumer<FindNamesReply.Found> visitor) {
         FindNamesRequest.Builder request = FindNamesRequest.newBuilder().addAllInodes(inodes);
         for (boolean end = false; !end; ) {
             FindNamesReply page = access.supernode(NamesGrpc.getFindNamesMethod(), request.build());
-            for (FindNamesReply.Found found : page.getFoundList()) {
-                directory(found.getDirectory())
-                        .ifPresent(parent -> paths.computeIfAbsent(found.getInode(), key -> new ArrayList<>())
-                                .add(parent + "/" + found.getName().toStringUtf8()));
-            }
+            page.getFoundList().forEach(visitor);
             step.add(page.getScanned());
             end = page.getEnd();
             request.setAfterDirectory(page.getDirectory()).setAfterName(page.getName());
         }
-        return paths;
     }
 
     private Optional<String> directory(long inode) {
