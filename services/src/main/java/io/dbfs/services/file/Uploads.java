@@ -87,7 +87,11 @@ public final class Uploads {
 
     private Name setAside(InodeId inode, References references) {
         Name waiting = Name.of("upload-" + UUID.randomUUID());
-        references.add(fileSystem.link(Caller.ROOT, inode, InodeId.TRANSFERS, waiting));
+        try {
+            references.add(fileSystem.link(Caller.ROOT, inode, InodeId.TRANSFERS, waiting));
+        } catch (FsException e) {
+            throw e.errno() == Errno.ENOENT ? FileAccess.sessionExpired(e) : e;
+        }
         return waiting;
     }
 
@@ -295,7 +299,7 @@ public final class Uploads {
             try {
                 move(waiting, place, destination);
             } catch (FsException e) {
-                if (e.errno() == Errno.EDQUOT) {
+                if (e.errno() == Errno.EDQUOT || e.errno() == Errno.ENOENT) {
                     discard(waiting);
                 }
                 throw e;
@@ -308,7 +312,8 @@ public final class Uploads {
             references.add(fileSystem.link(Caller.ROOT, inode, place.directory().inode(), place.requireName()));
             return true;
         } catch (FsException e) {
-            if (e.errno() == Errno.EEXIST && destination.replaces()) {
+            // After ENOENT, the two steps of a replacement show whether the file or the directory is gone.
+            if (e.errno() == Errno.ENOENT || (e.errno() == Errno.EEXIST && destination.replaces())) {
                 return false;
             }
             throw e;
