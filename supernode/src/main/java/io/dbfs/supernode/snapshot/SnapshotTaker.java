@@ -6,6 +6,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.SessionId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.refusal.Refusals;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.proto.CreateSnapshotReply;
@@ -78,7 +79,10 @@ final class SnapshotTaker {
                 .filter(snapshot -> wanted.getRequestId() != 0 && snapshot.getRequestId() == wanted.getRequestId())
                 .findFirst();
         if (earlier.isPresent()) {
-            return CreateSnapshotReply.newBuilder().setSnapshot(earlier.get()).build();
+            return CreateSnapshotReply.newBuilder()
+                    .setSnapshot(earlier.get())
+                    .addAllUnflushedMounts(earlier.get().getUnflushedMountsList())
+                    .build();
         }
         try {
             return takeWithRetries(wanted, existing, keepSeconds);
@@ -103,8 +107,12 @@ final class SnapshotTaker {
                 }
                 Snapshot pending = await(namespace.changeSnapshots(SnapshotCommand.newBuilder()
                         .setBegin(SnapshotCommand.Begin.newBuilder()
-                                .setSnapshot(
-                                        named(wanted, existing).toBuilder().addAllClusters(clusters.homes(serving)))
+                                .setSnapshot(named(wanted, existing).toBuilder()
+                                        .addAllClusters(clusters.homes(serving))
+                                        .addAllUnflushedMounts(
+                                                namespace.featureLevel() >= FeatureLevel.RELEASE_0_4
+                                                        ? unflushed
+                                                        : List.of()))
                                 .setAboveEpoch(above))));
                 int hold = holdMillis;
                 holdMillis = Math.min(2 * holdMillis, HOLD_MILLIS_MAX);
@@ -191,8 +199,9 @@ final class SnapshotTaker {
 
     private List<String> describe(List<SessionId> sessions) {
         return namespace.readHere(names -> sessions.stream()
-                .flatMap(session -> names.session(session).stream())
-                .map(session -> session.getHost() + ":" + session.getMountPoint())
+                .map(id -> names.session(id)
+                        .map(session -> session.getHost() + ":" + session.getMountPoint())
+                        .orElse("the mount of expired session " + id))
                 .sorted()
                 .toList());
     }
