@@ -10,6 +10,7 @@ import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.cluster.chunk.store.MemoryChunkStore;
+import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.NodeId;
@@ -17,6 +18,16 @@ import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
+import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.security.Role;
+import io.dbfs.proto.CloseSessionRequest;
+import io.dbfs.proto.CreateSnapshotRequest;
+import io.dbfs.proto.GetStatusRequest;
+import io.dbfs.proto.MirrorChange;
+import io.dbfs.proto.RegistryGrpc;
+import io.dbfs.proto.SessionsGrpc;
+import io.dbfs.proto.SnapshotsGrpc;
+import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.process.SlowWait;
 import io.dbfs.testing.Await;
 import java.io.IOException;
@@ -26,8 +37,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +139,29 @@ final class OutageTest {
         mount.fsync(fd);
         assertEquals("one;two;", committed("log"));
         assertEquals("one;two;", mount.text(fd));
+    }
+
+    @Test
+    @Tag("slow")
+    void anAppendWithoutAReplyIsAppliedOnceAcrossAFailback() throws IOException {
+        mount.close(mount.create("log"));
+        MemoryCluster mirror = system.startMirror(false);
+        try (mirror) {
+            system.awaitChangeOfMirror(MirrorChange.FAIL);
+            Fd fd = mount.open("log", TestMount.READ_WRITE | TestMount.APPEND);
+            String large = "x".repeat(200_000);
+            mount.write(fd, 0, large);
+            mount.fsync(fd);
+            outage.loseReplies(COMMITS);
+            mount.write(fd, 0, large);
+            TestMount.assertErrno(Errno.EIO, () -> mount.fsync(fd));
+            assertEquals(400_000, committed("log").length());
+            system.awaitChangeOfMirror(MirrorChange.RECOVER);
+            outage.end();
+            mount.fsync(fd);
+            assertEquals(400_000, committed("log").length());
+            assertEquals(large + large, mount.text(fd));
+        }
     }
 
     @Test
@@ -346,5 +382,43 @@ final class OutageTest {
                 "the range is free",
                 () -> other.fileSystem.testLock(theirs, unanswered).isEmpty());
         assertTrue(other.fileSystem.testLock(theirs, held).isPresent());
+    }
+
+    @Test
+    @Tag("slow")
+    void aMountWhoseSessionHasExpiredIsReportedAsUnflushedAlsoToARetry() {
+        CutOff network = new CutOff();
+        TestMount leasing = system.leasingMount(network).in("leased");
+        IntStream.range(0, 40).forEach(number -> leasing.put("f" + number, random(number + 1)));
+        network.cut();
+        TestSnapshots snapshots = new TestSnapshots(system);
+        long session =
+                snapshots
+                        .call(RegistryGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance())
+                        .getMountsList()
+                        .stream()
+                        .filter(one -> one.getLeases() > 0)
+                        .findFirst()
+                        .orElseThrow()
+                        .getSession();
+        try (Channels channels = system.channels(TestCertificates.identity(Role.MOUNT, "one"))) {
+            Refusals.check(SessionsGrpc.newBlockingStub(channels.control(system.supernodeAddress()))
+                    .closeSession(
+                            CloseSessionRequest.newBuilder().setSession(session).build())
+                    .getRefusal());
+            CreateSnapshotRequest request = CreateSnapshotRequest.newBuilder()
+                    .setName("cut")
+                    .setRequestId(8)
+                    .build();
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertEquals(
+                        1,
+                        snapshots
+                                .call(SnapshotsGrpc.getCreateSnapshotMethod(), request)
+                                .getUnflushedMountsCount());
+            }
+        } finally {
+            network.mend();
+        }
     }
 }

@@ -160,7 +160,7 @@ public final class ContentsMachine implements StateMachine {
         return switch (operation.getOperationCase()) {
             case COMMIT -> ExtentCommit.apply(state, operation.getCommit());
             case INITIALIZE -> ExtentCommit.apply(state, operation.getInitialize());
-            case APPEND -> Append.apply(state, operation.getAppend());
+            case APPEND -> Append.apply(state, operation.getAppend(), operation.getOp());
             case SET_CONTENTS -> SetContents.apply(state, operation.getSetContents());
             case DROP -> Drop.apply(state, operation.getDrop());
             case TOUCH -> Touch.apply(state, operation.getTouch());

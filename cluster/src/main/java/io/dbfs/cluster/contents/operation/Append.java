@@ -5,21 +5,36 @@ import io.dbfs.cluster.contents.state.ExtentMap;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.AppendOperation;
+import io.dbfs.proto.AppliedAppend;
 import io.dbfs.proto.ContentsOutcome;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.FileRecord;
+import io.dbfs.proto.OpId;
+import java.util.List;
 
 /** One write(2) under O_APPEND: writes at the current end of the file. */
 public final class Append {
+    /** The number of writers whose last append a file remembers. */
+    private static final int WRITERS_MAX = 8;
+
     private Append() {}
 
-    public static ContentsOutcome apply(ContentsState state, AppendOperation operation) {
+    public static ContentsOutcome apply(ContentsState state, AppendOperation operation, OpId op) {
         InodeId inode = Files.requireInode(operation.getInode());
         requireContiguous(operation);
         FileRecord.Builder file = Files.openOrCreate(state, inode, operation.getTimeNanos(), operation.getTimeNanos());
         FileAttributes.Builder attributes = file.getAttributesBuilder();
+        for (AppliedAppend earlier : attributes.getAppendsList()) {
+            if (earlier.getClient() == op.getClient() && earlier.getSequence() == op.getSequence()) {
+                return ContentsOutcome.newBuilder()
+                        .setAttributes(attributes)
+                        .setAppendedAt(earlier.getOffset())
+                        .build();
+            }
+        }
         long at = attributes.getSize();
         Files.requireWrite(attributes, at);
         NewExtents.accept(state, inode, operation.getNewChunksList(), operation.getExtentsList(), at);
@@ -37,7 +52,26 @@ public final class Append {
         }
         attributes.setMtimeNanos(operation.getTimeNanos());
         Files.touch(state, attributes, operation.getTimeNanos());
+        if (op.getClient() != 0
+                && state.cluster().getDuty().getEpoch() != 0
+                && state.changes().at().level() >= FeatureLevel.RELEASE_0_4) {
+            remember(attributes, op, at);
+        }
         return Files.save(state, file).setAppendedAt(at).build();
+    }
+
+    /** The other cluster of a pair lacks the request IDs of this one. A writer has one append of a file in progress at most. */
+    private static void remember(FileAttributes.Builder attributes, OpId op, long offset) {
+        List<AppliedAppend> others = attributes.getAppendsList().stream()
+                .filter(earlier -> earlier.getClient() != op.getClient())
+                .toList();
+        attributes
+                .clearAppends()
+                .addAllAppends(others.subList(Math.max(0, others.size() + 1 - WRITERS_MAX), others.size()))
+                .addAppends(AppliedAppend.newBuilder()
+                        .setClient(op.getClient())
+                        .setSequence(op.getSequence())
+                        .setOffset(offset));
     }
 
     private static void requireContiguous(AppendOperation operation) {

@@ -9,6 +9,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.MirrorVersions;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.Extent;
 import io.dbfs.proto.FileAttributes;
@@ -74,6 +75,9 @@ public final class MirrorFile {
                 .setFlags(source.getFlags())
                 .clearUnsyncedVersion()
                 .clearStamp();
+        if (state.changes().at().level() >= FeatureLevel.RELEASE_0_4) {
+            attributes.clearAppends().addAllAppends(source.getAppendsList());
+        }
         if (command.hasStamp()) {
             attributes.setStamp(command.getStamp());
         }
