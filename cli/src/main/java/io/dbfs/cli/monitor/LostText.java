@@ -66,7 +66,7 @@ public final class LostText {
 
     private static String paths(List<String> paths) {
         return paths.isEmpty()
-                ? "(no name: unlinked but still open)"
+                ? "(no name: unlinked but still open, or left by a restore)"
                 : paths.stream().map(NameOutput::shown).collect(Collectors.joining(", "));
     }
 

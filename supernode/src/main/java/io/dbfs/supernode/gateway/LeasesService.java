@@ -5,6 +5,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
+import io.dbfs.common.config.BackgroundTimer;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.LeaseCommands;
@@ -298,7 +299,10 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
             subscribers.invalidateAll(journal.getSession());
             inBackground(LeaseCommand.newBuilder().setRevoke(journal.getId()), "revoking journal " + journal.getId());
         }
-        namespace.readHere(names -> names.leases().abandonedJournals(names.elapsedNanos())).stream()
+        namespace
+                .readHere(names -> names.leases()
+                        .abandonedJournals(names.elapsedNanos(), BackgroundTimer.REVOKED_JOURNAL.duration()))
+                .stream()
                 .findFirst()
                 .ifPresent(journal -> {
                     LOG.info(

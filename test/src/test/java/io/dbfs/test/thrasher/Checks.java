@@ -43,6 +43,7 @@ final class Checks {
         contents();
         run.health().awaitRecovery();
         run.health().scrub();
+        run.tasks().await("no file has hidden links", this::hiddenLinks);
         fsck();
         run.tasks().await("du and the quotas equal a traversal", this::wrongUsage);
         run.health().awaitNoFindings();
@@ -121,6 +122,14 @@ final class Checks {
                         .stream()
                         .allMatch(found -> Admin.text(found, "problem").contains("serves again with its data"));
         return new DbfsCommand.Result(isClean ? 0 : ExitCode.FAILED, result.out(), result.err());
+    }
+
+    private List<String> hiddenLinks() {
+        return Shell.run(
+                        Path.of(run.clients().mounts().get(0).at(Workspace.PARENT)),
+                        "find . -type f -printf '%n links of inode %i\\n' | sort | uniq -c | awk '$1 != $2'")
+                .lines()
+                .toList();
     }
 
     private List<String> wrongUsage() {

@@ -3,6 +3,8 @@ package io.dbfs.test.thrasher;
 import io.dbfs.cli.Dbfs;
 import io.dbfs.daemon.keeper.KeeperMain;
 import io.dbfs.daemon.process.RunDirectory;
+import io.dbfs.fuse.MountTable;
+import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.test.harness.DbfsCommand;
 import io.dbfs.test.harness.ServerProcess;
 import io.dbfs.test.harness.Shell;
@@ -100,6 +102,9 @@ final class ClientMount implements AutoCloseable {
 
     /** Kills the keeper and the daemon, as a crash of the host does. */
     void crash() {
+        // A killed daemon cannot exit while one of its threads waits for a pending request.
+        host.faults().pause(process);
+        MountTable.read().deviceAt(mountPoint).ifPresent(device -> KilledDaemons.abort(device, mountPoint));
         host.faults().remove(process);
     }
 
@@ -110,7 +115,7 @@ final class ClientMount implements AutoCloseable {
 
     @Override
     public void close() {
-        crash();
+        host.faults().remove(process);
         Shell.run(Path.of("/"), "! grep -q ' %1$s fuse' /proc/self/mounts || umount -lic %1$s".formatted(mountPoint));
     }
 }

@@ -1,6 +1,7 @@
 package io.dbfs.test.thrasher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
@@ -114,9 +115,10 @@ final class Program implements AutoCloseable {
                 ByteString data = decode(file.get("data"));
                 contents.put(inode, data);
                 assertEquals(data.size(), file.get("size").getAsInt(), "the size of " + root + "/" + path);
-                assertEquals(
-                        Collections.frequency(names.values(), inode),
-                        file.get("links").getAsInt(),
+                // A tree that a restore has replaced keeps its links until it is deleted.
+                assertTrue(
+                        Collections.frequency(names.values(), inode)
+                                <= file.get("links").getAsInt(),
                         "the link count of " + root + "/" + path);
             }
         });

@@ -94,14 +94,20 @@ final class Round {
                 || (failure.isOneOf("EIO", "ENOLCK") && (had(Event.SWITCH) || disconnected.contains(mount.host())));
     }
 
-    boolean allowsAtGateway(CallFailure failure, Duration elapsed) {
-        return allowsAnywhere(failure, elapsed) || (failure.isOneOf("EIO") && faults.contains(FaultKind.GATEWAY));
+    boolean allowsAtGateway(CallFailure failure, Site.Host host, Duration elapsed) {
+        return allowsAnywhere(failure, elapsed)
+                || (failure.isOneOf("EIO")
+                        && (faults.contains(FaultKind.GATEWAY) || maySessionHaveExpired(host, elapsed)));
     }
 
     private boolean allowsAnywhere(CallFailure failure, Duration elapsed) {
         return (failure.isOneOf("ENOSPC") && had(Event.NO_SPACE))
                 || (failure.isOneOf("EIO") && (had(Event.FAILOVER) || had(Event.UNCOMMITTED_LOSS)))
                 || (failure.isOneOf("EIO", "ETIMEDOUT") && mayHaveTimedOut(elapsed));
+    }
+
+    private boolean maySessionHaveExpired(Site.Host host, Duration elapsed) {
+        return disconnected.contains(host) && elapsed.compareTo(Shape.SESSION_LEASE.dividedBy(2)) >= 0;
     }
 
     private boolean mayHaveTimedOut(Duration elapsed) {

@@ -28,6 +28,8 @@ record Shape(
     /** No timeout of a client, and no lifetime of an uncommitted chunk, is shorter than this. */
     static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(25);
 
+    static final Duration SESSION_LEASE = Duration.ofSeconds(20);
+
     static Shape draw(Dice dice) {
         Map<BackgroundTimer, Integer> timers = new EnumMap<>(BackgroundTimer.class);
         for (BackgroundTimer timer : BackgroundTimer.values()) {
@@ -35,6 +37,8 @@ record Shape(
                     timer,
                     switch (timer) {
                         case SETTLE -> dice.between(1, 5);
+                        // This outlasts the faults of a round.
+                        case REVOKED_JOURNAL -> 120;
                         case PLACEMENT -> dice.between(3, 5);
                         case UNCOMMITTED_CHUNK, UNKNOWN_CHUNK -> dice.between(30, 40);
                         case CHUNK_AUDIT, WORK_RETRY, REBALANCE_PAUSE, TRANSFER_SWEEP, RAFT_SNAPSHOT ->

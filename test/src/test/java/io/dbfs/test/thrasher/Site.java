@@ -240,10 +240,10 @@ final class Site implements AutoCloseable {
                 ? """
                 role: supernode
                 console: off
-                session_lease: 20s
+                session_lease: %ds
                 backup_interval: 30s
                 backup_keep: 2
-                """
+                """.formatted(Shape.SESSION_LEASE.toSeconds())
                 : """
                 role: node
                 cluster: %s

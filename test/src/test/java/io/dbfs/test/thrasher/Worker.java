@@ -110,7 +110,7 @@ final class Worker {
                             failure,
                             elapsed,
                             usesGateway
-                                    ? round.allowsAtGateway(failure, elapsed)
+                                    ? round.allowsAtGateway(failure, gateway.host(), elapsed)
                                     : round.allows(failure, mount, elapsed));
             model.allow(Workspace.Loss.UNSYNCED);
             if (round.hasCrashed(mount) && !round.had(Round.Event.FAILOVER)) {

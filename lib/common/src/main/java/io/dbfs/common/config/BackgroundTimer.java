@@ -25,7 +25,9 @@ public enum BackgroundTimer {
     /** The interval at which a gateway deletes expired transfers. */
     TRANSFER_SWEEP(Duration.ofMinutes(10)),
     /** The interval of Raft snapshots. */
-    RAFT_SNAPSHOT(Duration.ofMinutes(1));
+    RAFT_SNAPSHOT(Duration.ofMinutes(1)),
+    /** How long a revoked journal waits for its mount. The only cost is that its unnamed contents are not deleted. */
+    REVOKED_JOURNAL(Duration.ofDays(1));
 
     private final Duration standard;
 

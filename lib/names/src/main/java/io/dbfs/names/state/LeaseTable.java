@@ -22,9 +22,6 @@ public final class LeaseTable {
     /** No journal has this id. */
     public static final long NOBODY = 0;
 
-    /** How long a revoked journal waits for its mount. The only cost is that its unnamed contents are not deleted. */
-    public static final Duration REVOKED_RETENTION = Duration.ofDays(1);
-
     /** Limits the journals that a mount leaves behind if it crashes repeatedly. */
     public static final int REVOKED_MAX = 1_000;
 
@@ -84,14 +81,14 @@ public final class LeaseTable {
     }
 
     /** The revoked journals that are too old or too many to be kept, at this elapsed time of the log. */
-    public List<JournalState> abandonedJournals(long nowNanos) {
+    public List<JournalState> abandonedJournals(long nowNanos, Duration retention) {
         List<JournalState> newestFirst = journals().stream()
                 .filter(LeaseTable::isRevoked)
                 .sorted(Comparator.comparingLong(JournalState::getRevokedElapsedNanos)
                         .reversed())
                 .toList();
         long kept = newestFirst.stream()
-                .filter(journal -> nowNanos - journal.getRevokedElapsedNanos() <= REVOKED_RETENTION.toNanos())
+                .filter(journal -> nowNanos - journal.getRevokedElapsedNanos() <= retention.toNanos())
                 .limit(REVOKED_MAX)
                 .count();
         return newestFirst.subList((int) kept, newestFirst.size());

@@ -27,6 +27,7 @@ import io.dbfs.proto.RemoveDirectoryOperation;
 import io.dbfs.proto.RenameOperation;
 import io.dbfs.proto.SetIdentityOperation;
 import io.dbfs.proto.UnlinkOperation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -203,14 +204,15 @@ final class JournalReplayTest {
         revoke();
         revoke();
         LeaseTable table = names.reader().leases();
-        long day = LeaseTable.REVOKED_RETENTION.toNanos();
+        Duration retention = Duration.ofDays(1);
+        long day = retention.toNanos();
 
         assertTrue(table.isReserved(file));
         assertEquals(
                 Errno.ESTALE.code(),
                 ship(holder.journal().batch(1).message()).getRefusal().getErrno());
-        assertEquals(List.of(), table.abandonedJournals(day));
-        assertEquals(table.journals(), table.abandonedJournals(2 * day));
+        assertEquals(List.of(), table.abandonedJournals(day, retention));
+        assertEquals(table.journals(), table.abandonedJournals(2 * day, retention));
         assertFalse(names.apply(
                         LeaseCommand.newBuilder().setDiscard(holder.journal().id()))
                 .hasRefusal());
