@@ -156,6 +156,7 @@ final class OutageTest {
             mount.write(fd, 0, large);
             TestMount.assertErrno(Errno.EIO, () -> mount.fsync(fd));
             assertEquals(400_000, committed("log").length());
+            assertEquals(400_000, mount.stat(mount.open("log", 0)).sizeBytes());
             system.awaitChangeOfMirror(MirrorChange.RECOVER);
             outage.end();
             mount.fsync(fd);

@@ -26,7 +26,8 @@ public final class ContentsCodec {
                 outcome.getClonedBytes(),
                 outcome.getCloneComplete(),
                 outcome.getTouchedList().stream().map(InodeCodec::contents).toList(),
-                outcome.getAcceptsInitialize());
+                outcome.getAcceptsInitialize(),
+                outcome.getAppliedEarlier());
     }
 
     /** Converts the operation without its id; {@code fence}: null when the file is not locked. */

@@ -100,7 +100,8 @@ public final class LocalCommits {
         synchronized (lock) {
             ContentsAttributes after = outcome.attributes();
             contents.overlay().removeIf(batch::holds);
-            if (batch.kind() == WriteBatch.Kind.APPENDED && outcome.appendedAt() != batch.start()) {
+            if (batch.kind() == WriteBatch.Kind.APPENDED
+                    && (outcome.appendedAt() != batch.start() || outcome.appliedEarlier())) {
                 moveAppended(outcome.appendedAt() - batch.start());
                 contents.forgetExtents();
             } else {
@@ -110,7 +111,11 @@ public final class LocalCommits {
             contents.batches().remove(batch);
             batch.end(services.pool());
             services.contents().update(after, stamp);
-            contents.changed(after);
+            if (outcome.appliedEarlier()) {
+                contents.observe(after);
+            } else {
+                contents.changed(after);
+            }
             return List.copyOf(batch.logs());
         }
     }

@@ -138,7 +138,7 @@ final class NewFiles {
             file.contents = after;
             file.replicas = replicas == 0 ? file.replicas : replicas;
             keep(file, after);
-            return new ContentsOutcome(after.attributes(), 0, 0, false, List.of(), true);
+            return new ContentsOutcome(after.attributes(), 0, 0, false, List.of(), true, false);
         });
     }
 

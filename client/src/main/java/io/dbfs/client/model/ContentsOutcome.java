@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param cloneComplete for a clone: the range is complete, or the source ended
  * @param touched for a touch: the files that exist in the cluster
  * @param acceptsInitialize whether the cluster knows {@link ContentsCommand.Initialize}, and wants more of them
+ * @param appliedEarlier for an append: the other cluster of a mirror pair had applied it, so it did not create this version
  */
 public record ContentsOutcome(
         @Nullable ContentsAttributes target,
@@ -19,7 +20,8 @@ public record ContentsOutcome(
         long clonedBytes,
         boolean cloneComplete,
         List<ContentsAttributes> touched,
-        boolean acceptsInitialize) {
+        boolean acceptsInitialize,
+        boolean appliedEarlier) {
     public ContentsOutcome {
         touched = List.copyOf(touched);
     }

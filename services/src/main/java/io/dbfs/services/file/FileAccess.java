@@ -15,7 +15,6 @@ import io.dbfs.services.path.SnapshotInodeNumbers;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.function.Supplier;
 
 /** An open file of the filesystem's port. Used by one thread at a time. */
 public class FileAccess implements AutoCloseable {
@@ -68,32 +67,21 @@ public class FileAccess implements AutoCloseable {
 
     /** A new file without a name, which inherits group and access list from the directory. It is deleted unless it is linked. */
     public static FileAccess unnamed(FileSystem fileSystem, Caller owner, InodeId directory, int mode) {
-        return of(fileSystem, owner, () -> fileSystem.createUnnamed(owner, directory, mode, READ_WRITE));
+        return of(fileSystem, owner, fileSystem.createUnnamed(owner, directory, mode, READ_WRITE));
     }
 
     /** As {@link #unnamed}, in the cluster of another file, so that it can share that file's bytes. */
     public static FileAccess unnamedBeside(
             FileSystem fileSystem, Caller owner, InodeId directory, int mode, InodeId neighbour) {
-        return of(fileSystem, owner, () -> fileSystem.objects().createUnnamedBeside(owner, directory, mode, neighbour));
+        return of(fileSystem, owner, fileSystem.objects().createUnnamedBeside(owner, directory, mode, neighbour));
     }
 
-    private static FileAccess of(FileSystem fileSystem, Caller owner, Supplier<Created> creation) {
-        Created created;
-        try {
-            created = creation.get();
-        } catch (FsException e) {
-            throw e.errno() == Errno.ESTALE ? sessionExpired(e) : e;
-        }
+    private static FileAccess of(FileSystem fileSystem, Caller owner, Created created) {
         return new FileAccess(
                 fileSystem,
                 owner,
                 created.entry().attributes().inode(),
                 created.opened().handle());
-    }
-
-    /** Returns a failure after which clients repeat their request. */
-    static FsException sessionExpired(FsException cause) {
-        return new FsException(Errno.EIO, "the gateway's session has expired, so the upload is lost; try again", cause);
     }
 
     /** Runs a task when the file is closed. */

@@ -32,6 +32,7 @@ public final class Append {
                 return ContentsOutcome.newBuilder()
                         .setAttributes(attributes)
                         .setAppendedAt(earlier.getOffset())
+                        .setAppliedEarlier(true)
                         .build();
             }
         }
