@@ -141,7 +141,7 @@ public final class ClusterLeader implements AutoCloseable {
         ChunkIds chunkIds = new ChunkIds(group);
         ids = chunkIds.reserved();
         watermark = new AbandonedChunkWatermark(settings.voidAfter());
-        space = new LeaderSpace(nodes, group.group()::members, room, group.group()::stepDown);
+        space = new LeaderSpace(nodes, group.group()::members, room, group.group()::stepDownFor);
         backoff = new WorkBackoff(nanoClock);
         copies = new CopyPlanner(nodes, backoff, nanoClock);
         SettlePolicy settling = new SettlePolicy(nodes, time.wallClock());

@@ -2,8 +2,10 @@ package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.machine.ReplicatedGroup.Member;
+import io.dbfs.proto.NodeRecord;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,10 +17,14 @@ final class LeaderSpace {
     private final NodeWatch nodes;
     private final Supplier<List<Member>> members;
     private final BooleanSupplier hasLocalRoom;
-    private final Runnable stepDown;
+    private final Consumer<String> stepDown;
     private volatile boolean votersFull;
+    /** Only used by {@link #tick}. A transfer can fail, so each attempt chooses another voter. */
+    private int attempts;
 
-    LeaderSpace(NodeWatch nodes, Supplier<List<Member>> members, BooleanSupplier hasLocalRoom, Runnable stepDown) {
+    /** {@code stepDown} gets the Raft address of the successor. */
+    LeaderSpace(
+            NodeWatch nodes, Supplier<List<Member>> members, BooleanSupplier hasLocalRoom, Consumer<String> stepDown) {
         this.nodes = nodes;
         this.members = members;
         this.hasLocalRoom = hasLocalRoom;
@@ -28,9 +34,10 @@ final class LeaderSpace {
     /** Called about once a second while this node leads. */
     void tick() {
         votersFull = nodes.areVotersFull(members.get());
-        if (isYielding()) {
+        List<String> successors = successors();
+        if (!successors.isEmpty()) {
             LOG.info("the disk of this node is full, so it is transferring leadership");
-            stepDown.run();
+            stepDown.accept(successors.get(Math.floorMod(attempts++, successors.size())));
         }
     }
 
@@ -44,17 +51,23 @@ final class LeaderSpace {
         return !votersFull && hasLocalRoom.getAsBoolean();
     }
 
-    /** Whether such commands should wait for the next leader. This requires reports, or full nodes would lead in turn. */
+    /** Whether such commands should wait for the next leader. */
     boolean isYielding() {
+        return !successors().isEmpty();
+    }
+
+    /** Returns none unless a quorum has reported space, or full nodes would lead in turn. */
+    private List<String> successors() {
         if (hasLocalRoom.getAsBoolean()) {
-            return false;
+            return List.of();
         }
         List<Member> voters = members.get().stream().filter(Member::votes).toList();
-        long withRoom = nodes.reports().stream()
+        List<String> withRoom = nodes.reports().stream()
                 .filter(report -> report.getUsableFreeBytes() > 0)
                 .flatMap(report -> nodes.record(report.getNodeId()).stream())
-                .filter(node -> voters.contains(new Member(node.getRaftAddress(), true)))
-                .count();
-        return voters.size() > 2 && 2 * withRoom > voters.size();
+                .map(NodeRecord::getRaftAddress)
+                .filter(address -> voters.contains(new Member(address, true)))
+                .toList();
+        return voters.size() > 2 && 2 * withRoom.size() > voters.size() ? withRoom : List.of();
     }
 }

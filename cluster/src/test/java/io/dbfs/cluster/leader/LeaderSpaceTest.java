@@ -8,7 +8,9 @@ import io.dbfs.cluster.leader.member.NodeWatch;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.HeartbeatRequest;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -19,18 +21,19 @@ final class LeaderSpaceTest {
             .toList();
 
     private final NodeWatch nodes = new NodeWatch(() -> 0, NEVER, NEVER, NEVER);
-    private int transfers;
-    private final LeaderSpace full = new LeaderSpace(nodes, () -> VOTERS, () -> false, () -> transfers++);
+    private final Set<String> successors = new HashSet<>();
+    private final LeaderSpace full = new LeaderSpace(nodes, () -> VOTERS, () -> false, successors::add);
 
     @Test
     void aFullLeaderYieldsOnlyIfAQuorumHasReportedSpace() {
         nodes.begin(new Machine().contentsGroup().readNow(ContentsView::nodes));
         reportSpace(2);
         reportSpace(4);
-        assertEquals(0, transfers);
+        assertEquals(Set.of(), successors);
 
         reportSpace(3);
-        assertEquals(1, transfers);
+        full.tick();
+        assertEquals(Set.of("node-2:2", "node-3:2"), successors);
     }
 
     private void reportSpace(int node) {

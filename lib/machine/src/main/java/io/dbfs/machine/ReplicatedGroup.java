@@ -124,6 +124,9 @@ public interface ReplicatedGroup extends AutoCloseable {
     /** Transfers leadership to another replica if this one is the leader. */
     void stepDown();
 
+    /** As {@link #stepDown}, to the voter with this Raft address. */
+    void stepDownFor(String raftAddress);
+
     /** Takes a snapshot and truncates the log. Completes when a snapshot contains all that could be read before the call. */
     CompletableFuture<Void> snapshot();
 

@@ -125,6 +125,11 @@ public final class LocalGroup implements ReplicatedGroup {
     }
 
     @Override
+    public void stepDownFor(String successor) {
+        stepDown();
+    }
+
+    @Override
     public void stepDown() {
         // There is no other replica.
     }

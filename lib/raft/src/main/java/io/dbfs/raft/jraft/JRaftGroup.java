@@ -293,8 +293,17 @@ final class JRaftGroup implements ReplicatedGroup {
 
     @Override
     public void stepDown() {
+        transferTo(PeerId.ANY_PEER);
+    }
+
+    @Override
+    public void stepDownFor(String raftAddress) {
+        transferTo(Peers.peer(raftAddress));
+    }
+
+    private void transferTo(PeerId successor) {
         if (leadership.now().leads()) {
-            Status status = node.transferLeadershipTo(PeerId.ANY_PEER);
+            Status status = node.transferLeadershipTo(successor);
             LOG.info("step down {}: {}", node.getNodeId(), status);
         }
     }

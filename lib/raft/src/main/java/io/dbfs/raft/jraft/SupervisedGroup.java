@@ -192,6 +192,14 @@ final class SupervisedGroup implements ReplicatedGroup {
     }
 
     @Override
+    public void stepDownFor(String raftAddress) {
+        JRaftGroup group = current;
+        if (group != null) {
+            group.stepDownFor(raftAddress);
+        }
+    }
+
+    @Override
     public CompletableFuture<Void> snapshot() {
         return call(ReplicatedGroup::snapshot);
     }
