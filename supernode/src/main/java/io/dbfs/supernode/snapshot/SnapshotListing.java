@@ -56,7 +56,7 @@ final class SnapshotListing {
                 break;
             }
             if (limited.isEmpty() || limited.get().in(then).contains(id)) {
-                listed.addFirst(snapshot);
+                listed.addFirst(snapshot.toBuilder().clearUnflushedMounts().build());
                 directories.addFirst(directory.get());
             }
         }
