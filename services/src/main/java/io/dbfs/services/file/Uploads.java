@@ -90,7 +90,7 @@ public final class Uploads {
         try {
             references.add(fileSystem.link(Caller.ROOT, inode, InodeId.TRANSFERS, waiting));
         } catch (FsException e) {
-            throw e.errno() == Errno.ENOENT ? FileAccess.sessionExpired(e) : e;
+            throw e.errno() == Errno.ENOENT ? sessionExpired(e) : e;
         }
         return waiting;
     }
@@ -156,8 +156,17 @@ public final class Uploads {
     }
 
     private FileAccess unnamed(ServiceUser user, int mode, Place place) {
-        return files.transferred(
-                FileAccess.unnamed(fileSystem, user.caller(), place.directory().inode(), modeIn(place, user, mode)));
+        try {
+            return files.transferred(FileAccess.unnamed(
+                    fileSystem, user.caller(), place.directory().inode(), modeIn(place, user, mode)));
+        } catch (FsException e) {
+            throw e.errno() == Errno.ESTALE ? sessionExpired(e) : e;
+        }
+    }
+
+    /** Returns a failure after which clients repeat their request. */
+    private static FsException sessionExpired(FsException cause) {
+        return new FsException(Errno.EIO, "the gateway's session has expired, so the upload is lost; try again", cause);
     }
 
     private int modeIn(Place place, ServiceUser user, int mode) {
