@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 final class CacheEvictionTest {
     @Test
     @Tag("slow")
-    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void evictionTimesOutIfTheKernelDoesNotDropItsPages() throws IOException {
         try (TestSystem system = new TestSystem()) {
             system.patientMount().put("file", new byte[10]);

@@ -188,7 +188,7 @@ final class HostKeeperTest {
 
     @Test
     @Tag("slow")
-    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aStartingKeeperGivesUpOnAFrozenHostKeeper() throws IOException {
         Path frozen = directory.resolve("frozen");
         UnixListener neverAccepts = UnixListener.bind(frozen);

@@ -38,6 +38,8 @@ public final class GroupLogs {
     private volatile Map<Integer, List<String>> replicas = Map.of();
     private volatile Map<Integer, List<String>> servers = Map.of();
 
+    private volatile boolean isStopped;
+
     @GuardedBy("this")
     private boolean refreshes;
 
@@ -91,6 +93,9 @@ public final class GroupLogs {
      */
     public void refresh() {
         for (String supernode : supernodes.get()) {
+            if (isStopped) {
+                break;
+            }
             try {
                 GetRoutesReply all = routes(supernode, false);
                 GetRoutesReply serving = routes(supernode, true);
@@ -138,5 +143,14 @@ public final class GroupLogs {
     /** Follows one of the groups that {@link #groups} returned. */
     public LogFollower follow(int group, FollowRequest start, LogFollower.Consumer consumer) {
         return new LogFollower(channels, () -> replicas(group), timer, start, consumer);
+    }
+
+    /** Tells the threads that ask one server after the other to give up, because this process is stopping. */
+    public void stop() {
+        isStopped = true;
+    }
+
+    public boolean isStopped() {
+        return isStopped;
     }
 }

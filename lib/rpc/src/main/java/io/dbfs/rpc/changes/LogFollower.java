@@ -130,7 +130,7 @@ public final class LogFollower implements AutoCloseable {
     }
 
     private synchronized void lost(Stream from) {
-        if (from == stream) {
+        if (from == stream && !ended) {
             stream = null;
             retryLater();
         }

@@ -86,7 +86,7 @@ public final class ClusterContents {
         addresses.addAll(replicas(cluster));
         List<String> left = new ArrayList<>(addresses);
         // Each replica may name another one as the leader.
-        for (int i = 0; i < left.size() && i <= 2 * addresses.size(); i++) {
+        for (int i = 0; i < left.size() && i <= 2 * addresses.size() && !groups.isStopped(); i++) {
             try {
                 StatReply reply = ask(left.get(i), request);
                 leaders.put(cluster, left.get(i));

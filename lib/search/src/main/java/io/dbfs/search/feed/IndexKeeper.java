@@ -211,9 +211,11 @@ public final class IndexKeeper<I extends InodeIndex> implements AutoCloseable {
             return;
         }
         closed = true;
+        groups.stop();
+        // The streams of the change logs use the timer until the index is closed.
         thread.execute(this::closeIndex);
+        thread.execute(timer::shutdownNow);
         thread.shutdown();
-        timer.shutdownNow();
         try {
             if (!thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
                 LOG.warn("the {} has not closed within {} s", name, CLOSE_SECONDS);
