@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +20,9 @@ final class LeaderSpace {
     private final BooleanSupplier hasLocalRoom;
     private final Consumer<String> stepDown;
     private volatile boolean votersFull;
+
+    /** Whether {@link #nodes} describes the current term. */
+    private volatile boolean isWatching;
     /** Only used by {@link #tick}. A transfer can fail, so each attempt chooses another voter. */
     private int attempts;
 
@@ -34,6 +38,7 @@ final class LeaderSpace {
     /** Called about once a second while this node leads. */
     void tick() {
         votersFull = nodes.areVotersFull(members.get());
+        isWatching = true;
         List<String> successors = successors();
         if (!successors.isEmpty()) {
             LOG.info("the disk of this node is full, so it is transferring leadership");
@@ -44,6 +49,7 @@ final class LeaderSpace {
     /** Called while this node does not lead. */
     void clear() {
         votersFull = false;
+        isWatching = false;
     }
 
     /** Whether commands that grow the state are accepted. */
@@ -51,23 +57,37 @@ final class LeaderSpace {
         return !votersFull && hasLocalRoom.getAsBoolean();
     }
 
-    /** Whether such commands should wait for the next leader. */
+    /** Whether such commands should wait, because there will be a leader with space, or because that is not known yet. */
     boolean isYielding() {
-        return !successors().isEmpty();
+        if (hasLocalRoom.getAsBoolean()) {
+            return false;
+        }
+        return !quorumAmong(
+                        isWatching
+                                ? Stream.concat(nodes.unreported().stream(), withRoom())
+                                        .map(NodeRecord::getRaftAddress)
+                                : members.get().stream().map(Member::raftAddress))
+                .isEmpty();
     }
 
     /** Returns none unless a quorum has reported space, or full nodes would lead in turn. */
     private List<String> successors() {
-        if (hasLocalRoom.getAsBoolean()) {
-            return List.of();
-        }
-        List<Member> voters = members.get().stream().filter(Member::votes).toList();
-        List<String> withRoom = nodes.reports().stream()
+        return hasLocalRoom.getAsBoolean() ? List.of() : quorumAmong(withRoom().map(NodeRecord::getRaftAddress));
+    }
+
+    private Stream<NodeRecord> withRoom() {
+        return nodes.reports().stream()
                 .filter(report -> report.getUsableFreeBytes() > 0)
-                .flatMap(report -> nodes.record(report.getNodeId()).stream())
-                .map(NodeRecord::getRaftAddress)
+                .flatMap(report -> nodes.record(report.getNodeId()).stream());
+    }
+
+    /** Returns the voters among these Raft addresses, or none if they are too few to continue without this node. */
+    private List<String> quorumAmong(Stream<String> addresses) {
+        List<Member> voters = members.get().stream().filter(Member::votes).toList();
+        List<String> found = addresses
+                .distinct()
                 .filter(address -> voters.contains(new Member(address, true)))
                 .toList();
-        return voters.size() > 2 && 2 * withRoom.size() > voters.size() ? withRoom : List.of();
+        return voters.size() > 2 && 2 * found.size() > voters.size() ? found : List.of();
     }
 }

@@ -1,6 +1,8 @@
 package io.dbfs.cluster.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.contents.Machine;
 import io.dbfs.cluster.contents.state.ContentsView;
@@ -27,19 +29,31 @@ final class LeaderSpaceTest {
     @Test
     void aFullLeaderYieldsOnlyIfAQuorumHasReportedSpace() {
         nodes.begin(new Machine().contentsGroup().readNow(ContentsView::nodes));
-        reportSpace(2);
-        reportSpace(4);
+        report(2, 1);
+        report(4, 1);
         assertEquals(Set.of(), successors);
 
-        reportSpace(3);
+        report(3, 1);
         full.tick();
         assertEquals(Set.of("node-2:2", "node-3:2"), successors);
     }
 
-    private void reportSpace(int node) {
+    @Test
+    void aFullLeaderRefusesNothingBeforeItKnowsThatTheOthersAreFull() {
+        assertTrue(full.isYielding());
+        nodes.begin(new Machine().contentsGroup().readNow(ContentsView::nodes));
+        report(1, 0);
+        report(2, 1);
+        assertTrue(full.isYielding());
+
+        report(3, 0);
+        assertFalse(full.isYielding());
+    }
+
+    private void report(int node, long freeBytes) {
         nodes.onHeartbeat(HeartbeatRequest.newBuilder()
                 .setNodeId(node)
-                .setUsableFreeBytes(1)
+                .setUsableFreeBytes(freeBytes)
                 .build());
         full.tick();
     }

@@ -153,6 +153,14 @@ public final class NodeWatch {
                 .toList();
     }
 
+    /** Returns the nodes whose first heartbeat to this leader is still expected. */
+    public synchronized List<NodeRecord> unreported() {
+        return nodes.values().stream()
+                .filter(node -> node.report == null && health(node) == Health.HEALTHY)
+                .map(node -> node.record)
+                .toList();
+    }
+
     /** Whether so many voters have only their reserve left that more metadata could halt the cluster. */
     public synchronized boolean areVotersFull(List<Member> members) {
         long full = nodes.values().stream()
