@@ -7,10 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
-import io.dbfs.common.security.Role;
-import io.dbfs.proto.ContentsGrpc;
-import io.dbfs.proto.GetExtentsRequest;
-import io.dbfs.rpc.Channels;
 import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.time.Duration;
@@ -92,17 +88,7 @@ final class DurableCopiesTest {
     @Test
     void aConfirmedReplicaIsRecordedFirst() {
         silent.headUnsynced(() -> mount.put("file", random(1 << 20)));
-        try (Channels admin = system.channels(TestCertificates.identity(Role.ADMIN, "one"))) {
-            int first = ContentsGrpc.newBlockingStub(
-                            admin.control(system.cluster().leaderAddress()))
-                    .getExtents(GetExtentsRequest.newBuilder()
-                            .setInode(mount.inode("file").value())
-                            .setLength(Long.MAX_VALUE)
-                            .build())
-                    .getChunks(0)
-                    .getReplicas(0);
-            assertEquals(Set.of(first), silent.reached());
-        }
+        assertEquals(Set.of(system.firstReplicaOf(mount.inode("file"))), silent.reached());
     }
 
     @Test

@@ -82,6 +82,13 @@ final class MortalMount implements AutoCloseable {
         takeOver();
     }
 
+    /** As {@link #crash}, but only the successor sees the end of the {@link #outage}. */
+    void crashAndEndOutage() {
+        die();
+        outage.end();
+        takeOver();
+    }
+
     /** As {@link #crash}, but the cluster refuses the successor's first commit. */
     void crashAndRefuseOneCommit(Errno errno) {
         die();

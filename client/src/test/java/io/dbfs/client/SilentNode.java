@@ -40,6 +40,7 @@ final class SilentNode implements ClientInterceptor {
     /** Runs an action that commits one chunk, whose first node does not confirm it. */
     void headUnsynced(Runnable action) {
         AtomicInteger head = new AtomicInteger();
+        reached.clear();
         silent = node -> head.compareAndSet(0, node) || head.get() == node;
         action.run();
         silence(0);

@@ -219,6 +219,18 @@ final class TakeoverTest {
     }
 
     @Test
+    void aSuccessorThatRepeatsACommitRecordsAConfirmedReplicaFirst() {
+        start(false);
+        Fd fd = here().create("file");
+        here().write(fd, 0, new byte[1 << 20]);
+        mount().outage.loseRequests("Contents/Execute");
+        TestMount.assertErrno(Errno.ETIMEDOUT, () -> here().close(fd));
+
+        mount().silent.headUnsynced(mount()::crashAndEndOutage);
+        assertEquals(Set.of(system.firstReplicaOf(fd.inode())), mount().silent.reached());
+    }
+
+    @Test
     void theUnreportedLossOfAClosedFileSurvives() {
         start(false);
         Fd fd = here().create("file");

@@ -397,6 +397,19 @@ public final class TestSystem implements AutoCloseable {
         budget = newBudget;
     }
 
+    /** Returns the node that is recorded first for the first chunk of a file. */
+    int firstReplicaOf(InodeId inode) {
+        try (Channels admin = channels(TestCertificates.identity(Role.ADMIN, "one"))) {
+            return ContentsGrpc.newBlockingStub(admin.control(cluster.leaderAddress()))
+                    .getExtents(GetExtentsRequest.newBuilder()
+                            .setInode(inode.value())
+                            .setLength(Long.MAX_VALUE)
+                            .build())
+                    .getChunks(0)
+                    .getReplicas(0);
+        }
+    }
+
     @Override
     public void close() {
         for (DbfsFileSystem mount : mounts) {

@@ -109,6 +109,7 @@ final class BatchCommitter {
                 if (e.isUnanswered()) {
                     throw e;
                 }
+                durability.refused();
                 fail(next, e);
             }
         }

@@ -258,13 +258,14 @@ final class BatchRecovery {
 
     /** Waits until the chunks that the earlier daemon has stored are on a disk, which must precede their commit. */
     private ContentsCommand.Durability sync(List<Extent> stored) {
+        stored.forEach(piece -> durability.stored(sourceOf(piece).chunk()));
+        List<ChunkId> chunks = chunksOf(stored).stream().map(StoredChunk::chunk).toList();
         if (batch.commit().hasEarlierEffects()) {
-            // It has done that itself. If its commit was applied, the chunks may have been deleted since.
+            // It has waited itself. If its commit was applied, the chunks may have been deleted since.
+            durability.probe(chunks);
             return ContentsCommand.Durability.NONE;
         }
-        stored.forEach(piece -> durability.stored(sourceOf(piece).chunk()));
-        durability.awaitOneReplica(
-                chunksOf(stored).stream().map(StoredChunk::chunk).toList());
+        durability.awaitOneReplica(chunks);
         return durability.state();
     }
 

@@ -84,6 +84,10 @@ public final class FileDurability {
     /** A chunk that was {@link #stored} will not be committed. */
     void forget(ChunkId chunk) {
         confirmed.remove(chunk);
+        stopSyncing(chunk);
+    }
+
+    private void stopSyncing(ChunkId chunk) {
         pending.remove(chunk);
         if (requests != null) {
             requests.remove(chunk);
@@ -112,6 +116,17 @@ public final class FileDurability {
         if (alone && before.unsyncedVersion() <= accounted) {
             accounted = after.version();
         }
+    }
+
+    /** Records that a commit was refused. */
+    void refused() {
+        confirmed.clear();
+    }
+
+    /** Asks once which nodes have these {@link #stored} chunks, for {@link #confirmedFirst}. They do not stay pending. */
+    void probe(List<ChunkId> chunks) {
+        confirm();
+        chunks.forEach(this::stopSyncing);
     }
 
     /** The file was truncated to zero length. */

@@ -8,6 +8,7 @@ import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.leader.group.LeaderCommands;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ChangeReplicas;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.CommitOperation;
@@ -20,6 +21,7 @@ import io.dbfs.proto.RefreshChunks;
 import io.dbfs.proto.Refusal;
 import io.dbfs.proto.RemoveNode;
 import io.dbfs.proto.SetNodeState;
+import io.dbfs.proto.SetReplicasRequest;
 import io.dbfs.proto.SetSpread;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,6 +182,18 @@ class SpreadTest {
         assertEquals(List.of(CHUNK), wrong());
         refresh();
         assertEquals(List.of(), wrong());
+    }
+
+    /** A writer lists the confirmed replicas first. */
+    @Test
+    void aSingleReplicaStaysOnTheFirstNodeWhateverTheHosts() {
+        machine.raise(FeatureLevel.RELEASE_0_4);
+        spread(3);
+        machine.run(ContentsCommand.newBuilder()
+                .setSetReplicas(SetReplicasRequest.newBuilder().setReplicas(1))
+                .build());
+        commit(1, 2, 3);
+        assertEquals(List.of(1), replicas());
     }
 
     private void join(String name, int id, String host) {
