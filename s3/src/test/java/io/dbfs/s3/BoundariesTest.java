@@ -118,7 +118,10 @@ final class BoundariesTest extends BucketFixture {
                 .eTag();
         system.admin.call(
                 SnapshotsGrpc.getCreateSnapshotMethod(),
-                CreateSnapshotRequest.newBuilder().setName("monday").build());
+                CreateSnapshotRequest.newBuilder()
+                        .setName("monday")
+                        .setRequestId(1)
+                        .build());
         put("d/k", "new");
         String old = ".snapshots/monday/d/k";
         assertEquals(List.of("d/k"), keys(""));
