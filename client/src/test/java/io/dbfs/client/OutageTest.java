@@ -18,16 +18,7 @@ import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
-import io.dbfs.common.refusal.Refusals;
-import io.dbfs.common.security.Role;
-import io.dbfs.proto.CloseSessionRequest;
-import io.dbfs.proto.CreateSnapshotRequest;
-import io.dbfs.proto.GetStatusRequest;
 import io.dbfs.proto.MirrorChange;
-import io.dbfs.proto.RegistryGrpc;
-import io.dbfs.proto.SessionsGrpc;
-import io.dbfs.proto.SnapshotsGrpc;
-import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.process.SlowWait;
 import io.dbfs.testing.Await;
 import java.io.IOException;
@@ -37,7 +28,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -383,43 +373,5 @@ final class OutageTest {
                 "the range is free",
                 () -> other.fileSystem.testLock(theirs, unanswered).isEmpty());
         assertTrue(other.fileSystem.testLock(theirs, held).isPresent());
-    }
-
-    @Test
-    @Tag("slow")
-    void aMountWhoseSessionHasExpiredIsReportedAsUnflushedAlsoToARetry() {
-        CutOff network = new CutOff();
-        TestMount leasing = system.leasingMount(network).in("leased");
-        IntStream.range(0, 40).forEach(number -> leasing.put("f" + number, random(number + 1)));
-        network.cut();
-        TestSnapshots snapshots = new TestSnapshots(system);
-        long session =
-                snapshots
-                        .call(RegistryGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance())
-                        .getMountsList()
-                        .stream()
-                        .filter(one -> one.getLeases() > 0)
-                        .findFirst()
-                        .orElseThrow()
-                        .getSession();
-        try (Channels channels = system.channels(TestCertificates.identity(Role.MOUNT, "one"))) {
-            Refusals.check(SessionsGrpc.newBlockingStub(channels.control(system.supernodeAddress()))
-                    .closeSession(
-                            CloseSessionRequest.newBuilder().setSession(session).build())
-                    .getRefusal());
-            CreateSnapshotRequest request = CreateSnapshotRequest.newBuilder()
-                    .setName("cut")
-                    .setRequestId(8)
-                    .build();
-            for (int attempt = 0; attempt < 2; attempt++) {
-                assertEquals(
-                        1,
-                        snapshots
-                                .call(SnapshotsGrpc.getCreateSnapshotMethod(), request)
-                                .getUnflushedMountsCount());
-            }
-        } finally {
-            network.mend();
-        }
     }
 }

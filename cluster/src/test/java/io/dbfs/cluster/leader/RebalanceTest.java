@@ -128,24 +128,14 @@ class RebalanceTest {
 
     @Test
     void aMoveThatHangsDoesNotDelayTheRepairOfItsChunk() {
-        fillThreeNodes(300);
-        stuck = true;
-        assertTrue(run(1) > 0);
-        damaged = assigned.get(0);
-        assigned.clear();
-        machine.run(LeaderCommands.replicas(holderOf(damaged), List.of(), List.of(damaged), List.of()));
+        damageAChunkWhoseMoveHangs();
         assertEquals(1, run(1));
         assertEquals(List.of(damaged), assigned);
     }
 
     @Test
     void aMoveThatItsNodeDoesNotReportStopsBlockingTheRepair() {
-        fillThreeNodes(300);
-        stuck = true;
-        assertTrue(run(1) > 0);
-        damaged = assigned.get(0);
-        assigned.clear();
-        machine.run(LeaderCommands.replicas(holderOf(damaged), List.of(), List.of(damaged), List.of()));
+        damageAChunkWhoseMoveHangs();
         for (int node = 1; node < NODES; node++) {
             machine.run(LeaderCommands.drain(node));
         }
@@ -153,6 +143,15 @@ class RebalanceTest {
 
         assertTrue(run(70) > 0);
         assertTrue(assigned.contains(damaged));
+    }
+
+    private void damageAChunkWhoseMoveHangs() {
+        fillThreeNodes(300);
+        stuck = true;
+        assertTrue(run(1) > 0);
+        damaged = assigned.get(0);
+        assigned.clear();
+        machine.run(LeaderCommands.replicas(holderOf(damaged), List.of(), List.of(damaged), List.of()));
     }
 
     private int holderOf(long chunk) {
