@@ -28,6 +28,8 @@ class Part:
     # Returns the commands for a seed and a number of minutes.
     commands: Callable[[int, float], list[str]]
     busy_loops: int = 0
+    # It may exceed its time by this much, to recognize that the system is stuck and save the logs.
+    grace_minutes: int = 0
 
 
 def tests(selection: str) -> Callable[[int, float], list[str]]:
@@ -62,7 +64,8 @@ PARTS = {
     MAIN_PART: Part(
         "all features together, under faults (docs/testing.md)", 10,
         lambda seed, minutes: [
-            f"{SYSTEM_TESTS}/thrash --seed {seed} --minutes {max(1, int(minutes) - THRASHER_END_MINUTES)}"]),
+            f"{SYSTEM_TESTS}/thrash --seed {seed} --minutes {max(1, int(minutes) - THRASHER_END_MINUTES)}"],
+        grace_minutes=10),
     "histories": Part(
         "histories of concurrent calls under all kinds of faults (docs/history-checking.md)", 5,
         lambda seed, minutes: [f"{SYSTEM_TESTS}/history --seed {seed} --runs {scaled(minutes, 0.7)} --seconds 60"]),
@@ -92,7 +95,7 @@ Searches for new bugs with fresh seeds, random order and load, and stops after N
 half of the time, and the other parts share the rest. If it is too short for all of them, the seed selects some. The
 output of each part goes to target/explore/PART.log. Turn each failure into a regression test with a fixed seed.
 
-  --minutes N  the total time
+  --minutes N  the total time; the thrasher may take up to 10 more to finish its checks
   --seed N     the seed of the selection and of all parts except fuzz and catchup (default: a fresh one)
 
 It installs missing packages first. The parts, with the least number of minutes in which each is useful:
@@ -156,6 +159,7 @@ def main(_checkout: Checkout, arguments: list[str]) -> int:
         seconds = max(1, (end - now) * shares(names)[number] / sum(shares(names)[number:]))
         commands = part.commands(options.seed, seconds / 60)
         log = Path(f"target/explore/{name}.log")
-        results.append(run_step(name, commands, log, has_passed(now + seconds), part.busy_loops))
+        deadline = now + seconds + part.grace_minutes * 60
+        results.append(run_step(name, commands, log, has_passed(deadline), part.busy_loops))
         print_outcome(results[-1], log)
     return summary.conclude_steps(results, time.monotonic() - start)

@@ -1,7 +1,5 @@
 package io.dbfs.test.thrasher;
 
-import static org.junit.jupiter.api.Assertions.assertAll;
-
 import io.dbfs.test.harness.Scratch;
 import io.dbfs.test.posix.libc.LibC;
 import io.dbfs.testing.Seeds;
@@ -9,13 +7,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.opentest4j.MultipleFailuresError;
 
 /** Runs the {@link Thrasher}. {@code scripts/system-tests/thrash} sets the properties of the long run. */
 @Timeout(value = 7, unit = TimeUnit.DAYS)
@@ -58,9 +59,18 @@ final class ThrasherIT {
         }
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("dbfs.thrasher.minutes"));
         // A finding does not stop the other seeds.
-        assertAll(LongStream.iterate(Seeds.ofRun(), seed -> System.nanoTime() < end, seed -> seed + 1)
-                .mapToObj(seed ->
-                        () -> run(seed, shuffled(seed, Math.min(end, System.nanoTime() + TIME_PER_SEED.toNanos())))));
+        Map<Long, AssertionError> findings = new TreeMap<>();
+        for (long seed = Seeds.ofRun(); System.nanoTime() < end; seed++) {
+            try {
+                run(seed, shuffled(seed, Math.min(end, System.nanoTime() + TIME_PER_SEED.toNanos())));
+            } catch (AssertionError finding) {
+                findings.put(seed, finding);
+            }
+        }
+        if (!findings.isEmpty()) {
+            throw new MultipleFailuresError(
+                    "findings with the seeds " + findings.keySet(), List.copyOf(findings.values()));
+        }
     }
 
     private static Stream<Action> shuffled(long seed, long endNanos) {
@@ -79,8 +89,8 @@ final class ThrasherIT {
                 thrasher.run(
                         actions.peek(action -> performed.add(action.label())).iterator());
                 System.out.println("seed " + seed + ": no finding in " + secondsSince(start) + " s");
-            } catch (AssertionError | RuntimeException finding) {
-                Path evidence = EVIDENCE.resolve(Long.toString(seed));
+            } catch (AssertionError | IOException | RuntimeException finding) {
+                Path evidence = EVIDENCE.resolve(seed + "-" + Instant.now().getEpochSecond());
                 String report = "seed " + seed + " after " + secondsSince(start) + " s: " + finding.getMessage()
                         + "\nLogs: " + evidence + "\nTo repeat it: scripts/system-tests/thrash --seed " + seed
                         + " --actions " + (performed.isEmpty() ? Action.WORK.label() : String.join(",", performed));
