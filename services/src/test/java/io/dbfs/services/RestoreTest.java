@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.reflect.Reflection;
 import io.dbfs.client.restore.CloneTotals;
 import io.dbfs.client.restore.TreeClone;
 import io.dbfs.common.AttributeChange;
@@ -20,6 +21,7 @@ import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.FileRange;
 import io.dbfs.common.fs.ForwardingFileSystem;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.files.ExistingTarget;
 import io.dbfs.files.RestoreProgress;
 import io.dbfs.files.RestoreRequest;
@@ -230,6 +232,23 @@ final class RestoreTest extends RestoreSystem {
         assertRefused("EROFS", "read-only", () -> restore(ROOT, from("s", "/t").setTarget(bytes("/.snapshots/s/u"))));
         assertRefused(
                 "EINVAL", "existing: 9", () -> restore(ROOT, from("s", "/t").setExistingValue(9)));
+    }
+
+    @Test
+    void aStagingDirectoryThatAnEarlierReleaseCreatedWithoutPoliciesIsReplaced() {
+        ObjectAccess earlierRelease = Reflection.newProxy(ObjectAccess.class, (proxy, method, arguments) -> {
+            method.invoke(files().objects(), arguments);
+            throw new FsException(Errno.EOPNOTSUPP);
+        });
+        FileSystem upgrading = Reflection.newProxy(
+                FileSystem.class,
+                (proxy, method, arguments) ->
+                        method.getName().equals("objects") ? earlierRelease : method.invoke(files(), arguments));
+
+        new StagingDirectory(upgrading, InodeId.ROOT).close();
+
+        assertFalse(isStaging());
+        assertEquals(List.of(), list("/", false));
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
 import io.dbfs.common.Caller;
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.proto.GetInodesRequest;
@@ -48,6 +50,9 @@ public final class NameCalls {
                         operation.setOp(OperationCodec.toProto(id)).build()),
                 io.dbfs.proto.NameOutcome.parser(),
                 outcome -> {
+                    if (operation.getCreate().getPolicySource() != 0 && !outcome.getPolicySourceUsed()) {
+                        throw new FsException(Errno.EOPNOTSUPP, "the supernode's leader runs an earlier release");
+                    }
                     pass(outcome.getInode(), outcome.getCapability(), granted);
                     return outcome(outcome);
                 });

@@ -53,7 +53,8 @@ public final class StagingDirectory implements AutoCloseable {
         // Until the upgrade is finalized, a directory can only inherit policies by starting in the destination.
         Name first = Name.of(".dbfs-" + name);
         Attributes made = references.add(fileSystem.makeDirectory(Caller.ROOT, destination, first, MODE));
-        fileSystem.rename(Caller.ROOT, destination, first, InodeId.TRANSFERS, name, RenameMode.NO_REPLACE);
+        // A leader of release 0.3 has created a directory of this name, without the policies.
+        fileSystem.rename(Caller.ROOT, destination, first, InodeId.TRANSFERS, name, RenameMode.REPLACE);
         return made;
     }
 

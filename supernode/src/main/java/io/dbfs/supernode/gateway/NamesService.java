@@ -98,6 +98,10 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                     .thenCompose(done ->
                             NameChanges.invalidate(subscribers, request, done).thenApply(notified -> done));
             outcome = cachedBy(request.getOp().getClient(), outcome, NameChanges::inodes);
+            if (request.getCreate().getPolicySource() != 0) {
+                outcome = outcome.thenApply(
+                        done -> done.toBuilder().setPolicySourceUsed(true).build());
+            }
         } catch (FsException | NotLeaderException refused) {
             outcome = CompletableFuture.failedFuture(refused);
         }
