@@ -79,7 +79,7 @@ final class Journal implements AutoCloseable {
     }
 
     synchronized String coverage() {
-        List<String> header = new ArrayList<>(List.of("ACTION", "TOTAL"));
+        List<String> header = new ArrayList<>(List.of("ACTION", "RUNS"));
         Stream.of(FaultKind.values()).forEach(fault -> header.add(fault.name()));
         AlignedTable table = new AlignedTable(header.toArray());
         actions.forEach((action, total) -> {
@@ -89,7 +89,7 @@ final class Journal implements AutoCloseable {
                             row.add(pairs.getOrDefault(action, Map.of()).getOrDefault(fault, 0)));
             table.row(row.toArray());
         });
-        return table + "Steps: " + steps;
+        return "Faults that were in effect while each action was running:\n" + table + "Steps: " + steps;
     }
 
     @Override

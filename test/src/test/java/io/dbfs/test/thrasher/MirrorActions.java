@@ -41,6 +41,7 @@ final class MirrorActions {
         run.journal().print("dbfs " + command);
         if (exists()) {
             run.round(Action.MIRROR.label(), Site.STANDBY, Set.of(Round.Event.MAINTENANCE), round -> {
+                run.journal().print("  stopping the existing mirror first");
                 run.admin().run("cluster unmirror main");
                 dice.idle(0, 5_000);
                 run.admin().run(command);

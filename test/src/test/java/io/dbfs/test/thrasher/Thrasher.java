@@ -51,6 +51,7 @@ final class Thrasher implements AutoCloseable {
 
     /** Performs the actions, and throws an {@link AssertionError} if there is a finding. */
     void run(Iterator<Action> actions) throws IOException {
+        journal.print("starting the servers and mounts");
         site.create();
         health.awaitServers();
         clients = new Clients(site, admin);
