@@ -229,7 +229,9 @@ public final class ClusterCommand extends BaseCommand {
 
         Map<Long, List<String>> paths = admin.paths(lag.getInodesList(), progress());
         out().println("changes to " + lag.getFiles()
-                + " files were not replicated; these files are empty or have their earlier contents:");
+                + (lag.getFiles() == 1
+                        ? " file were not replicated; it is empty or has its earlier contents:"
+                        : " files were not replicated; these files are empty or have their earlier contents:"));
         lag.getInodesList()
                 .forEach(inode -> out().println("  "
                         + String.join(", ", paths.getOrDefault(inode, List.of("deleted file, inode " + inode)))));

@@ -25,7 +25,8 @@ public final class ReloadRequest {
         Run run = RunDirectory.ofThisUser()
                 .find(mountPoint)
                 .orElseThrow(() -> CommandFailure.unavailable(mountPoint
-                        + ": not mounted, or not served by a daemon of this user, so there is nothing to reload"));
+                        + ": not mounted, or not served by a daemon of this user, so there is nothing to reload;"
+                        + " if a host keeper holds the mount, mount it again with --host-keeper"));
         Run.KeeperAddress keeper = run.keeper()
                 .filter(address -> address.process().handle().isPresent())
                 .orElseThrow(

@@ -153,8 +153,8 @@ public final class MountPoints {
         if (state == State.UNRESPONSIVE) {
             throw new MountException(
                     directory + " is mounted already, but its daemon is not responding; if a host keeper"
-                            + " holds it, run `dbfs mount --host-keeper SOCKET`, or else `dbfs umount --force`, which may lose"
-                            + " the latest changes");
+                            + " holds it, repeat this command with `--host-keeper SOCKET`, or else run"
+                            + " `dbfs umount --force`, which may lose the latest changes");
         }
         return state == State.SERVED;
     }

@@ -66,7 +66,10 @@ final class ClusterRules {
             found.accept(new Finding(
                     HealthCode.CLUSTER_SHORT_OF_NODES,
                     subject,
-                    taking + (taking == 1 ? " node for " : " nodes for ") + most + " replicas"));
+                    taking
+                            + (taking == 1 ? " node for " : " nodes for ")
+                            + most
+                            + (most == 1 ? " replica" : " replicas")));
         }
         if (nodes.size() > cluster.getReplicas()) {
             spare(nodes, subject, found);

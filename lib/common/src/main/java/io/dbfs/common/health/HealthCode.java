@@ -27,7 +27,8 @@ public enum HealthCode {
             Severity.SEVERITY_ERROR,
             Duration.ofSeconds(10),
             "a cluster has no leader, so its files are unavailable",
-            "start its voting nodes to restore quorum (see: dbfs status); if they are permanently lost, see: dbfs node promote --help"),
+            "start its voting nodes to restore quorum (see: dbfs status); if they are permanently lost,"
+                    + " fail over to its mirror, or without one see: dbfs node promote --help"),
     CLUSTER_QUORUM_AT_RISK(
             Severity.SEVERITY_WARNING,
             Duration.ofSeconds(30),
@@ -87,7 +88,7 @@ public enum HealthCode {
             Severity.SEVERITY_ERROR,
             Duration.ZERO,
             "a storage node is dead, and its chunks are re-replicated from other nodes",
-            "restart it, or remove it: dbfs node remove NAME"),
+            "restart it or, unless its cluster has failed over, remove it: dbfs node remove NAME"),
     NODE_SILENT(
             Severity.SEVERITY_WARNING,
             Duration.ofSeconds(5),
