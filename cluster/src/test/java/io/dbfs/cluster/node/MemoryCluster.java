@@ -14,12 +14,16 @@ import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.proto.ContentsCommand;
+import io.dbfs.proto.GetRoutesRequest;
+import io.dbfs.proto.RegistryGrpc;
+import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.rpc.audit.AuditedCalls;
 import io.dbfs.rpc.host.FixedHostStatistics;
 import io.dbfs.rpc.host.HostLoad;
 import io.dbfs.rpc.wire.WireServer;
+import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -47,7 +51,7 @@ public final class MemoryCluster implements AutoCloseable {
 
     /**
      * Starts a cluster with two replicas of each chunk, or one if it has a single node. Returns when all nodes have joined, with
-     * ids from 1 in the order of their numbers.
+     * ids from 1 in the order of their numbers, and the supernode knows the leader.
      *
      * @param supernodes "host:port" of the supernodes that it reports to; may be empty
      * @throws IOException if no port can be bound
@@ -71,6 +75,9 @@ public final class MemoryCluster implements AutoCloseable {
         try {
             for (int number = 1; number <= nodes; number++) {
                 awaitJoined(cluster.add(name, NodeIdentity.inMemory(), supernodes, settings, security));
+            }
+            if (!supernodes.isEmpty()) {
+                cluster.awaitRoute(name, supernodes.get(0), security);
             }
         } catch (IOException failure) {
             cluster.close();
@@ -100,6 +107,21 @@ public final class MemoryCluster implements AutoCloseable {
             throw new IllegalArgumentException("node: 1 (expected: not the leader)");
         }
         nodes.get(number - 1).close();
+    }
+
+    private void awaitRoute(String name, String supernode, TransportSecurity security) {
+        GetRoutesRequest request =
+                GetRoutesRequest.newBuilder().setClusterName(name).build();
+        try (Channels channels = new Channels(security)) {
+            Await.until(
+                    "the supernode knows the leader of " + name,
+                    () -> RegistryGrpc.newBlockingStub(channels.control(supernode))
+                            .withDeadlineAfter(JOIN_SECONDS, TimeUnit.SECONDS)
+                            .getRoutes(request)
+                            .getRoutesList()
+                            .stream()
+                            .anyMatch(route -> route.getLeader().equals(leaderAddress())));
+        }
     }
 
     private static void awaitJoined(NodeProcess node) throws IOException {
