@@ -31,8 +31,11 @@ YAML
   done
   trap stop_processes EXIT
   for node in supernode node1 node2 node3; do start_process "$node"; done
+  await 60 is_listening
   start_mount
 }
+
+is_listening() { (: <"/dev/tcp/${processes_supernode/://}") 2>/dev/null; }
 
 # start_process NAME: starts a server.
 start_process() {
