@@ -162,8 +162,10 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
 
     @Override
     public void compareSnapshots(CompareSnapshotsRequest request, StreamObserver<CompareSnapshotsReply> client) {
-        boolean beginsLive =
-                request.getToEpoch() == 0 && request.getAfter().isEmpty() && request.getWrittenFilesCount() == 0;
+        boolean beginsLive = request.getToEpoch() == 0
+                && request.getAfter().isEmpty()
+                && request.getWrittenFilesCount() == 0
+                && !request.hasRemaining();
         CompletableFuture<Void> flushed =
                 beginsLive ? namespace.awaitJournals() : CompletableFuture.completedFuture(null);
         namespace

@@ -19,9 +19,12 @@ import io.dbfs.proto.ListWrittenFilesReply;
 import io.dbfs.proto.ListWrittenFilesRequest;
 import io.dbfs.proto.LookupRequest;
 import io.dbfs.proto.NamesGrpc;
+import io.dbfs.proto.RemainingDifferences;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotDifference;
 import io.dbfs.proto.SnapshotsGrpc;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -116,15 +119,26 @@ final class SnapshotDiff {
     /** Returns the position of the next page. */
     @CanIgnoreReturnValue
     private ByteString compare(CompareSnapshotsRequest.Builder request, Progress.Step step) {
+        CompareSnapshotsReply page = fetch(request, step);
+        Deque<RemainingDifferences> remaining = new ArrayDeque<>(page.getRemainingList());
+        while (!remaining.isEmpty()) {
+            remaining.addAll(fetch(CompareSnapshotsRequest.newBuilder().setRemaining(remaining.removeLast()), step)
+                    .getRemainingList());
+        }
+        return page.getNext();
+    }
+
+    private CompareSnapshotsReply fetch(CompareSnapshotsRequest.Builder request, Progress.Step step) {
         CompareSnapshotsReply page = access.supernode(
                 SnapshotsGrpc.getCompareSnapshotsMethod(),
                 request.setFromEpoch(from.getEpoch()).setToEpoch(toEpoch).build());
         page.getDifferencesList().stream()
-                .filter(difference ->
-                        concerns(difference, difference.getPath()) || concerns(difference, difference.getOldPath()))
+                .filter(difference -> concerns(difference, difference.getPath())
+                        || concerns(difference, difference.getOldPath())
+                        || concerns(difference, difference.getVacatedPath()))
                 .forEach(differences);
         step.add(page.getDifferencesCount());
-        return page.getNext();
+        return page;
     }
 
     /** Whether a changed path is at or below the wanted one, or is a directory above it that was renamed. */
