@@ -1,6 +1,7 @@
 package io.dbfs.services;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.DbfsFileSystem;
@@ -9,9 +10,13 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem.RenameMode;
+import io.dbfs.proto.ChangeCursor;
 import io.dbfs.services.file.StagingDirectory;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -176,5 +181,72 @@ final class WatchCompletenessTest extends GatewaySystem {
             assertFails(Status.Code.OUT_OF_RANGE, "ESPIPE", () -> feed.until("never"));
             assertEquals(List.of("DELETED /in/sub"), feed.events);
         }
+    }
+
+    @Test
+    void aStagingDirectoryThatStillExistsIsNoGap() {
+        DbfsFileSystem mount = mount();
+        String cursor = WatchFeed.now(as(ROOT));
+        try (StagingDirectory staging = new StagingDirectory(mount, InodeId.ROOT);
+                WatchFeed feed = new WatchFeed(as(ALICE), "/", cursor)) {
+            InodeId tree = mkdir(mount, staging.inode(), "tree");
+            InodeId unused = mkdir(mount, tree, "hidden");
+            unused = mkdir(mount, InodeId.ROOT, "seen");
+            mount.sync(Caller.ROOT);
+            feed.until("CREATED /seen");
+            assertEquals(List.of("CREATED /seen"), replay(ROOT, "/", cursor));
+
+            mount.rename(
+                    Caller.ROOT,
+                    staging.inode(),
+                    Name.of("tree"),
+                    InodeId.ROOT,
+                    Name.of("tree"),
+                    RenameMode.NO_REPLACE);
+            unused = mkdir(mount, tree, "later");
+            mount.sync(Caller.ROOT);
+
+            assertEquals(
+                    List.of("CREATED /seen", "CREATED /tree", "CREATED /tree/later"),
+                    feed.until("CREATED /tree/later").events);
+        }
+    }
+
+    @Test
+    void theEventsOfAnExchangeLeaveBothNamesInPlace() {
+        DbfsFileSystem mount = mount();
+        InodeId left = mkdir(mount, InodeId.ROOT, "left");
+        InodeId right = mkdir(mount, InodeId.ROOT, "right");
+        InodeId unused = mkdir(mount, left, "a");
+        unused = mkdir(mount, right, "b");
+        mount.sync(Caller.ROOT);
+        String cursor = WatchFeed.now(as(ROOT));
+
+        mount.rename(Caller.ROOT, left, Name.of("a"), right, Name.of("b"), RenameMode.EXCHANGE);
+        mount.sync(Caller.ROOT);
+
+        assertEquals(List.of("DELETED /right/b", "CREATED /right/b"), replay(ROOT, "/right", cursor));
+        assertEquals(List.of("DELETED /left/a", "CREATED /left/a"), replay(ROOT, "/left", cursor));
+        assertEquals(
+                List.of("DELETED /right/b", "MOVED /left/a /right/b", "CREATED /left/a"), replay(ROOT, "/", cursor));
+    }
+
+    /** A restore gives all groups new logs, and so does the rebuild of a cluster from its mirror. */
+    @Test
+    void aCursorOfAReplacedLogIsAGap() throws IOException {
+        String cursor = WatchFeed.now(as(ROOT));
+        ChangeCursor.Builder positions =
+                ChangeCursor.parseFrom(Base64.getUrlDecoder().decode(cursor.substring(1))).toBuilder();
+        positions
+                .getGroupsBuilderList()
+                .forEach(group -> group.getPositionBuilder().setLogId(7));
+        String outdated = cursor.charAt(0)
+                + Base64.getUrlEncoder().encodeToString(positions.build().toByteArray());
+
+        assertEquals(
+                Status.Code.OUT_OF_RANGE,
+                assertThrows(StatusRuntimeException.class, () -> replay(ROOT, "/", outdated))
+                        .getStatus()
+                        .getCode());
     }
 }

@@ -81,7 +81,7 @@ final class FileChanges implements AutoCloseable {
             case CREATED, LINKED -> created(change).iterator();
             case UNLINKED -> entry(change, ChangeType.DELETED).stream().iterator();
             case RENAMED ->
-                Stream.concat(moved(change).stream(), earlyWrite(change).stream())
+                Stream.concat(renamed(changes, index), earlyWrite(change).stream())
                         .iterator();
             case WRITTEN -> isFollowed(changes, index) ? Collections.emptyIterator() : written(change);
             case ATTRIBUTES -> file(change, ChangeType.ATTRIBUTES);
@@ -128,17 +128,49 @@ final class FileChanges implements AutoCloseable {
                 .map(path -> of(change, type, path).build());
     }
 
+    /** An exchange is logged as two renames. Applied in turn, they would lose one name, so it becomes a replacement and a creation. */
+    private Stream<FileChange> renamed(List<Change> changes, int index) {
+        Change change = changes.get(index);
+        if (isExchange(changes, index)) {
+            Change replaced = changes.get(index + 1);
+            return Stream.concat(
+                    tree.entry(NameInDirectory.removedBy(replaced)).map(path -> movedOut(replaced, path)).stream(),
+                    moved(change).stream());
+        }
+        return (isExchange(changes, index - 1) ? entry(change, ChangeType.CREATED) : moved(change)).stream();
+    }
+
+    /** Whether a rename is followed by that of another inode from the same name, which only an exchange can cause. */
+    private static boolean isExchange(List<Change> changes, int at) {
+        if (at < 0 || at + 1 == changes.size()) {
+            return false;
+        }
+        Change first = changes.get(at);
+        Change second = changes.get(at + 1);
+        return first.getKind() == ChangeKind.RENAMED
+                && second.getKind() == ChangeKind.RENAMED
+                && first.getInode() != second.getInode()
+                && NameInDirectory.of(first).equals(NameInDirectory.removedBy(second));
+    }
+
+    private static FileChange movedOut(Change rename, FilePath from) {
+        return of(rename, ChangeType.DELETED, from)
+                .setParent(rename.getOldParent())
+                .build();
+    }
+
     private Optional<FileChange> moved(Change change) {
         Optional<FilePath> from = tree.entry(NameInDirectory.removedBy(change));
         Optional<FilePath> to = tree.entry(NameInDirectory.of(change));
         if (from.isPresent() && to.isPresent()) {
             return Optional.of(of(change, ChangeType.MOVED, to.get())
                     .setOldPath(from.get().toBytes())
+                    .setOldParent(change.getOldParent())
                     .build());
         }
         // From or to where the client sees nothing, as a complete upload.
         return to.map(path -> of(change, ChangeType.CREATED, path).build())
-                .or(() -> from.map(path -> of(change, ChangeType.DELETED, path).build()));
+                .or(() -> from.map(path -> movedOut(change, path)));
     }
 
     private Iterator<FileChange> file(Change change, ChangeType type) {
@@ -189,6 +221,8 @@ final class FileChanges implements AutoCloseable {
                 .setType(type)
                 .setPath(path.toBytes())
                 .setInode(change.getInode())
+                .setParent(change.getParent())
+                .setMovedIn(type == ChangeType.CREATED && change.getKind() != ChangeKind.CREATED)
                 .setFileType(type(change.getType()))
                 .setTimeNanos(change.getTimeNanos())
                 .setUid(change.getUid())

@@ -305,7 +305,8 @@ public final class WatchCall {
                 return WatchGap.because("changes since then have been deleted");
             }
             if (refused.errno() == Errno.ESTALE) {
-                return new FsException(Errno.EINVAL, "the cursor belongs to another system");
+                return WatchGap.because(
+                        "the cursor precedes a restore or the rebuild of a cluster, or belongs to another system");
             }
         }
         return failure;

@@ -37,6 +37,7 @@ final class WatchedTree implements AutoCloseable {
 
     private static final int QUERY_INODES_MAX = 1000;
     private static final int LIST = Permissions.READ | Permissions.EXECUTE;
+    private static final NameInDirectory STAGED = new NameInDirectory(InodeId.TRANSFERS, Name.of("staged"));
 
     private final WatchTarget target;
     private final Permissions permissions;
@@ -49,6 +50,9 @@ final class WatchedTree implements AutoCloseable {
 
     /** Cached directories whose permissions may have changed. */
     private final Set<InodeId> stale = new HashSet<>();
+
+    /** The directories for which the namespace has no place. Unless they were removed, they are in the directory of transfers. */
+    private final Set<InodeId> unplaced = new HashSet<>();
 
     /** The names from the watched directory up to the root when the watch began, without symbolic links. */
     private List<NameInDirectory> topNames = List.of();
@@ -78,6 +82,9 @@ final class WatchedTree implements AutoCloseable {
 
     private void directoryChanged(Change change) {
         InodeId inode = new InodeId(change.getInode());
+        if (change.getKind() == ChangeKind.RENAMED) {
+            unplaced.remove(inode);
+        }
         Directory cached = cache.get(inode);
         if (cached != null && change.getKind() == ChangeKind.RENAMED) {
             cache.put(inode, new Directory(NameInDirectory.of(change), cached.isListable));
@@ -97,7 +104,8 @@ final class WatchedTree implements AutoCloseable {
                 stale.contains(top) || topNames.stream().anyMatch(name -> stale.contains(name.directory()));
         stale.forEach(cache::remove);
         stale.clear();
-        if (cacheShare.isExceededBy(cache.size())) {
+        if (cacheShare.isExceededBy(cache.size() + unplaced.size())) {
+            unplaced.clear();
             cache.clear();
             cacheShare.close();
         }
@@ -149,6 +157,7 @@ final class WatchedTree implements AutoCloseable {
                 missing = missing(directories, queried)) {
             queried.addAll(missing);
             places(missing).forEach(this::remember);
+            missing.stream().filter(directory -> !cache.containsKey(directory)).forEach(unplaced::add);
             // The answer can reflect renames and removals that the history has not read yet.
             history.catchUp();
         }
@@ -185,7 +194,8 @@ final class WatchedTree implements AutoCloseable {
     private Optional<NameInDirectory> latestName(InodeId directory) {
         return history.removal(directory)
                 .map(NameInDirectory::removedBy)
-                .or(() -> Optional.ofNullable(cache.get(directory)).map(Directory::name));
+                .or(() -> Optional.ofNullable(cache.get(directory)).map(Directory::name))
+                .or(() -> unplaced.contains(directory) ? Optional.of(STAGED) : Optional.empty());
     }
 
     private Optional<NameInDirectory> nameAtPosition(InodeId directory) {

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param oldPath where it was; null unless it was moved
  * @param size null unless it was written
+ * @param parent the inode of the directory of the path; null unless it was created, deleted or moved
+ * @param movedIn whether it existed elsewhere before; null unless it was created
  * @param cursor goes on after this change; null if there is none for it alone
  */
 // Not grouped: one component for each field of the JSON object.
@@ -21,6 +23,9 @@ public record ListedChange(
         long inode,
         String time,
         @Nullable Long size,
+        @Nullable Long parent,
+        @Nullable Long oldParent,
+        @Nullable Boolean movedIn,
         @Nullable String cursor) {
 
     /** As a gateway reports it. */
@@ -33,6 +38,9 @@ public record ListedChange(
                 change.getInode(),
                 JsonText.time(change.getTimeNanos()),
                 change.getType() == ChangeType.WRITTEN ? change.getSize() : null,
+                change.getParent() == 0 ? null : change.getParent(),
+                change.getOldParent() == 0 ? null : change.getOldParent(),
+                change.getType() == ChangeType.CREATED ? change.getMovedIn() : null,
                 cursor);
     }
 }
