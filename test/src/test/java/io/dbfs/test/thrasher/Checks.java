@@ -79,6 +79,7 @@ final class Checks {
             run.journal().report("the ETag of an unchanged object is " + current + " (expected: " + etag + ")");
             etag = current;
         }
+        run.feed().check(fresh);
         fresh.unmount();
     }
 
@@ -151,6 +152,7 @@ final class Checks {
     /** Deletes everything, and waits until no chunk is left on any disk. */
     void nothingLeaks() {
         run.journal().print("deleting everything");
+        run.feed().stop();
         run.snapshots().abandon(snapshot -> true);
         run.snapshots().deleteScheduled();
         run.snapshots().tidy();

@@ -5,6 +5,8 @@ import com.google.protobuf.ByteString;
 import io.dbfs.files.Destination;
 import io.dbfs.files.ExistingTarget;
 import io.dbfs.files.RestoreRequest;
+import io.dbfs.files.WatchReply;
+import io.dbfs.files.WatchRequest;
 import io.dbfs.rpc.Overload;
 import io.dbfs.services.client.ClientAccess;
 import io.dbfs.services.client.FilesClient;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** A gateway process, and clients for its gRPC and S3 interfaces. Requests throw {@link CallFailure}. Thread-safe. */
@@ -108,6 +111,10 @@ final class Gateway implements AutoCloseable {
                                 .setExisting(ExistingTarget.EXISTING_TARGET_REPLACE)
                                 .build(),
                         progress -> {}));
+    }
+
+    void watch(WatchRequest request, Predicate<WatchReply> consumer) {
+        call("watch " + request.getCursor(), () -> files.watch(request, consumer));
     }
 
     private interface Request {

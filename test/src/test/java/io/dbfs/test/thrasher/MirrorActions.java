@@ -118,12 +118,14 @@ final class MirrorActions {
         Map<Workspace, Expectation> synced = run.workspaces().stream()
                 .collect(Collectors.toMap(workspace -> workspace, workspace -> workspace.now(Workspace.Loss.UNSYNCED)));
         run.locks().forget();
+        run.feed().failedOver();
         run.checks().contents();
         if (isLost && dice.oneIn(3)) {
             run.journal().print("main returns with empty disks");
             run.snapshots().abandon(snapshot -> snapshot.side().equals(Site.MAIN));
             run.snapshots().deleteScheduled();
             run.snapshots().tidy();
+            run.feed().stop();
             run.site().erase(Site.MAIN);
             run.site().confirmErased(Site.MAIN);
             run.checks().touchEmptyFiles();

@@ -42,6 +42,7 @@ record RestoreActions(Thrasher run, Dice dice) {
     private void restore(Path backup) {
         Site site = run.site();
         run.journal().print("restoring the backup");
+        run.feed().stop();
         run.clients().stop();
         List<Site.Server> servers = site.running();
         servers.forEach(site::stop);

@@ -36,6 +36,7 @@ final class Thrasher implements AutoCloseable {
     private final Locks locks = new Locks(this);
     private final RoutineCommands routine = new RoutineCommands(this);
     private final MirrorActions mirror = new MirrorActions(this);
+    private final ChangeFeed feed = new ChangeFeed(this);
     private final Checks checks = new Checks(this);
     private @Nullable Clients clients;
 
@@ -211,6 +212,10 @@ final class Thrasher implements AutoCloseable {
         return mirror;
     }
 
+    ChangeFeed feed() {
+        return feed;
+    }
+
     Checks checks() {
         return checks;
     }
@@ -235,6 +240,7 @@ final class Thrasher implements AutoCloseable {
 
     @Override
     public void close() {
+        feed.stop();
         tasks.cancel();
         try (journal;
                 site) {
