@@ -161,7 +161,7 @@ missing_programs() {
   local program
   # Each program, with its package if the name differs.
   for program in git sqlite3 rsync vim nano perl zip unzip bzip2 xz:xz-utils cpio patch make gcc ld:binutils python3 \
-    setfattr:attr setfacl:acl ps:procps setpriv:util-linux; do
+    setfattr:attr setfacl:acl ps:procps setpriv:util-linux restic npm; do
     command -v "${program%%:*}" >/dev/null || echo "${program##*:}"
   done
   [[ -e /usr/include/stdio.h ]] || echo libc6-dev

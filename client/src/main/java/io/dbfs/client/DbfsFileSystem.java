@@ -141,6 +141,11 @@ public final class DbfsFileSystem implements FileSystem {
         return tracked(snapshotDirectory, true);
     }
 
+    /** Returns the snapshot with this name or time, with the live inode numbers and the real modes; ENOENT if there is none. */
+    public FileSystem snapshot(String reference) {
+        return new TrackedFileSystem(SnapshotFileSystem.ofOne(this, parts.snapshots, reference), parts.operations);
+    }
+
     private FileSystem tracked(Optional<Name> snapshotDirectory, boolean hidesPrivileges) {
         return new TrackedFileSystem(
                 new SnapshotFileSystem(this, parts.snapshots, snapshotDirectory, hidesPrivileges), parts.operations);

@@ -5,8 +5,10 @@ import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Name;
 import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.Settings;
+import io.dbfs.common.fs.SnapshotNames;
 import io.dbfs.common.log.LogFormat;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.MountOptions;
 import io.dbfs.fuse.mount.MountPoints;
@@ -26,7 +28,9 @@ import java.util.stream.Stream;
  * @param metrics where they are served; empty: nowhere
  * @param logs format of the log
  * @param snapshotDirectory the name of the unlisted directory of snapshots; empty for none
+ * @param snapshot the name or time of the snapshot that is mounted; empty for the live filesystem
  */
+// Not grouped: each component is an independent setting.
 public record MountPlan(
         Path mountPoint,
         MountConfig config,
@@ -34,15 +38,21 @@ public record MountPlan(
         Optional<Path> security,
         Optional<String> metrics,
         LogFormat logs,
-        Optional<Name> snapshotDirectory) {
+        Optional<Name> snapshotDirectory,
+        Optional<String> snapshot) {
     private static final String ORIGIN = "-o";
 
     /** The mount option that stands for an operation timeout of {@link #NEVER}. */
     private static final String HARD = "hard";
 
     private static final String NEVER = "never";
-    private static final List<String> KEYS =
-            MountSettings.SCHEMA.settings().stream().map(Setting::key).toList();
+
+    /** This option is no key of the configuration file, because a reload reads that again and cannot change what is mounted. */
+    private static final String SNAPSHOT = "snapshot";
+
+    private static final List<String> KEYS = Stream.concat(
+                    MountSettings.SCHEMA.settings().stream().map(Setting::key), Stream.of(SNAPSHOT))
+            .toList();
 
     /**
      * Combines a configuration file with arguments, which take precedence.
@@ -55,6 +65,11 @@ public record MountPlan(
             Optional<Path> file, Optional<List<String>> supernodes, Optional<Path> directory, List<String> options) {
         Words words = Words.of(options);
         Map<String, String> given = new HashMap<>(words.ours());
+        Optional<String> snapshot = Optional.ofNullable(given.remove(SNAPSHOT));
+        if (snapshot.isPresent() && !SnapshotNames.isReference(snapshot.get())) {
+            throw CommandFailure.usage(ORIGIN + ": snapshot=" + Quoting.name(snapshot.get())
+                    + " (expected: a name from dbfs snapshot list, or a time such as @14:02)");
+        }
         supernodes.ifPresent(list -> given.put(MountSettings.SUPERNODES.key(), String.join(",", list)));
         directory.ifPresent(path -> given.put(
                 MountSettings.MOUNT_POINT.key(), MountPoints.locate(path).toString()));
@@ -67,16 +82,18 @@ public record MountPlan(
         Path mountPoint = MountPoints.locate(settings.get(MountSettings.MOUNT_POINT));
         MountOptions parsed = parse(inFile + "," + words.theirs());
         MountConfig config = MountSettings.config(settings, mountPoint, parsed);
+        MountOptions live = parsed.withSource(String.join(",", config.supernodes()));
         return new MountPlan(
                 mountPoint,
                 config,
-                parsed.withSource(String.join(",", config.supernodes())),
+                snapshot.map(live::forSnapshot).orElse(live),
                 settings.get(SecurityDirectory.SETTING),
                 settings.get(MetricsEndpoint.SETTING),
                 LogFormat.of(settings.get(LogFormat.SETTING)),
                 Optional.of(settings.get(MountSettings.SNAPSHOT_DIRECTORY))
                         .filter(name -> !name.equals("off"))
-                        .map(Name::of));
+                        .map(Name::of),
+                snapshot);
     }
 
     /**

@@ -14,6 +14,7 @@ import io.dbfs.common.access.ExportedTree;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.kept.RecordKind;
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.Role;
@@ -219,6 +220,11 @@ public final class MountService {
     }
 
     private DbfsFileSystem connect(TransportSecurity security, Metrics own) throws IOException {
+        if (plan.snapshot().isPresent()
+                && keeper.store().newest(RecordKind.SESSION).isEmpty()) {
+            // A waiting mount retries a failed connection, so a missing snapshot must fail here.
+            probe(plan);
+        }
         Channels channels = new Channels(security);
         DbfsFileSystem fileSystem = connect(plan, security, channels, keeper.store(), keeper.restarts());
         channels.describe(own);
@@ -226,11 +232,13 @@ public final class MountService {
         return fileSystem;
     }
 
-    /** Connects and disconnects, and fails as {@link #start} would if the system is unreachable or refuses this host. */
+    /** Connects and disconnects, and fails as {@link #start} would if the system is unreachable, refuses this host or lacks the snapshot. */
     public static void probe(MountPlan plan) throws IOException {
         TransportSecurity security = security(plan).identified();
-        connect(plan, security, new Channels(security), KeptStore.NONE, Optional.empty())
-                .close();
+        try (DbfsFileSystem fileSystem =
+                connect(plan, security, new Channels(security), KeptStore.NONE, Optional.empty())) {
+            FileSystem unused = forKernel(fileSystem, plan);
+        }
     }
 
     private void keepCertificate(SupernodeAddresses supernodes, TransportSecurity security) throws IOException {
@@ -251,7 +259,9 @@ public final class MountService {
 
     static FileSystem forKernel(DbfsFileSystem fileSystem, MountPlan plan) {
         ExportedTree tree = fileSystem.tree();
-        FileSystem files = fileSystem.forKernel(plan.snapshotDirectory());
+        FileSystem files = plan.snapshot()
+                .map(fileSystem::snapshot)
+                .orElseGet(() -> fileSystem.forKernel(plan.snapshotDirectory()));
         return tree.squash() == ExportedTree.Squash.NONE ? files : new SquashedFileSystem(files, tree);
     }
 

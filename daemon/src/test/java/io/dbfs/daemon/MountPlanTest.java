@@ -1,7 +1,9 @@
 package io.dbfs.daemon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.dbfs.common.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MountPlanTest {
     @TempDir
@@ -44,5 +47,23 @@ final class MountPlanTest {
         MountPlan plan = MountPlan.of(
                 Optional.of(file), Optional.of(List.of("a:7400")), Optional.of(directory), List.of(options));
         assertEquals(hard, plan.config().hard());
+    }
+
+    private MountPlan plan(String options) {
+        return MountPlan.of(Optional.empty(), Optional.of(List.of("a:7400")), Optional.of(directory), List.of(options));
+    }
+
+    @Test
+    void aSnapshotIsMountedReadOnlyAndWithoutPrivilegesWhateverMountPasses() {
+        MountPlan plan = plan("rw,snapshot=@14:02,suid");
+
+        assertEquals(Optional.of("@14:02"), plan.snapshot());
+        assertEquals(List.of("ro", "nosuid"), plan.options().flags());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"snapshot", "snapshot=", "snapshot=a/b", "snapshot=@25:00"})
+    void anInvalidSnapshotDoesNotMountTheLiveFiles(String option) {
+        assertThrows(CommandFailure.class, () -> plan(option));
     }
 }

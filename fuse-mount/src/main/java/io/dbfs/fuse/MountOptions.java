@@ -114,6 +114,14 @@ public record MountOptions(
         return withFlags(all);
     }
 
+    /** Returns these options for the mount of a snapshot, whose outdated programs must not run with their privileges. */
+    public MountOptions forSnapshot(String reference) {
+        List<String> all = new ArrayList<>(asReadOnly().flags);
+        all.removeAll(List.of("suid", "nosuid"));
+        all.add("nosuid");
+        return withFlags(all).withSource(source + MountTable.SNAPSHOT_IN_SOURCE + reference);
+    }
+
     /** Returns these options for a mount point that contains files, which libfuse 2 refuses by default. */
     public MountOptions overFiles() {
         List<String> all = new ArrayList<>(flags);

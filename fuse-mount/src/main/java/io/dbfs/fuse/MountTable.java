@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** The kernel's mount table ({@code proc_pid_mountinfo(5)}); reading it accesses none of the mounts. */
 public final class MountTable {
+    /** Precedes the name or time of a mounted snapshot in the source of its mount. */
+    static final String SNAPSHOT_IN_SOURCE = "/.snapshots/";
+
     private static final Path MOUNTINFO = Path.of("/proc/self/mountinfo");
     private static final int DEVICE_FIELD = 2;
     private static final int ROOT_FIELD = 3;
@@ -51,6 +54,14 @@ public final class MountTable {
     /** The type of the filesystem mounted on a directory. */
     public Optional<String> typeAt(Path directory) {
         return fieldsAt(directory).map(fields -> fields.get(fields.indexOf(SEPARATOR) + 1));
+    }
+
+    /** Returns the name or time of the snapshot that the DBFS mount on a directory shows; empty for the live filesystem. */
+    public Optional<String> snapshotAt(Path directory) {
+        return fieldsAt(directory)
+                .map(fields -> unescape(fields.get(fields.indexOf(SEPARATOR) + 2)))
+                .filter(source -> source.contains(SNAPSHOT_IN_SOURCE))
+                .map(source -> source.substring(source.lastIndexOf('/') + 1));
     }
 
     /** The uid of the user who mounted a FUSE filesystem on a directory. */

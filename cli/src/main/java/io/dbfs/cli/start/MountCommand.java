@@ -48,6 +48,7 @@ import picocli.CommandLine.Parameters;
             "dbfs mount /mnt/dbfs --daemon",
             "dbfs mount /mnt/dbfs --persistent",
             "dbfs mount --reload /mnt/dbfs",
+            "dbfs mount /mnt/backup --daemon -o snapshot=nightly",
             "dbfs mount host1:7400,host2:7400,host3:7400 /mnt/dbfs -o ro,read_ahead=96MiB"
         },
         customSynopsis = {
@@ -152,6 +153,10 @@ public final class MountCommand extends BaseCommand {
     }
 
     private void start(MountPlan plan, KeeperLink keeper, PrintWriter out) {
+        if (hostKeeper != null && plan.snapshot().isPresent()) {
+            throw CommandFailure.usage(
+                    "mount --host-keeper: cannot hold the mount of a snapshot; omit one of the two options");
+        }
         if (hostKeeper != null && plan.options().adapter() == Adapter.JNR) {
             throw CommandFailure.usage(
                     "mount --host-keeper: a mount with fuse=jnr cannot be taken over; omit one of the two options");

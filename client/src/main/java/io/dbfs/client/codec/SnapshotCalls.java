@@ -10,6 +10,7 @@ import io.dbfs.client.model.SnapshotInfo;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.fs.SnapshotNames;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.GetExtentsRequest;
 import io.dbfs.proto.GetInodesRequest;
@@ -29,6 +30,7 @@ import io.dbfs.rpc.capability.SignedCapability;
 import io.dbfs.rpc.leader.RemoteCall;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +59,13 @@ public final class SnapshotCalls {
                                 info(reply.getSnapshots(at)), InodeCodec.identity(reply.getDirectories(at))))
                         .toList())
                 .ifUnimplemented(List::of);
+    }
+
+    /** Finds a directory in the snapshot that a name or a time refers to. */
+    public static RemoteCall<Optional<SnapshotDirectory>> find(InodeId directory, String reference, Instant now) {
+        Optional<Instant> end = SnapshotNames.endOf(reference, now.atZone(ZoneId.systemDefault()));
+        return list(directory, end.isPresent() ? "" : reference, end, 1)
+                .map(found -> found.stream().findFirst());
     }
 
     /** Creates a temporary snapshot if the epoch is 0, and deletes it if the lifetime is. */

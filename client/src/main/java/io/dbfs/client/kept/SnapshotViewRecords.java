@@ -10,8 +10,8 @@ import java.util.function.BiConsumer;
 /** Keeps the numbers that stand for ways into snapshots, because the kernel's inode numbers contain them. Thread-safe. */
 public record SnapshotViewRecords(KeptStore store) {
 
-    /** A number and what it stands for. */
-    public record Numbered(long number, long epoch, InodeId entered, String name, long highBits) {}
+    /** A number and what it stands for. {@code lowBits} is 0 in the records of release 0.3. */
+    public record Numbered(long number, long epoch, InodeId entered, String name, long highBits, int lowBits) {}
 
     public KeptRecord add(Numbered view) {
         KeptSnapshotView message = KeptSnapshotView.newBuilder()
@@ -19,6 +19,7 @@ public record SnapshotViewRecords(KeptStore store) {
                 .setEntered(view.entered().value())
                 .setName(view.name())
                 .setHighBits(view.highBits())
+                .setLowBits(view.lowBits())
                 .build();
         return store.add(RecordKind.SNAPSHOT_VIEW, 0, view.number(), message);
     }
@@ -33,7 +34,8 @@ public record SnapshotViewRecords(KeptStore store) {
                             view.getEpoch(),
                             new InodeId(view.getEntered()),
                             view.getName(),
-                            view.getHighBits()),
+                            view.getHighBits(),
+                            view.getLowBits()),
                     record);
         }
     }

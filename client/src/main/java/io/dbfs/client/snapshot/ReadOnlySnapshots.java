@@ -45,20 +45,17 @@ abstract class ReadOnlySnapshots extends ForwardingFileSystem {
         }
     };
 
-    ReadOnlySnapshots(FileSystem live) {
-        super(live);
-    }
+    final SnapshotNumbering nodes;
 
-    static void requireLive(InodeId inode) {
-        if (SnapshotNodes.contains(inode)) {
-            throw new FsException(Errno.EROFS, "snapshots are read-only");
-        }
+    ReadOnlySnapshots(FileSystem live, SnapshotNumbering nodes) {
+        super(live);
+        this.nodes = nodes;
     }
 
     @Override
     public Entry link(Caller caller, InodeId inode, InodeId newParent, Name newName) {
-        requireLive(newParent);
-        if (SnapshotNodes.contains(inode)) {
+        nodes.requireLive(newParent);
+        if (nodes.contains(inode)) {
             throw new FsException(Errno.EXDEV, "a file in a snapshot cannot be linked; copy it instead");
         }
         return super.link(caller, inode, newParent, newName);
@@ -66,141 +63,141 @@ abstract class ReadOnlySnapshots extends ForwardingFileSystem {
 
     @Override
     public Attributes setAttributes(Caller caller, InodeId inode, Optional<HandleId> handle, AttributeChange change) {
-        requireLive(inode);
+        nodes.requireLive(inode);
         return super.setAttributes(caller, inode, handle, change);
     }
 
     @Override
     public Entry makeNode(Caller caller, InodeId parent, Name name, int mode, long device) {
-        requireLive(parent);
+        nodes.requireLive(parent);
         return super.makeNode(caller, parent, name, mode, device);
     }
 
     @Override
     public Entry makeDirectory(Caller caller, InodeId parent, Name name, int mode) {
-        requireLive(parent);
+        nodes.requireLive(parent);
         return super.makeDirectory(caller, parent, name, mode);
     }
 
     @Override
     public Entry makeSymlink(Caller caller, InodeId parent, Name name, byte[] target) {
-        requireLive(parent);
+        nodes.requireLive(parent);
         return super.makeSymlink(caller, parent, name, target);
     }
 
     @Override
     public void unlink(Caller caller, InodeId parent, Name name) {
-        requireLive(parent);
+        nodes.requireLive(parent);
         super.unlink(caller, parent, name);
     }
 
     @Override
     public void removeDirectory(Caller caller, InodeId parent, Name name) {
-        requireLive(parent);
+        nodes.requireLive(parent);
         super.removeDirectory(caller, parent, name);
     }
 
     @Override
     public void rename(Caller caller, InodeId parent, Name name, InodeId newParent, Name newName, RenameMode mode) {
-        requireLive(parent);
-        requireLive(newParent);
+        nodes.requireLive(parent);
+        nodes.requireLive(newParent);
         super.rename(caller, parent, name, newParent, newName, mode);
     }
 
     @Override
     public Created create(Caller caller, InodeId parent, Name name, int mode, int flags) {
-        requireLive(parent);
+        nodes.requireLive(parent);
         return super.create(caller, parent, name, mode, flags);
     }
 
     @Override
     public Created createUnnamed(Caller caller, InodeId parent, int mode, int flags) {
-        requireLive(parent);
+        nodes.requireLive(parent);
         return super.createUnnamed(caller, parent, mode, flags);
     }
 
     @Override
     public void write(
             Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
-        requireLive(inode);
+        nodes.requireLive(inode);
         super.write(caller, inode, handle, offset, source, flags);
     }
 
     @Override
     public void writePages(InodeId inode, HandleId handle, long offset, ByteBuffer source) {
-        requireLive(inode);
+        nodes.requireLive(inode);
         super.writePages(inode, handle, offset, source);
     }
 
     @Override
     public void allocate(Caller caller, InodeId inode, HandleId handle, int mode, long offset, long length) {
-        requireLive(inode);
+        nodes.requireLive(inode);
         super.allocate(caller, inode, handle, mode, offset, length);
     }
 
     @Override
     public void setXattr(Caller caller, InodeId inode, byte[] name, byte[] value, XattrMode mode) {
-        requireLive(inode);
+        nodes.requireLive(inode);
         super.setXattr(caller, inode, name, value, mode);
     }
 
     @Override
     public void removeXattr(Caller caller, InodeId inode, byte[] name) {
-        requireLive(inode);
+        nodes.requireLive(inode);
         super.removeXattr(caller, inode, name);
     }
 
     @Override
     public void setFlags(Caller caller, InodeId inode, InodeFlags flags) {
-        requireLive(inode);
+        nodes.requireLive(inode);
         super.setFlags(caller, inode, flags);
     }
 
     @Override
     public void flush(InodeId inode, HandleId handle) {
-        if (!SnapshotNodes.contains(inode)) {
+        if (!nodes.contains(inode)) {
             super.flush(inode, handle);
         }
     }
 
     @Override
     public void fsync(InodeId inode, HandleId handle, boolean dataOnly) {
-        if (!SnapshotNodes.contains(inode)) {
+        if (!nodes.contains(inode)) {
             super.fsync(inode, handle, dataOnly);
         }
     }
 
     @Override
     public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
-        if (!SnapshotNodes.contains(directory)) {
+        if (!nodes.contains(directory)) {
             super.fsyncDirectory(directory, handle, dataOnly);
         }
     }
 
     @Override
     public void readAnswered(InodeId inode) {
-        if (!SnapshotNodes.contains(inode)) {
+        if (!nodes.contains(inode)) {
             super.readAnswered(inode);
         }
     }
 
     @Override
     public void forget(InodeId inode, long lookups) {
-        if (!SnapshotNodes.contains(inode)) {
+        if (!nodes.contains(inode)) {
             super.forget(inode, lookups);
         }
     }
 
     @Override
     public void unlock(LockOwner owner, Lock lock) {
-        if (!SnapshotNodes.contains(owner.inode())) {
+        if (!nodes.contains(owner.inode())) {
             super.unlock(owner, lock);
         }
     }
 
     @Override
     public void requireRoom(InodeId directory, long bytes) {
-        requireLive(directory);
+        nodes.requireLive(directory);
         super.requireRoom(directory, bytes);
     }
 
@@ -213,16 +210,16 @@ abstract class ReadOnlySnapshots extends ForwardingFileSystem {
 
     @Override
     public Optional<Lock> testLock(LockOwner owner, Lock lock) {
-        return SnapshotNodes.contains(owner.inode()) ? Optional.empty() : super.testLock(owner, lock);
+        return nodes.contains(owner.inode()) ? Optional.empty() : super.testLock(owner, lock);
     }
 
     @Override
     public PendingLock lock(LockOwner owner, Lock lock, boolean waits) {
-        return SnapshotNodes.contains(owner.inode()) ? GRANTED : super.lock(owner, lock, waits);
+        return nodes.contains(owner.inode()) ? GRANTED : super.lock(owner, lock, waits);
     }
 
     @Override
     public Runnable closingOwner(LockOwner owner) {
-        return SnapshotNodes.contains(owner.inode()) ? () -> {} : super.closingOwner(owner);
+        return nodes.contains(owner.inode()) ? () -> {} : super.closingOwner(owner);
     }
 }

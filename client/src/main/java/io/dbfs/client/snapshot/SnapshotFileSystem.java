@@ -17,6 +17,7 @@ import io.dbfs.common.fs.FileSystem.Created;
 import io.dbfs.common.fs.FileSystem.Entry;
 import io.dbfs.common.fs.FileSystem.Opened;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.fs.KernelCache;
 import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.common.fs.SnapshotAccess;
 import io.dbfs.proto.FileRange;
@@ -34,7 +35,7 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class SnapshotFileSystem extends ReadOnlySnapshots {
     private final Optional<Name> listingName;
     private final SnapshotServices services;
-    private final SnapshotNodes nodes;
+
     private final SnapshotInodes inodes;
     private final SnapshotTree tree;
     private final OpenSnapshotFiles files;
@@ -45,18 +46,46 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
      */
     public SnapshotFileSystem(
             FileSystem live, SnapshotServices services, Optional<Name> listingName, boolean hidesPrivileges) {
-        super(live);
+        this(
+                live,
+                services,
+                new SnapshotNodes(ThreadLocalRandom.current().nextLong(), services.store()),
+                listingName,
+                hidesPrivileges);
+    }
+
+    /** Returns a filesystem that consists of the snapshot with this name or time; ENOENT if there is none. */
+    public static FileSystem ofOne(FileSystem live, SnapshotServices services, String reference) {
+        return new SnapshotFileSystem(
+                live, services, MountedSnapshot.find(services, live.root(), reference), Optional.empty(), false);
+    }
+
+    private SnapshotFileSystem(
+            FileSystem live,
+            SnapshotServices services,
+            SnapshotNumbering nodes,
+            Optional<Name> listingName,
+            boolean hidesPrivileges) {
+        super(live, nodes);
         this.listingName = listingName;
         this.services = services;
-        this.nodes = new SnapshotNodes(ThreadLocalRandom.current().nextLong(), services.store());
+
         this.inodes = new SnapshotInodes(services.client());
         this.tree = new SnapshotTree(services.client(), nodes, inodes, services.clock(), hidesPrivileges);
         this.files = new OpenSnapshotFiles(services);
     }
 
+    /** Changes of live inodes must not invalidate a mounted snapshot, which has the same numbers. */
+    @Override
+    public void attach(KernelCache cache) {
+        if (!nodes.contains(root())) {
+            super.attach(cache);
+        }
+    }
+
     @Override
     public Entry lookup(Caller caller, InodeId parent, Name name) {
-        if (SnapshotNodes.contains(parent)) {
+        if (nodes.contains(parent)) {
             return tree.lookup(nodes.node(parent), name);
         }
         if (!isListingName(name)) {
@@ -78,46 +107,46 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
 
     @Override
     public Entry lookupSelf(Caller caller, InodeId inode) {
-        return SnapshotNodes.contains(inode) ? tree.entry(nodes.node(inode)) : super.lookupSelf(caller, inode);
+        return nodes.contains(inode) ? tree.entry(nodes.node(inode)) : super.lookupSelf(caller, inode);
     }
 
     @Override
     public Entry lookupParent(Caller caller, InodeId directory) {
-        return SnapshotNodes.contains(directory)
+        return nodes.contains(directory)
                 ? lookupSelf(caller, tree.parent(nodes.node(directory)))
                 : super.lookupParent(caller, directory);
     }
 
     @Override
     public long attributesValidNanos(InodeId inode) {
-        return SnapshotNodes.contains(inode) ? SnapshotTree.LISTING_VALID_NANOS : super.attributesValidNanos(inode);
+        return nodes.contains(inode) ? SnapshotTree.LISTING_VALID_NANOS : super.attributesValidNanos(inode);
     }
 
     @Override
     public long missingValidNanos(InodeId parent, Name name) {
-        return SnapshotNodes.contains(parent) || isListingName(name) ? 0 : super.missingValidNanos(parent, name);
+        return nodes.contains(parent) || isListingName(name) ? 0 : super.missingValidNanos(parent, name);
     }
 
     @Override
     public Attributes getAttributes(Caller caller, InodeId inode, Optional<HandleId> handle) {
-        return SnapshotNodes.contains(inode)
+        return nodes.contains(inode)
                 ? tree.entry(nodes.node(inode)).attributes()
                 : super.getAttributes(caller, inode, handle);
     }
 
     @Override
     public byte[] readLink(Caller caller, InodeId inode) {
-        return SnapshotNodes.contains(inode) ? tree.readLink(nodes.node(inode)) : super.readLink(caller, inode);
+        return nodes.contains(inode) ? tree.readLink(nodes.node(inode)) : super.readLink(caller, inode);
     }
 
     @Override
     public Opened open(Caller caller, InodeId inode, int flags) {
-        if (!SnapshotNodes.contains(inode)) {
+        if (!nodes.contains(inode)) {
             return super.open(caller, inode, flags);
         }
         OpenFlags wanted = new OpenFlags(flags);
         if (wanted.writes() || wanted.truncates()) {
-            requireLive(inode);
+            nodes.requireLive(inode);
         }
         Node node = nodes.node(inode);
         return new Opened(files.open(caller, node.epoch(), identity(node)), false, false);
@@ -153,7 +182,7 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
 
     @Override
     public long copyRange(Caller caller, FileRange source, FileRange target, long lengthBytes) {
-        requireLive(target.inode());
+        nodes.requireLive(target.inode());
         if (!OpenSnapshotFiles.contains(source.handle())) {
             return super.copyRange(caller, source, target, lengthBytes);
         }
@@ -172,12 +201,12 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
 
     @Override
     public HandleId openDirectory(Caller caller, InodeId directory) {
-        return SnapshotNodes.contains(directory) ? OpenSnapshotFiles.DIRECTORY : super.openDirectory(caller, directory);
+        return nodes.contains(directory) ? OpenSnapshotFiles.DIRECTORY : super.openDirectory(caller, directory);
     }
 
     @Override
     public void readDirectory(Caller caller, InodeId directory, HandleId handle, long cookie, DirectorySink sink) {
-        if (SnapshotNodes.contains(directory)) {
+        if (nodes.contains(directory)) {
             tree.read(directory, cookie, sink);
         } else {
             super.readDirectory(caller, directory, handle, cookie, sink);
@@ -186,31 +215,29 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
 
     @Override
     public void releaseDirectory(InodeId directory, HandleId handle) {
-        if (!SnapshotNodes.contains(directory)) {
+        if (!nodes.contains(directory)) {
             super.releaseDirectory(directory, handle);
         }
     }
 
     @Override
     public byte[] getXattr(Caller caller, InodeId inode, byte[] name) {
-        return SnapshotNodes.contains(inode)
-                ? tree.getXattr(nodes.node(inode), name)
-                : super.getXattr(caller, inode, name);
+        return nodes.contains(inode) ? tree.getXattr(nodes.node(inode), name) : super.getXattr(caller, inode, name);
     }
 
     @Override
     public List<byte[]> listXattrs(Caller caller, InodeId inode) {
-        return SnapshotNodes.contains(inode) ? tree.listXattrs(nodes.node(inode)) : super.listXattrs(caller, inode);
+        return nodes.contains(inode) ? tree.listXattrs(nodes.node(inode)) : super.listXattrs(caller, inode);
     }
 
     @Override
     public InodeFlags getFlags(InodeId inode) {
-        return SnapshotNodes.contains(inode) ? tree.flags(nodes.node(inode)) : super.getFlags(inode);
+        return nodes.contains(inode) ? tree.flags(nodes.node(inode)) : super.getFlags(inode);
     }
 
     @Override
     public Statistics statFilesystem(Caller caller, InodeId inode) {
-        return super.statFilesystem(caller, SnapshotNodes.contains(inode) ? root() : inode);
+        return super.statFilesystem(caller, nodes.contains(inode) ? root() : inode);
     }
 
     @Override
@@ -231,18 +258,18 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
 
         @Override
         public InodeId original(InodeId inode) {
-            return SnapshotNodes.contains(inode) ? nodes.node(inode).inode() : inode;
+            return nodes.contains(inode) ? nodes.node(inode).inode() : inode;
         }
 
         @Override
         public boolean isInSnapshot(InodeId inode) {
-            return SnapshotNodes.contains(inode);
+            return nodes.contains(inode);
         }
 
         @Override
         public Created createBeside(Caller caller, InodeId parent, Name name, int mode, InodeId source) {
-            requireLive(parent);
-            if (!SnapshotNodes.contains(source) || !identity(nodes.node(source)).isRegular()) {
+            nodes.requireLive(parent);
+            if (!nodes.contains(source) || !identity(nodes.node(source)).isRegular()) {
                 throw new FsException(Errno.EINVAL, source + " is not a regular file in a snapshot");
             }
             return services.files()

@@ -22,12 +22,14 @@ import java.util.Objects;
  * with the number of files, and hard links keep one number however long a copy takes. The least recently used views are forgotten,
  * after which their numbers fail with ESTALE and the kernel looks their paths up again. Thread-safe.
  */
-final class SnapshotNodes {
+final class SnapshotNodes implements SnapshotNumbering {
     static final int VIEWS_MAX = 32_768;
 
-    private static final int INODE_BITS = 36;
     private static final int VIEW_BITS = 26;
-    private static final long MARKER = 1L << (INODE_BITS + VIEW_BITS);
+    private static final int INODE_BITS = Long.numberOfTrailingZeros(InodeId.FIRST_IN_SNAPSHOTS) - VIEW_BITS;
+
+    /** The kernel still uses such numbers after this daemon has taken over a mount of that release. */
+    private static final int INODE_BITS_OF_RELEASE_0_3 = 36;
 
     /**
      * A way into a snapshot.
@@ -58,7 +60,7 @@ final class SnapshotNodes {
     }
 
     /** The inodes of a view whose live numbers have the same high bits. */
-    private record Range(View view, long highBits) {}
+    private record Range(View view, long highBits, int lowBits) {}
 
     @GuardedBy("this")
     private final Map<Range, Long> numbers = new HashMap<>();
@@ -82,19 +84,28 @@ final class SnapshotNodes {
     }
 
     private synchronized void restore(SnapshotViewRecords.Numbered inherited, KeptRecord record) {
-        Range range =
-                new Range(new View(inherited.epoch(), inherited.entered(), inherited.name()), inherited.highBits());
+        Range range = new Range(
+                new View(inherited.epoch(), inherited.entered(), inherited.name()),
+                inherited.highBits(),
+                inherited.lowBits() == 0 ? INODE_BITS_OF_RELEASE_0_3 : inherited.lowBits());
         numbers.put(range, inherited.number());
         ranges.put(inherited.number(), range);
         kept.put(range, record);
     }
 
-    static boolean contains(InodeId id) {
-        return id.value() >>> (INODE_BITS + VIEW_BITS) == 1;
+    @Override
+    public boolean contains(InodeId id) {
+        return id.value() >= InodeId.FIRST_IN_SNAPSHOTS;
     }
 
-    synchronized InodeId id(Node node) {
-        Range range = new Range(node.view(), node.inode().value() >>> INODE_BITS);
+    @Override
+    public InodeId above(InodeId entered) {
+        return id(new Node(View.listing(entered), entered));
+    }
+
+    @Override
+    public synchronized InodeId id(Node node) {
+        Range range = new Range(node.view(), node.inode().value() >>> INODE_BITS, INODE_BITS);
         Long number = numbers.get(range);
         if (number == null) {
             do {
@@ -105,7 +116,7 @@ final class SnapshotNodes {
             kept.put(
                     range,
                     records.add(new SnapshotViewRecords.Numbered(
-                            number, view.epoch(), view.entered(), view.name(), range.highBits())));
+                            number, view.epoch(), view.entered(), view.name(), range.highBits(), INODE_BITS)));
         }
         ranges.put(number, range);
         if (ranges.size() > VIEWS_MAX) {
@@ -115,16 +126,19 @@ final class SnapshotNodes {
             Objects.requireNonNull(kept.remove(forgotten)).release();
             oldest.remove();
         }
-        return new InodeId(MARKER | (number << INODE_BITS) | low(node.inode().value(), INODE_BITS));
+        return new InodeId(InodeId.FIRST_IN_SNAPSHOTS
+                | (number << INODE_BITS)
+                | low(node.inode().value(), INODE_BITS));
     }
 
-    /** Returns what a number stands for; ESTALE if that was forgotten. */
-    synchronized Node node(InodeId id) {
-        Range range = ranges.get(low(id.value() >>> INODE_BITS, VIEW_BITS));
-        if (range == null) {
+    @Override
+    public synchronized Node node(InodeId id) {
+        int lowBits = Long.numberOfTrailingZeros(Long.highestOneBit(id.value())) - VIEW_BITS;
+        Range range = ranges.get(low(id.value() >>> lowBits, VIEW_BITS));
+        if (range == null || range.lowBits() != lowBits) {
             throw new FsException(Errno.ESTALE, "the path into the snapshot has not been used for too long");
         }
-        return new Node(range.view(), InodeId.of((range.highBits() << INODE_BITS) | low(id.value(), INODE_BITS)));
+        return new Node(range.view(), InodeId.of((range.highBits() << lowBits) | low(id.value(), lowBits)));
     }
 
     private static long low(long value, int bits) {

@@ -25,14 +25,14 @@ import java.util.Map;
 record SnapshotObjects(
         ObjectOperations live,
         SnapshotClient client,
-        SnapshotNodes nodes,
+        SnapshotNumbering nodes,
         SnapshotInodes inodes,
         SnapshotTree tree,
         OpenSnapshotFiles files)
         implements ObjectAccess {
     @Override
     public SortedPage readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames) {
-        if (!SnapshotNodes.contains(directory)) {
+        if (!nodes.contains(directory)) {
             return live.readSorted(directory, from, limit, xattrNames);
         }
         Node node = nodes.node(directory);
@@ -85,7 +85,7 @@ record SnapshotObjects(
 
     @Override
     public Map<String, byte[]> xattrs(InodeId inode) {
-        if (!SnapshotNodes.contains(inode)) {
+        if (!nodes.contains(inode)) {
             return live.xattrs(inode);
         }
         Node node = nodes.node(inode);
@@ -94,8 +94,8 @@ record SnapshotObjects(
 
     @Override
     public FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, InodeId neighbour) {
-        ReadOnlySnapshots.requireLive(parent);
-        return SnapshotNodes.contains(neighbour)
+        nodes.requireLive(parent);
+        return nodes.contains(neighbour)
                 ? live.createUnnamedBeside(
                         caller, parent, mode, inodes.get(nodes.node(neighbour)).identity())
                 : live.createUnnamedBeside(caller, parent, mode, neighbour);
@@ -103,20 +103,20 @@ record SnapshotObjects(
 
     @Override
     public FileSystem.Entry makeStagingDirectory(Name name, int mode, InodeId destination) {
-        ReadOnlySnapshots.requireLive(destination);
+        nodes.requireLive(destination);
         return live.makeStagingDirectory(name, mode, destination);
     }
 
     @Override
     public void replace(Caller caller, InodeId parent, Name name, InodeId newParent, Name newName, InodeId expected) {
-        ReadOnlySnapshots.requireLive(parent);
-        ReadOnlySnapshots.requireLive(newParent);
+        nodes.requireLive(parent);
+        nodes.requireLive(newParent);
         live.replace(caller, parent, name, newParent, newName, expected);
     }
 
     @Override
     public void unlink(Caller caller, InodeId parent, Name name, InodeId expected) {
-        ReadOnlySnapshots.requireLive(parent);
+        nodes.requireLive(parent);
         live.unlink(caller, parent, name, expected);
     }
 

@@ -25,11 +25,8 @@ import io.dbfs.common.fs.DirectorySink;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.Entry;
 import io.dbfs.common.fs.SnapshotAccess;
-import io.dbfs.common.fs.SnapshotNames;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +62,7 @@ final class SnapshotTree {
     }
 
     private final SnapshotClient client;
-    private final SnapshotNodes nodes;
+    private final SnapshotNumbering nodes;
     private final SnapshotInodes inodes;
     private final InstantSource clock;
     private final boolean hidesPrivileges;
@@ -80,7 +77,7 @@ final class SnapshotTree {
     /** @param hidesPrivileges whether files lose their set-ID bits, so that an old program cannot be run with its privileges */
     SnapshotTree(
             SnapshotClient client,
-            SnapshotNodes nodes,
+            SnapshotNumbering nodes,
             SnapshotInodes inodes,
             InstantSource clock,
             boolean hidesPrivileges) {
@@ -111,9 +108,7 @@ final class SnapshotTree {
 
     /** Returns a live directory as it was in the snapshot that a name or a time refers to. */
     Optional<Entry> enter(InodeId directory, String reference) {
-        Optional<Instant> end = SnapshotNames.endOf(reference, clock.instant().atZone(ZoneId.systemDefault()));
-        return client.call(SnapshotCalls.list(directory, end.isPresent() ? "" : reference, end, 1)).stream()
-                .findFirst()
+        return client.call(SnapshotCalls.find(directory, reference, clock.instant()))
                 .map(found -> enter(found, reference));
     }
 
@@ -142,7 +137,7 @@ final class SnapshotTree {
             return directory.inode();
         }
         if (directory.inode().equals(directory.view().entered())) {
-            return nodes.id(new Node(View.listing(directory.inode()), directory.inode()));
+            return nodes.above(directory.inode());
         }
         return nodes.id(
                 directory.sibling(client.call(SnapshotCalls.lookup(directory.epoch(), directory.inode(), PARENT))

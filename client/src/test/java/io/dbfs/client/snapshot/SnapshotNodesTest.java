@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.client.kept.SnapshotViewRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.kept.MemoryImage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,11 +26,12 @@ final class SnapshotNodesTest {
     void numbersStandForTheirInodesAlsoAfterRestoresHaveSkippedAhead() {
         for (long inode : List.of(1L, (1L << 36) + 1, (300L << 40) + 1)) {
             InodeId id = nodes.id(node(7, inode));
-            assertTrue(SnapshotNodes.contains(id));
-            assertFalse(SnapshotNodes.contains(new InodeId(inode)));
+            assertTrue(nodes.contains(id));
+            assertTrue(id.value() < 1L << 53, id + " is exact as a double");
+            assertFalse(nodes.contains(new InodeId(inode)));
             assertEquals(node(7, inode), nodes.node(id));
         }
-        assertFalse(SnapshotNodes.contains(InodeId.TRANSFERS));
+        assertFalse(nodes.contains(InodeId.TRANSFERS));
     }
 
     @Test
@@ -41,5 +45,23 @@ final class SnapshotNodesTest {
         assertEquals(
                 Errno.ESTALE,
                 assertThrows(FsException.class, () -> nodes.node(unused)).errno());
+    }
+
+    @Test
+    void theNumbersOfEarlierDaemonsStayValidIncludingTheLongOnesOfRelease03() {
+        MemoryImage memory = new MemoryImage(1 << 20);
+        KeptRecord unused = new SnapshotViewRecords(KeptStore.open(memory))
+                .add(new SnapshotViewRecords.Numbered(9, 7, InodeId.ROOT, "s", 16, 0));
+        InodeId old = new InodeId((1L << 62) | (9L << 36) | 5);
+        SnapshotNodes.Node file = node(7, (1L << 40) + 5);
+        InodeId current = new SnapshotNodes(8, KeptStore.open(memory)).id(file);
+
+        SnapshotNodes successor = new SnapshotNodes(100, KeptStore.open(memory));
+
+        assertTrue(successor.contains(old));
+        assertEquals(file, successor.node(old));
+        assertEquals(file, successor.node(current));
+        assertEquals(current, successor.id(file));
+        assertTrue(current.value() < 1L << 53);
     }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -30,7 +31,7 @@ public final class SystemPath {
 
     private SystemPath() {}
 
-    /** Returns the path from the root of the system. Fails for a path in a mount that is limited to an export. */
+    /** Returns the path from the root of the system. Fails for a path in the mount of an export or a snapshot. */
     public static String fromRoot(String text) {
         return translate(text, name -> false, UnaryOperator.identity());
     }
@@ -86,6 +87,12 @@ public final class SystemPath {
                         () -> CommandFailure.failed(Quoting.name(text) + ": the path leads out of the DBFS mount"));
         MountTable mounts = MountTable.read();
         requireWholeSystem(mounts, mountPoint, text);
+        Optional<String> snapshot = mounts.snapshotAt(mountPoint);
+        if (snapshot.isPresent()) {
+            throw CommandFailure.failed(Quoting.name(text)
+                    + ": is in a mounted snapshot; give the absolute path in DBFS instead, which begins with /.snapshots/"
+                    + snapshot.get() + " for this version");
+        }
         String root = mounts.rootAt(mountPoint).orElse("/");
         if (root.endsWith("//deleted")) {
             throw CommandFailure.failed(Quoting.name(text) + ": the mounted directory has been deleted");

@@ -8,6 +8,9 @@ public record InodeId(long value) {
     /** A directory without a name, in which uploads wait until they are complete. */
     public static final InodeId TRANSFERS = new InodeId(-2);
 
+    /** The inodes in snapshots have numbers from this one on. They stay below 2^53, above which JavaScript rounds them. */
+    public static final long FIRST_IN_SNAPSHOTS = 1L << 52;
+
     public InodeId {
         if (value == 0) {
             throw new IllegalArgumentException("inode id: 0 (expected: not 0)");

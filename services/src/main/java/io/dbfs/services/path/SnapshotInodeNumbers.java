@@ -9,7 +9,7 @@ import io.dbfs.common.fs.FileSystem;
  * at another one. A client's number is the live number with a marker, so it does not say which snapshot is meant and cannot be resolved.
  */
 public final class SnapshotInodeNumbers {
-    private static final long MARKER = 1L << 62;
+    private static final long MARKER = InodeId.FIRST_IN_SNAPSHOTS;
 
     private SnapshotInodeNumbers() {}
 

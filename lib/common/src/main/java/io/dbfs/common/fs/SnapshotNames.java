@@ -28,6 +28,12 @@ public final class SnapshotNames {
 
     private SnapshotNames() {}
 
+    /** Whether a text is a valid name or time. */
+    public static boolean isReference(String text) {
+        return NAME.matcher(text).matches()
+                || endOf(text, Instant.EPOCH.atZone(ZoneOffset.UTC)).isPresent();
+    }
+
     /** Fails with EINVAL if a new snapshot cannot have this name. */
     public static void requireValid(String name) {
         if (!NAME.matcher(name).matches()) {
