@@ -59,7 +59,7 @@ final class SecurityParts {
         services = List.of(
                 new SecurityService(
                         namespace, authority, keys, new TokenRequests(authority, supernode::addresses), secrets, audit),
-                new UsersService(namespace, authority, keys, audit),
+                new UsersService(namespace, authority, keys, audit, supernode.directories()::isEncrypted),
                 new ExportsService(namespace, authority, audit),
                 new CapabilityService(namespace, secrets));
         capabilities = new CapabilityReplies(namespace, secrets);

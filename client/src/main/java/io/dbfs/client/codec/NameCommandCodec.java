@@ -71,9 +71,11 @@ public final class NameCommandCodec {
                     .setName(name)
                     .setExpectedInode(
                             unlink.expected() == null ? 0 : unlink.expected().value()));
-        } else if (command instanceof NameCommand.RemoveDirectory) {
-            return operation.setRemoveDirectory(
-                    RemoveDirectoryOperation.newBuilder().setParent(parent).setName(name));
+        } else if (command instanceof NameCommand.RemoveDirectory removal) {
+            return operation.setRemoveDirectory(RemoveDirectoryOperation.newBuilder()
+                    .setParent(parent)
+                    .setName(name)
+                    .setOnlyPlain(removal.onlyPlain()));
         } else if (command instanceof NameCommand.Rename rename) {
             return operation.setRename(RenameOperation.newBuilder()
                     .setParent(rename.from().parent().value())
@@ -97,6 +99,7 @@ public final class NameCommandCodec {
                     .setMode(create.mode())
                     .setUmask(caller.umask())
                     .setStaysUnnamed(create.staysUnnamed())
+                    .setReplicas(create.replicas())
                     .setHomeCluster(create.home() == null ? 0 : create.home().value()));
         } else if (command instanceof NameCommand.SetIdentity set) {
             return operation.setSetIdentity(toProto(set));

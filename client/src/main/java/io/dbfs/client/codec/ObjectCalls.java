@@ -2,6 +2,7 @@ package io.dbfs.client.codec;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.client.model.SortedNames;
+import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -32,6 +33,15 @@ public final class ObjectCalls {
         return RemoteCall.of(NamesGrpc.getReadSortedMethod(), request.build())
                 .map(reply -> new SortedNames(
                         reply.getEntriesList().stream().map(ObjectCalls::named).toList(), reply.getEnd()));
+    }
+
+    public static RemoteCall<Boolean> isPlain(Caller caller, InodeId directory) {
+        ReadSortedRequest request = ReadSortedRequest.newBuilder()
+                .setDirectory(directory.value())
+                .setLimit(1)
+                .setPlainFor(NameCommandCodec.toProto(caller))
+                .build();
+        return RemoteCall.of(NamesGrpc.getReadSortedMethod(), request).map(ReadSortedReply::getPlain);
     }
 
     private static SortedNames.Named named(ReadSortedReply.Entry entry) {

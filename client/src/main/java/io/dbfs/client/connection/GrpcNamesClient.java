@@ -92,6 +92,11 @@ final class GrpcNamesClient implements NamesClient {
     }
 
     @Override
+    public boolean isPlain(Caller caller, InodeId directory) {
+        return supernode.call(ObjectCalls.isPlain(caller, directory));
+    }
+
+    @Override
     public SortedNames readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames) {
         return supernode.call(ObjectCalls.readSorted(0, directory, from, limit, xattrNames));
     }

@@ -79,6 +79,9 @@ public interface NamesClient {
     /** As {@link io.dbfs.common.fs.ObjectAccess#readSorted}. */
     SortedNames readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames);
 
+    /** Whether {@link io.dbfs.common.fs.ObjectAccess#removePlainDirectory} would find no settings. */
+    boolean isPlain(Caller caller, InodeId directory);
+
     FilesystemUsage statFilesystem();
 
     /** Names of what a user owns, as {@link io.dbfs.common.fs.OwnerIndex#list}. */

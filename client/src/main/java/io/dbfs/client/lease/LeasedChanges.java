@@ -43,6 +43,10 @@ record LeasedChanges(
             // A file that is created under a lease gets the home cluster of the journal.
             return send(caller, command);
         }
+        if (command instanceof NameCommand.RemoveDirectory directory && directory.onlyPlain()) {
+            // Only the supernode knows the quotas and exports.
+            return send(caller, command);
+        }
         boolean removesTree = TreeRemoval.includes(command) && removal.removing(command);
         if (command instanceof NameCommand.OfEntry change
                 && !held.covers(change.entry().parent())

@@ -175,6 +175,11 @@ record LeasedNamesClient(
     }
 
     @Override
+    public boolean isPlain(Caller caller, InodeId directory) {
+        return flushed().isPlain(caller, directory);
+    }
+
+    @Override
     public SortedNames readSorted(InodeId directory, byte[] from, int limit, List<String> xattrNames) {
         return flushed().readSorted(directory, from, limit, xattrNames);
     }

@@ -110,14 +110,16 @@ public sealed interface NameCommand {
      * @param mode as in {@link Create}
      * @param staysUnnamed O_EXCL: it never gets a name
      * @param home the cluster for its contents; null leaves the choice to the supernode
+     * @param replicas the replica count of a file that it will replace, or 0
      */
     record CreateUnnamed(
             InodeId parent,
             int mode,
             boolean staysUnnamed,
-            @Nullable ClusterId home) implements OfInodes {
+            @Nullable ClusterId home,
+            int replicas) implements OfInodes {
         public CreateUnnamed(InodeId parent, int mode, boolean staysUnnamed) {
-            this(parent, mode, staysUnnamed, null);
+            this(parent, mode, staysUnnamed, null, 0);
         }
 
         public CreateUnnamed {
@@ -149,8 +151,16 @@ public sealed interface NameCommand {
         }
     }
 
-    /** rmdir(2). */
-    record RemoveDirectory(EntryName entry) implements OfEntry {
+    /**
+     * rmdir(2).
+     *
+     * @param onlyPlain the command fails with ENOTEMPTY if the directory has settings of its own
+     */
+    record RemoveDirectory(EntryName entry, boolean onlyPlain) implements OfEntry {
+        public RemoveDirectory(EntryName entry) {
+            this(entry, false);
+        }
+
         @Override
         public boolean isNamed() {
             return false;

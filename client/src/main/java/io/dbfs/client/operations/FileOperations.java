@@ -111,15 +111,9 @@ public final class FileOperations {
                         caller, new NameCommand.CreateUnnamed(parent, mode, flags.exclusive()), flags, memory));
     }
 
-    /** Creates an unnamed file in a given cluster, and opens it for reading and writing. */
-    FileSystem.Created createUnnamedIn(Caller caller, InodeId parent, int mode, ClusterId home) {
-        return handles.opening(
-                caller,
-                memory -> createUnnamed(
-                        caller,
-                        new NameCommand.CreateUnnamed(parent, mode, false, home),
-                        OpenFlags.READ_WRITE,
-                        memory));
+    /** Creates an unnamed file, and opens it for reading and writing. */
+    FileSystem.Created createUnnamed(Caller caller, NameCommand.CreateUnnamed command) {
+        return handles.opening(caller, memory -> createUnnamed(caller, command, OpenFlags.READ_WRITE, memory));
     }
 
     private FileSystem.Created createUnnamed(

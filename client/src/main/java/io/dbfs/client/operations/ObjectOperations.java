@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The operations for object storage on the live filesystem. Thread-safe; blocks. */
 public record ObjectOperations(
@@ -70,10 +71,38 @@ public record ObjectOperations(
 
     /** The same for a neighbour that may be in a snapshot. */
     public FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, Identity neighbour) {
+        return files.createUnnamed(caller, new NameCommand.CreateUnnamed(parent, mode, false, homeOf(neighbour), 0));
+    }
+
+    @Override
+    public FileSystem.Created createReplacement(
+            Caller caller, InodeId parent, int mode, Optional<InodeId> neighbour, InodeId replaced) {
+        return createReplacementBeside(caller, parent, mode, neighbour.map(stats::oldIdentity), replaced);
+    }
+
+    /** The same for a neighbour that may be in a snapshot. */
+    public FileSystem.Created createReplacementBeside(
+            Caller caller, InodeId parent, int mode, Optional<Identity> neighbour, InodeId replaced) {
+        // A change of the replica count does not invalidate cached attributes.
+        int replicas = supernode.getInodes(List.of(replaced)).stream()
+                .mapToInt(Identity::replicas)
+                .findFirst()
+                .orElse(0);
+        return files.createUnnamed(
+                caller,
+                new NameCommand.CreateUnnamed(
+                        parent,
+                        mode,
+                        false,
+                        neighbour.map(ObjectOperations::homeOf).orElse(null),
+                        replicas));
+    }
+
+    private static ClusterId homeOf(Identity neighbour) {
         if (!neighbour.hasContents()) {
             throw new FsException(Errno.EINVAL, neighbour.inode() + " is not a regular file");
         }
-        return files.createUnnamedIn(caller, parent, mode, neighbour.home());
+        return neighbour.home();
     }
 
     @Override
@@ -96,6 +125,14 @@ public record ObjectOperations(
     @Override
     public void unlink(Caller caller, InodeId parent, Name name, InodeId expected) {
         names.execute(caller, new NameCommand.Unlink(new EntryName(parent, name), expected));
+    }
+
+    @Override
+    public void removePlainDirectory(Caller caller, InodeId parent, Name name, InodeId directory) {
+        if (!supernode.isPlain(caller, directory)) {
+            throw new FsException(Errno.ENOTEMPTY, "the directory has settings of its own");
+        }
+        names.execute(caller, new NameCommand.RemoveDirectory(new EntryName(parent, name), true));
     }
 
     @Override

@@ -37,4 +37,9 @@ record LedgerAccess(QuotaLedger ledger) implements QuotaAccess {
     public <T> T overdraw(Supplier<T> operations) {
         return ledger.overdraw(operations);
     }
+
+    @Override
+    public <T> T withCredit(long bytes, long inodes, Supplier<T> operations) {
+        return ledger.withCredit(new Amount(bytes, inodes), operations);
+    }
 }

@@ -67,20 +67,20 @@ final class QuotaAccount {
     }
 
     /** Whether there is room for some growth. A limit that is already exceeded does not matter unless the growth adds to it. */
-    boolean allows(Amount growth) {
+    boolean allows(Amount growth, Amount credit) {
         Amount recent = latest.used().plus(previous).plus(current);
         return fits(
                         growth.bytes(),
-                        Math.max(exactAndCharged.bytes(), recent.bytes()),
+                        Math.max(exactAndCharged.bytes(), recent.bytes()) - credit.bytes(),
                         latest.limit().bytes())
                 && fits(
                         growth.inodes(),
-                        Math.max(exactAndCharged.inodes(), recent.inodes()),
+                        Math.max(exactAndCharged.inodes(), recent.inodes()) - credit.inodes(),
                         latest.limit().inodes());
     }
 
     private static boolean fits(long growth, long used, long limit) {
-        return growth == 0 || limit == 0 || growth <= limit - used;
+        return growth == 0 || limit == 0 || growth <= limit - Math.max(0, used);
     }
 
     void charge(Amount growth) {

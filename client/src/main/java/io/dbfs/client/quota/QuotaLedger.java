@@ -95,6 +95,9 @@ public final class QuotaLedger {
     /** The threads that are in {@link #overdraw}. */
     private final Set<Thread> overdrawing = ConcurrentHashMap.newKeySet();
 
+    /** The threads that are in {@link #withCredit}. */
+    private final Map<Thread, Amount> credits = new ConcurrentHashMap<>();
+
     private volatile long pausedUntilNanos;
     private volatile long deletedNanos;
     private volatile long stillOpenUntilNanos;
@@ -226,6 +229,16 @@ public final class QuotaLedger {
         }
     }
 
+    /** Runs operations that may exceed directory quotas by some amount. Calls must not be nested. */
+    <T> T withCredit(Amount credit, Supplier<T> operations) {
+        credits.put(Thread.currentThread(), credit);
+        try {
+            return operations.get();
+        } finally {
+            credits.remove(Thread.currentThread());
+        }
+    }
+
     /** Returns the usage below a directory, including this mount's changes. */
     Amount below(InodeId directory, List<Subject> subjects) {
         return settle(subjects, Optional.of(directory)).moved();
@@ -255,7 +268,10 @@ public final class QuotaLedger {
     private synchronized Optional<Subject> chargeIfAllowed(List<Subject> subjects, Amount growth, boolean charges) {
         for (Subject subject : subjects) {
             QuotaAccount account = accounts.get(subject);
-            if (account != null && !account.allows(growth) && !overdrawing.contains(Thread.currentThread())) {
+            Amount credit = subject.kind() == Subject.Kind.DIRECTORY
+                    ? credits.getOrDefault(Thread.currentThread(), Amount.NONE)
+                    : Amount.NONE;
+            if (account != null && !account.allows(growth, credit) && !overdrawing.contains(Thread.currentThread())) {
                 return Optional.of(subject);
             }
         }

@@ -2,6 +2,7 @@ package io.dbfs.client.snapshot;
 
 import io.dbfs.client.codec.ObjectCalls;
 import io.dbfs.client.connection.SnapshotClient;
+import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.SortedNames;
 import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.client.snapshot.SnapshotInodes.Stat;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Extends the operations for object storage to the inodes in snapshots. Thread-safe; blocks. */
 record SnapshotObjects(
@@ -95,10 +97,20 @@ record SnapshotObjects(
     @Override
     public FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, InodeId neighbour) {
         nodes.requireLive(parent);
-        return nodes.contains(neighbour)
-                ? live.createUnnamedBeside(
-                        caller, parent, mode, inodes.get(nodes.node(neighbour)).identity())
-                : live.createUnnamedBeside(caller, parent, mode, neighbour);
+        return live.createUnnamedBeside(caller, parent, mode, identity(neighbour));
+    }
+
+    @Override
+    public FileSystem.Created createReplacement(
+            Caller caller, InodeId parent, int mode, Optional<InodeId> neighbour, InodeId replaced) {
+        nodes.requireLive(parent);
+        return live.createReplacementBeside(caller, parent, mode, neighbour.map(this::identity), replaced);
+    }
+
+    private Identity identity(InodeId file) {
+        return nodes.contains(file)
+                ? inodes.get(nodes.node(file)).identity()
+                : live.stats().oldIdentity(file);
     }
 
     @Override
@@ -118,6 +130,12 @@ record SnapshotObjects(
     public void unlink(Caller caller, InodeId parent, Name name, InodeId expected) {
         nodes.requireLive(parent);
         live.unlink(caller, parent, name, expected);
+    }
+
+    @Override
+    public void removePlainDirectory(Caller caller, InodeId parent, Name name, InodeId directory) {
+        nodes.requireLive(directory);
+        live.removePlainDirectory(caller, parent, name, directory);
     }
 
     @Override

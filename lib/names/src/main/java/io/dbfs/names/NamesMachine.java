@@ -263,7 +263,7 @@ public final class NamesMachine implements StateMachine {
             case CREATE_UNNAMED -> new CreateUnnamed(stamped, home);
             case LINK -> new Link(operation.getLink());
             case UNLINK -> new Unlink(operation.getUnlink());
-            case REMOVE_DIRECTORY -> new RemoveDirectory(operation.getRemoveDirectory());
+            case REMOVE_DIRECTORY -> new RemoveDirectory(operation.getRemoveDirectory(), operation.getCaller());
             case RENAME -> new Rename(operation.getRename(), operation.getCaller());
             case SET_IDENTITY -> new SetIdentity(operation.getSetIdentity());
             case SET_XATTR -> new SetXattr(operation.getSetXattr());

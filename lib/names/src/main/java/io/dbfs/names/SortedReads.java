@@ -5,6 +5,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
+import io.dbfs.names.access.DirectorySettings;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.Inode;
@@ -47,6 +48,9 @@ public final class SortedReads {
         List<EntryRecord> entries = firstEntries(names, directory, request.getFrom(), limit + 1);
 
         ReadSortedReply.Builder reply = ReadSortedReply.newBuilder();
+        reply.setPlain(request.hasPlainFor()
+                && request.getEpoch() == 0
+                && DirectorySettings.isPlain(names, directory, request.getPlainFor()));
         long xattrBytes = 0;
         for (int at = 0; at < Math.min(limit, entries.size()) && xattrBytes < XATTR_BYTES_MAX; at++) {
             InodeId id = new InodeId(entries.get(at).getInode());

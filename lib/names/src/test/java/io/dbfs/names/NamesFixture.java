@@ -125,7 +125,7 @@ final class NamesFixture implements AutoCloseable {
         return run(operation, 0);
     }
 
-    private NameOutcome run(NameOperation.Builder operation, long session) {
+    NameOutcome run(NameOperation.Builder operation, long session) {
         operation.setCaller(Caller.newBuilder().setUid(uid).setGid(gid));
         NameOutcome outcome = apply(
                 NamesCommand.newBuilder()

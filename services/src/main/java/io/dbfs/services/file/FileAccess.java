@@ -76,6 +76,18 @@ public class FileAccess implements AutoCloseable {
         return of(fileSystem, owner, fileSystem.objects().createUnnamedBeside(owner, directory, mode, neighbour));
     }
 
+    /** As {@link #unnamedBeside}, with the replica count of the file that it will replace. */
+    public static FileAccess replacing(
+            FileSystem fileSystem,
+            Caller owner,
+            InodeId directory,
+            int mode,
+            Optional<InodeId> neighbour,
+            InodeId replaced) {
+        return of(
+                fileSystem, owner, fileSystem.objects().createReplacement(owner, directory, mode, neighbour, replaced));
+    }
+
     private static FileAccess of(FileSystem fileSystem, Caller owner, Created created) {
         return new FileAccess(
                 fileSystem,

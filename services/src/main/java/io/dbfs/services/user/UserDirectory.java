@@ -85,6 +85,18 @@ public final class UserDirectory implements AutoCloseable {
                         .map(secret -> new S3User(user.getKey(), user.getValue(), secret)));
     }
 
+    /**
+     * Whether the system is encrypted at rest, which the supernode reports with the list.
+     *
+     * @param recheck whether to confirm a negative answer with the supernode
+     */
+    public boolean isEncryptedAtRest(boolean recheck) {
+        if (recheck && !source.isEncryptedAtRest()) {
+            KnownUsers unused = readSince(nanoTime.getAsLong());
+        }
+        return source.isEncryptedAtRest();
+    }
+
     private <T> Optional<T> find(Function<KnownUsers, Optional<T>> question) {
         long now = nanoTime.getAsLong();
         return question.apply(readSince(now - AGE_NANOS_MAX)).or(() -> question.apply(readSince(now)));

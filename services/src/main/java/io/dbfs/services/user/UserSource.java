@@ -27,6 +27,7 @@ public final class UserSource implements AutoCloseable {
     private final Function<ListUsersRequest, ListUsersReply> supernode;
     private final Function<GetS3SecretRequest, GetS3SecretReply> secrets;
     private final Runnable close;
+    private volatile boolean isEncryptedAtRest;
 
     /** @param close frees what {@code supernode} uses */
     UserSource(
@@ -61,6 +62,7 @@ public final class UserSource implements AutoCloseable {
     KnownUsers read(KnownUsers known) {
         ListUsersReply page = supernode.apply(
                 ListUsersRequest.newBuilder().setKnownVersion(known.version()).build());
+        isEncryptedAtRest = page.getEncryptedAtRest();
         long version = page.getVersion();
         if (version == known.version()) {
             return known;
@@ -72,6 +74,11 @@ public final class UserSource implements AutoCloseable {
         }
         // What has changed between the pages has another version, and is read again.
         return new KnownUsers(version, users);
+    }
+
+    /** Whether the system was encrypted at the last {@link #read}. */
+    boolean isEncryptedAtRest() {
+        return isEncryptedAtRest;
     }
 
     /** The secret of an S3 key; empty if the key has just been revoked. */

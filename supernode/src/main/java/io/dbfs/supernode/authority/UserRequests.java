@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Adds, removes and lists users of the file services, and makes their tokens. Thread-safe. Requests that make no sense throw EINVAL. */
 public final class UserRequests {
@@ -35,9 +36,11 @@ public final class UserRequests {
     private static final long DEFAULT_LIFETIME_SECONDS = Duration.ofDays(90).toSeconds();
 
     private final SystemAuthority authority;
+    private final Predicate<SecurityReader> isEncrypted;
 
-    public UserRequests(SystemAuthority authority) {
+    public UserRequests(SystemAuthority authority, Predicate<SecurityReader> isEncrypted) {
         this.authority = authority;
+        this.isEncrypted = isEncrypted;
     }
 
     /** Adds a user, or changes one; EEXIST, EUSERS. */
@@ -78,10 +81,11 @@ public final class UserRequests {
         });
     }
 
-    private static ListUsersReply page(SecurityReader security, ListUsersRequest request) {
+    private ListUsersReply page(SecurityReader security, ListUsersRequest request) {
         // 0 is for those who have no list.
         long version = security.userList().getVersion() + 1;
-        ListUsersReply.Builder page = ListUsersReply.newBuilder().setVersion(version);
+        ListUsersReply.Builder page =
+                ListUsersReply.newBuilder().setVersion(version).setEncryptedAtRest(isEncrypted.test(security));
         if (request.getKnownVersion() == version) {
             return page.build();
         }

@@ -1,6 +1,7 @@
 package io.dbfs.supernode.encryption;
 
 import io.dbfs.names.state.SecurityReader;
+import io.dbfs.proto.DirectoryProtection;
 import io.dbfs.proto.DirectoryStatus;
 import io.dbfs.proto.EncryptionRecord;
 import io.dbfs.proto.EncryptionStatus;
@@ -42,6 +43,15 @@ public final class DirectoryReports {
     private synchronized List<DirectoryStatus> recent() {
         expire();
         return reports.values().stream().map(Report::directory).toList();
+    }
+
+    /** Whether encryption is enabled, and no server is known to store plaintext. */
+    public boolean isEncrypted(SecurityReader security) {
+        EncryptionRecord system = security.encryption();
+        return !system.getRecoveryKey().isEmpty()
+                && system.getConverting().isEmpty()
+                && recent().stream()
+                        .noneMatch(directory -> directory.getProtection() == DirectoryProtection.DIRECTORY_PLAIN);
     }
 
     public EncryptionStatus describe(SecurityReader security) {

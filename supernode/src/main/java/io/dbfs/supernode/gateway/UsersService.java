@@ -1,5 +1,6 @@
 package io.dbfs.supernode.gateway;
 
+import io.dbfs.names.state.SecurityReader;
 import io.dbfs.proto.AddUserReply;
 import io.dbfs.proto.AddUserRequest;
 import io.dbfs.proto.CertifyS3EndpointReply;
@@ -26,6 +27,7 @@ import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.UserRequests;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;
+import java.util.function.Predicate;
 
 /** Serves the users of the file services over gRPC, and writes the audit log. Who may call what is decided before. No method blocks. */
 public final class UsersService extends UsersGrpc.UsersImplBase {
@@ -34,9 +36,14 @@ public final class UsersService extends UsersGrpc.UsersImplBase {
     private final S3Requests s3;
     private final AuditedReplies replies;
 
-    public UsersService(Namespace namespace, SystemAuthority authority, AuthorityKeys keys, AuditLog audit) {
+    public UsersService(
+            Namespace namespace,
+            SystemAuthority authority,
+            AuthorityKeys keys,
+            AuditLog audit,
+            Predicate<SecurityReader> isEncrypted) {
         this.namespace = namespace;
-        this.users = new UserRequests(authority);
+        this.users = new UserRequests(authority, isEncrypted);
         this.s3 = new S3Requests(authority, keys);
         this.replies = new AuditedReplies(namespace, authority, audit);
     }

@@ -7,8 +7,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * A POSIX access control list (acl(5)). The xattr has the format of {@code linux/posix_acl_xattr.h}; validation follows
@@ -101,6 +103,36 @@ public final class PosixAcl {
     /** The nine permission bits for this list; the mask, if present, provides those of the group. */
     public int permissions() {
         return (permissions(USER_OBJ) << 6) | (permissions(groupClass()) << 3) | permissions(OTHER);
+    }
+
+    /** The effective permissions of the named users, by UID. */
+    public Map<Integer, Integer> users() {
+        return effective(USER);
+    }
+
+    /** The effective permissions of the inode's group and of the named groups, by GID. */
+    public Map<Integer, Integer> groups(int owningGroup) {
+        Map<Integer, Integer> groups = effective(GROUP);
+        groups.merge(
+                owningGroup, permissions(GROUP_OBJ) & permissions(groupClass()), (named, owning) -> named | owning);
+        return groups;
+    }
+
+    /** The list in which the inode's group has no more permissions than others. */
+    public PosixAcl withoutOwningGroup() {
+        return new PosixAcl(entries.stream()
+                .map(entry -> entry.tag() == GROUP_OBJ
+                        ? new Entry(GROUP_OBJ, entry.permissions() & permissions(OTHER), NO_ID)
+                        : entry)
+                .toList());
+    }
+
+    private Map<Integer, Integer> effective(int tag) {
+        Map<Integer, Integer> byId = new TreeMap<>();
+        entries.stream()
+                .filter(entry -> entry.tag() == tag)
+                .forEach(entry -> byId.putIfAbsent(entry.id(), entry.permissions() & permissions(MASK)));
+        return byId;
     }
 
     /** The list after chmod(2). */

@@ -6,12 +6,19 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What object storage needs of a {@link FileSystem} beyond POSIX: sorted listings, conditional changes, and fewer round trips.
  * Permissions are not checked. Thread-safe; methods block within the operation timeout.
  */
 public interface ObjectAccess {
+    /** The extended attribute in which S3 endpoints describe a file or directory. */
+    String RECORD_XATTR = "trusted.dbfs.s3";
+
+    /** On a part of a multipart upload: the directory that it is charged to, as an inode number of eight big-endian bytes. */
+    String CHARGED_XATTR = "trusted.dbfs.s3.charged";
+
     /**
      * Reads a directory in the order of keys. The key of an entry is its name, followed by '/' for a directory. The cost does not depend
      * on the size of the directory.
@@ -31,6 +38,10 @@ public interface ObjectAccess {
      */
     FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, InodeId neighbour);
 
+    /** As {@link #createUnnamedBeside}, for a file that will replace another and keeps its replica count. */
+    FileSystem.Created createReplacement(
+            Caller caller, InodeId parent, int mode, Optional<InodeId> neighbour, InodeId replaced);
+
     /**
      * Creates a directory of root in {@link InodeId#TRANSFERS}, with the replica and mirror policies of {@code destination}. Fails with
      * EOPNOTSUPP until the upgrade to release 0.4 is finalized.
@@ -42,6 +53,12 @@ public interface ObjectAccess {
 
     /** Removes a name; fails with ESTALE, atomically, if it leads to another inode than {@code expected}. */
     void unlink(Caller caller, InodeId parent, Name name, InodeId expected);
+
+    /**
+     * Removes an empty directory. Fails with ENOTEMPTY also if it has settings that it would not get back if the caller created it again,
+     * or if the supernode is too old to tell. The check is atomic once the upgrade to release 0.4 is finalized.
+     */
+    void removePlainDirectory(Caller caller, InodeId parent, Name name, InodeId directory);
 
     /** Announces that a handle will not be read from this offset on, so that nothing beyond it is prefetched. */
     void limitReadAhead(HandleId handle, long end);

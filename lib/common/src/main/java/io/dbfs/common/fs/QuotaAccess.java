@@ -30,4 +30,9 @@ public interface QuotaAccess {
     default <T> T overdraw(Supplier<T> operations) {
         return operations.get();
     }
+
+    /** Runs operations on the calling thread that may exceed directory quotas by an amount that the caller will free. */
+    default <T> T withCredit(long bytes, long inodes, Supplier<T> operations) {
+        return operations.get();
+    }
 }

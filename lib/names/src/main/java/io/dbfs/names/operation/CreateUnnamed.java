@@ -1,7 +1,9 @@
 package io.dbfs.names.operation;
 
 import io.dbfs.common.InodeId;
+import io.dbfs.common.ReplicaLimits;
 import io.dbfs.common.SessionId;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.access.AccessLists;
 import io.dbfs.names.access.Protection;
 import io.dbfs.names.state.NamesTransaction;
@@ -29,6 +31,11 @@ public record CreateUnnamed(StampedNameOperation stamped, HomeChoice home) imple
                 .setHomeCluster(home.in(parent).value())
                 .setLinkCount(0);
         SetStorageClass.inherit(parent, inode);
+        if (request.getReplicas() > inode.getStorageClass().getReplicas()
+                && transaction.state().at().level() >= FeatureLevel.RELEASE_0_4) {
+            ReplicaLimits.requireValid(request.getReplicas());
+            inode.getStorageClassBuilder().setReplicas(request.getReplicas());
+        }
         AccessLists.inherit(transaction, parent, inode, request.getUmask());
         Orphans.begin(
                 transaction,

@@ -3,10 +3,13 @@ package io.dbfs.names.operation;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.machine.FeatureLevel;
+import io.dbfs.names.access.DirectorySettings;
 import io.dbfs.names.access.Protection;
 import io.dbfs.names.state.NamesTransaction;
 import io.dbfs.names.state.Orphans;
 import io.dbfs.names.state.PublishedChanges;
+import io.dbfs.proto.Caller;
 import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
@@ -15,7 +18,7 @@ import io.dbfs.proto.RemoveDirectoryOperation;
 /**
  * rmdir(2). Entries can no longer be looked up or created in the directory; its attributes remain while a program has it open.
  */
-public record RemoveDirectory(RemoveDirectoryOperation request) implements Operation {
+public record RemoveDirectory(RemoveDirectoryOperation request, Caller caller) implements Operation {
     @Override
     public Result apply(NamesTransaction transaction) {
         InodeId directory = InodeId.of(request.getParent());
@@ -25,6 +28,11 @@ public record RemoveDirectory(RemoveDirectoryOperation request) implements Opera
             throw new FsException(Errno.ENOTDIR);
         }
         Protection.requireRemovable(transaction, directory, entry);
+        if (request.getOnlyPlain()
+                && transaction.state().at().level() >= FeatureLevel.RELEASE_0_4
+                && !DirectorySettings.isPlain(transaction.reader(), new InodeId(entry.getInode()), caller)) {
+            throw new FsException(Errno.ENOTEMPTY, "the directory has settings of its own");
+        }
         transaction.removeEntry(parent, entry);
         Inode removed = remove(transaction, new InodeId(entry.getInode()));
         PublishedChanges.unlinked(transaction, parent, entry, removed);

@@ -1,7 +1,9 @@
 package io.dbfs.search.usage;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.protobuf.ByteString;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.machine.ApplyContext;
 import io.dbfs.machine.CachedReader;
 import io.dbfs.machine.FeatureLevel;
@@ -98,6 +100,7 @@ public final class UsageIndex implements InodeIndex {
                             inode.get().getLinkCount() == 0 ? reader.orphan(new InodeId(id)) : Optional.empty();
                     orphan.ifPresent(record -> orphans.put(id, record));
                     long parent = orphan.map(record -> survivor(reader, record.getDirectory()))
+                            .or(() -> destinationOfPart(reader, inode.get()))
                             .orElse(inode.get().getParent());
                     if (!writeDirectories(reader, parent, batch, written)) {
                         parent = fallbackParent(inode.get(), batch);
@@ -131,6 +134,23 @@ public final class UsageIndex implements InodeIndex {
             return 0;
         }
         return batch.get(file.getId()).map(UsageRecord::getParent).orElse(0L);
+    }
+
+    /** Returns the directory that a part of a multipart upload is charged to. The attribute has no effect on other files. */
+    private static Optional<Long> destinationOfPart(NamesReader reader, Inode file) {
+        if (!file.getHasXattrs() || file.getParent() == 0) {
+            return Optional.empty();
+        }
+        return reader.xattr(new InodeId(file.getId()), ByteString.copyFromUtf8(ObjectAccess.CHARGED_XATTR))
+                .filter(value -> value.size() == Long.BYTES
+                        && reader.inode(new InodeId(file.getParent()))
+                                .filter(upload -> upload.getParent() == InodeId.TRANSFERS.value())
+                                .isPresent())
+                .map(value -> value.asReadOnlyByteBuffer().getLong())
+                .filter(id -> id != 0
+                        && reader.inode(new InodeId(id))
+                                .filter(found -> found.getType() == InodeType.DIRECTORY)
+                                .isPresent());
     }
 
     /** Returns the nearest directory at or above this one that was not removed, as far as the removed ones are still known. */
