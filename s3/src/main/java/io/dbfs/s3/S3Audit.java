@@ -20,6 +20,9 @@ record S3Audit(AuditLog log) {
     private static final Set<S3Action> CHANGES = Set.of(
             S3Action.CREATE_BUCKET,
             S3Action.DELETE_BUCKET,
+            S3Action.PUT_BUCKET_ACL,
+            S3Action.PUT_BUCKET_CORS,
+            S3Action.DELETE_BUCKET_CORS,
             S3Action.PUT_BUCKET_LIFECYCLE,
             S3Action.DELETE_BUCKET_LIFECYCLE);
     private static final Set<S3Error> REFUSALS =

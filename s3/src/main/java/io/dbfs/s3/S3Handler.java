@@ -8,8 +8,10 @@ import io.dbfs.common.concurrent.FairShares;
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.s3.auth.SignedRequest;
+import io.dbfs.s3.operation.CorsHeaders;
 import io.dbfs.s3.operation.S3Call;
 import io.dbfs.s3.operation.S3Operations;
+import io.dbfs.s3.operation.SyncChecksums;
 import io.dbfs.s3.protocol.S3Action;
 import io.dbfs.s3.protocol.S3Error;
 import io.dbfs.s3.protocol.S3Exception;
@@ -28,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
@@ -48,6 +51,8 @@ final class S3Handler extends Handler.Abstract {
     private static final Logger LOG = LoggerFactory.getLogger(S3Handler.class);
     /** The label of requests that fail before their operation is known. */
     private static final String UNKNOWN = "Unknown";
+    /** CORS rules are read before authentication, within the share of this invalid UID. */
+    private static final int UNAUTHENTICATED = -1;
     /** A client that is still sending sees the error only if its body is read, which is worth the effort for a part. */
     private static final long DISCARDED_BYTES_MAX = 32 << 20;
 
@@ -57,6 +62,7 @@ final class S3Handler extends Handler.Abstract {
     private final HeapBudget budget;
     private final TimeSource time;
     private final CallTimes times;
+    private final SyncChecksums checksums = new SyncChecksums();
     private final FairShares<Integer> running = new FairShares<>("concurrent S3 requests", REQUESTS_MAX);
     private final LongAdder receivedBytes = new LongAdder();
     private final LongAdder sentBytes = new LongAdder();
@@ -158,6 +164,14 @@ final class S3Handler extends Handler.Abstract {
         private void run() {
             S3Request request = new S3Request(http, config.names());
             bucket = request.bucket();
+            if (request.method().equals("OPTIONS")) {
+                operation = "Preflight";
+                applyCors(request, CorsHeaders::answerPreflight);
+                return;
+            }
+            if (request.header("origin").isPresent()) {
+                applyCors(request, CorsHeaders::addToReply);
+            }
             SignedRequest signed = SignedRequest.verify(
                     request,
                     id -> files.get().users().withS3Key(id),
@@ -175,6 +189,16 @@ final class S3Handler extends Handler.Abstract {
             }
         }
 
+        private void applyCors(S3Request request, Consumer<CorsHeaders> step) {
+            running.acquire(UNAUTHENTICATED);
+            try {
+                step.accept(new CorsHeaders(
+                        request, reply, new Buckets(new UserTree(files.get(), ServiceUser.ROOT), config.root())));
+            } finally {
+                running.release(UNAUTHENTICATED);
+            }
+        }
+
         private void runAdmitted(SignedRequest signed) {
             S3Action action = S3Action.of(signed.request());
             operation = action.label();
@@ -187,9 +211,10 @@ final class S3Handler extends Handler.Abstract {
                             signed,
                             reply,
                             buckets,
-                            gateway.transfers(),
+                            gateway,
                             budget.account(ids.uid()),
-                            http.getComponents().getByteBufferPool()));
+                            http.getComponents().getByteBufferPool(),
+                            checksums));
             audit.succeeded(signed.user().name(), client(), action, bucket);
         }
 

@@ -10,10 +10,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.proto.CreateSnapshotRequest;
-import io.dbfs.proto.QuotaSubject;
-import io.dbfs.proto.QuotasGrpc;
 import io.dbfs.proto.S3LifecycleRecord;
-import io.dbfs.proto.SetQuotaRequest;
 import io.dbfs.proto.SnapshotsGrpc;
 import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.s3.store.BucketLifecycle;
@@ -33,7 +30,6 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ExpirationStatus;
 import software.amazon.awssdk.services.s3.model.LifecycleRule;
 import software.amazon.awssdk.services.s3.model.ObjectCannedACL;
-import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Permissions, quotas, snapshots and expiry: what the filesystem decides about S3 requests. */
 final class BoundariesTest extends BucketFixture {
@@ -146,23 +142,8 @@ final class BoundariesTest extends BucketFixture {
     void aQuotaRefusesAdditionsButNotReplacements() {
         RequestBody body = RequestBody.fromBytes(random(600_000));
         s3.putObject(request -> request.bucket(bucket).key("k"), body);
-        QuotaSubject subject = QuotaSubject.newBuilder()
-                .setKind(QuotaSubject.Kind.DIRECTORY)
-                .setId(stat("").inode().value())
-                .build();
-        system.admin.call(
-                QuotasGrpc.getSetQuotaMethod(),
-                SetQuotaRequest.newBuilder().setSubject(subject).setBytes(MIB).build());
-        Await.until("the quota is enforced", () -> {
-            try {
-                s3.putObject(request -> request.bucket(bucket).key("more"), body);
-                delete("more");
-                return false;
-            } catch (S3Exception e) {
-                assertEquals("QuotaExceeded", e.awsErrorDetails().errorCode());
-                return true;
-            }
-        });
+        setQuota("", MIB);
+        awaitQuotaRefuses(600_000);
         s3.putObject(request -> request.bucket(bucket).key("k"), body);
         assertEquals(List.of("k"), tree());
     }

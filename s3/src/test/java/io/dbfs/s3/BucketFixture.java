@@ -6,7 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
+import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
+import io.dbfs.common.Caller;
+import io.dbfs.common.fs.FileSystem;
+import io.dbfs.proto.NamesGrpc;
+import io.dbfs.proto.QuotaSubject;
+import io.dbfs.proto.QuotasGrpc;
+import io.dbfs.proto.SetQuotaRequest;
+import io.dbfs.proto.SetStorageClassRequest;
+import io.dbfs.proto.StorageClass;
 import io.dbfs.services.file.Destination;
 import io.dbfs.services.file.FileStore;
 import io.dbfs.services.file.Listing;
@@ -15,14 +24,22 @@ import io.dbfs.services.file.Upload;
 import io.dbfs.services.file.Uploads;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
+import io.dbfs.testing.Await;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.PutObjectResponse;
@@ -114,6 +131,86 @@ abstract class BucketFixture {
 
     void chmod(String key, int mode) {
         files.setMode(ServiceUser.ROOT, path(key), mode);
+    }
+
+    void chgrp(String key, int gid) {
+        system.mount
+                .fileSystem()
+                .setAttributes(Caller.ROOT, stat(key).inode(), Optional.empty(), AttributeChange.NONE.withGid(gid));
+    }
+
+    void setXattr(String key, String name, byte[] value) {
+        system.mount
+                .fileSystem()
+                .setXattr(
+                        Caller.ROOT,
+                        stat(key).inode(),
+                        name.getBytes(UTF_8),
+                        value,
+                        FileSystem.XattrMode.CREATE_OR_REPLACE);
+    }
+
+    /** Sets the "access" or "default" ACL, with all permissions for the owner and these for Bob and for everyone else. */
+    void setAcl(String key, String kind, int bob, int others) {
+        ByteBuffer acl = ByteBuffer.allocate(44).order(ByteOrder.LITTLE_ENDIAN).putInt(2);
+        for (int[] entry :
+                new int[][] {{0x01, 7, -1}, {0x02, bob, 2000}, {0x04, others, -1}, {0x10, 7, -1}, {0x20, others, -1}}) {
+            acl.putShort((short) entry[0]).putShort((short) entry[1]).putInt(entry[2]);
+        }
+        setXattr(key, "system.posix_acl_" + kind, acl.array());
+    }
+
+    void setReplicas(String key, int replicas) {
+        system.admin.call(
+                NamesGrpc.getSetStorageClassMethod(),
+                SetStorageClassRequest.newBuilder()
+                        .addInodes(stat(key).inode().value())
+                        .setStorageClass(StorageClass.newBuilder().setReplicas(replicas))
+                        .build());
+    }
+
+    void setQuota(String key, long bytes) {
+        QuotaSubject subject = QuotaSubject.newBuilder()
+                .setKind(QuotaSubject.Kind.DIRECTORY)
+                .setId(stat(key).inode().value())
+                .build();
+        system.admin.call(
+                QuotasGrpc.getSetQuotaMethod(),
+                SetQuotaRequest.newBuilder().setSubject(subject).setBytes(bytes).build());
+    }
+
+    /** Waits until the endpoint refuses a new object of this size. */
+    void awaitQuotaRefuses(int bytes) {
+        Await.until("the quota is enforced", () -> {
+            try {
+                s3.putObject(request -> request.bucket(bucket).key("more"), RequestBody.fromBytes(random(bytes)));
+                delete("more");
+                return false;
+            } catch (S3Exception e) {
+                assertEquals("QuotaExceeded", e.awsErrorDetails().errorCode());
+                return true;
+            }
+        });
+    }
+
+    void copy(String from, String to) {
+        s3.copyObject(request -> request.sourceBucket(bucket)
+                .sourceKey(from)
+                .destinationBucket(bucket)
+                .destinationKey(to));
+    }
+
+    /** Signs a request for a key and query, with headers as alternating names and values. */
+    RawRequest raw(SdkHttpMethod method, String target, String body, String... headers) throws IOException {
+        URI url = URI.create(system.http + "/" + bucket + "/" + target);
+        SdkHttpRequest.Builder request = SdkHttpRequest.builder()
+                .method(method)
+                .uri(url)
+                .putHeader("Content-Length", Integer.toString(body.length()));
+        for (int at = 0; at < headers.length; at += 2) {
+            request.putHeader(headers[at], headers[at + 1]);
+        }
+        return RawRequest.signed(method, url, body, options -> options.request(request.build()));
     }
 
     static void assertError(String code, Executable call) {

@@ -3,6 +3,7 @@ package io.dbfs.s3;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Bytes;
@@ -27,8 +28,10 @@ import software.amazon.awssdk.services.s3.model.ChecksumType;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadResponse;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.GetObjectAttributesResponse;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
+import software.amazon.awssdk.services.s3.model.ObjectAttributes;
 import software.amazon.awssdk.services.s3.model.Part;
 import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 
@@ -203,5 +206,80 @@ final class MultipartTest extends BucketFixture {
         assertEquals(
                 Optional.empty(),
                 DirectoryWalk.lookup(system.mount.fileSystem(), InodeId.TRANSFERS, Name.of("s3-" + id)));
+    }
+
+    @Test
+    void partsAreChargedToTheQuotaOfTheirDestination() {
+        setQuota("", MIB);
+        awaitQuotaRefuses(2 * MIB);
+        byte[] bytes = random(600_000);
+        String first = begin("d/k");
+        String second = begin("other");
+        CompletedPart unused = part(s3, "other", second, 1, bytes);
+        assertError("QuotaExceeded", () -> part(s3, "other", second, 2, bytes));
+        assertError("QuotaExceeded", () -> part(s3, "d/k", first, 1, bytes));
+        awaitQuotaRefuses(bytes.length);
+
+        s3.abortMultipartUpload(request -> request.bucket(bucket).key("other").uploadId(second));
+        CompletedPart part = part(s3, "d/k", first, 1, bytes);
+        assertEquals(part, part(s3, "d/k", first, 1, bytes), "a repeated part needs no more room");
+        complete("d/k", first, part);
+
+        String replacement = begin("d/k");
+        complete("d/k", replacement, part(s3, "d/k", replacement, 1, random(900_000)));
+        assertEquals(900_000, stat("d/k").sizeBytes());
+    }
+
+    @Test
+    void anUploadKeepsThePermissionsOfItsSourceAndOfTheObjectThatItReplaces() {
+        put("secret", "text");
+        chgrp("secret", 77);
+        chmod("secret", 0640);
+        String id = begin("copy");
+        String etag = s3.uploadPartCopy(request -> request.sourceBucket(bucket)
+                        .sourceKey("secret")
+                        .destinationBucket(bucket)
+                        .destinationKey("copy")
+                        .uploadId(id)
+                        .partNumber(1))
+                .copyPartResult()
+                .eTag();
+        complete("copy", id, CompletedPart.builder().partNumber(1).eTag(etag).build());
+        assertEquals(
+                List.of(0640, 77), List.of(stat("copy").mode(), stat("copy").gid()));
+
+        String again = begin("copy");
+        CompletedPart part = part(s3, "copy", again, 1, LAST);
+        chmod("copy", 0600);
+        complete("copy", again, part);
+        assertEquals(0600, stat("copy").mode());
+    }
+
+    @Test
+    void theAttributesOfAnObjectListItsParts() {
+        String id = begin("k");
+        String etag = complete("k", id, part(s3, "k", id, 1, FIRST), part(s3, "k", id, 2, LAST))
+                .eTag();
+        GetObjectAttributesResponse all = s3.getObjectAttributes(request -> request.bucket(bucket)
+                .key("k")
+                .objectAttributes(ObjectAttributes.knownValues())
+                .maxParts(1));
+        assertEquals(
+                List.of(etag, (long) WHOLE.length, 2, true),
+                List.of(
+                        '"' + all.eTag() + '"',
+                        all.objectSize(),
+                        all.objectParts().totalPartsCount(),
+                        all.objectParts().isTruncated()));
+        GetObjectAttributesResponse rest = s3.getObjectAttributes(request -> request.bucket(bucket)
+                .key("k")
+                .objectAttributes(ObjectAttributes.OBJECT_PARTS)
+                .partNumberMarker(all.objectParts().nextPartNumberMarker()));
+        assertEquals(
+                List.of("2 1234"),
+                rest.objectParts().parts().stream()
+                        .map(part -> part.partNumber() + " " + part.size())
+                        .toList());
+        assertNull(rest.eTag());
     }
 }

@@ -353,7 +353,7 @@ final class ObjectsTest extends BucketFixture {
     }
 
     @Test
-    void deletionRemovesOnlyTheParentsThatKeysHaveCreated() {
+    void deletionRemovesTheParentsThatAreNotObjects() {
         writeFile("mounted/file", "text");
         put("mounted/a/b/k", "text");
         put("folder/", "");
@@ -365,21 +365,25 @@ final class ObjectsTest extends BucketFixture {
                                 .toList())));
         assertEquals(4, result.deleted().size());
         assertEquals("InvalidArgument", result.errors().get(0).code());
-        assertEquals(List.of("folder", "mounted"), tree());
-        assertEquals(List.of("folder/", "mounted/"), keys(""));
+        assertEquals(List.of("folder"), tree());
+        assertEquals(List.of("folder/"), keys(""));
 
         put("folder/k", "text");
         delete("folder/");
         assertEquals(List.of("folder/k"), keys("folder"));
         delete("folder/k");
-        delete("mounted/");
+
         assertEquals(List.of(), tree());
     }
 
     @Test
     void aBucketIsDeletedOnlyIfItHasNoObjects() {
         put("a/b/k", "text");
-        assertError("BucketAlreadyOwnedByYou", () -> s3.createBucket(request -> request.bucket(bucket)));
+        s3.createBucket(request -> request.bucket(bucket));
+        assertError(
+                "BucketAlreadyOwnedByYou",
+                () -> s3.createBucket(request -> request.bucket(bucket)
+                        .createBucketConfiguration(settings -> settings.locationConstraint("eu-west-1"))));
         assertError("BucketAlreadyExists", () -> system.bob.createBucket(request -> request.bucket(bucket)));
         assertError("BucketNotEmpty", () -> s3.deleteBucket(request -> request.bucket(bucket)));
         assertTrue(s3.listBucketsPaginator(request -> request.maxBuckets(3)).buckets().stream()
@@ -397,7 +401,7 @@ final class ObjectsTest extends BucketFixture {
     void whatIsNotSupportedIsRefused() {
         put("k", "old");
         List<UnaryOperator<PutObjectRequest.Builder>> options = List.of(
-                request -> request.serverSideEncryption(ServerSideEncryption.AES256),
+                request -> request.serverSideEncryption(ServerSideEncryption.AWS_KMS),
                 request -> request.acl(ObjectCannedACL.PUBLIC_READ),
                 request -> request.storageClass(StorageClass.GLACIER),
                 request -> request.writeOffsetBytes(3L));
@@ -409,12 +413,12 @@ final class ObjectsTest extends BucketFixture {
         }
         assertError(
                 "NotImplemented",
-                () -> s3.putObjectAcl(request -> request.bucket(bucket).key("k").acl(ObjectCannedACL.PRIVATE)));
+                () -> s3.putObjectAcl(request -> request.bucket(bucket).key("k").acl(ObjectCannedACL.PUBLIC_READ)));
         assertError(
                 "NotImplemented",
                 () -> s3.deleteObject(request -> request.bucket(bucket).key("k").versionId("1")));
         assertError("NotImplemented", () -> s3.deleteBucketPolicy(request -> request.bucket(bucket)));
-        assertError("NotImplemented", () -> s3.listObjectVersions(request -> request.bucket(bucket)));
+
         assertEquals("old", get("k"));
     }
 }

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
@@ -77,8 +78,32 @@ record RawRequest(String method, String target, Map<String, String> headers, Str
         return new RawRequest(method, target, more, body);
     }
 
-    /** Sends the request over loopback, whatever host it names. Returns the code of an error, or else the body. */
+    /** Formats the signature as s3cmd does. */
+    RawRequest asS3cmd() {
+        return withHeader(
+                "Authorization", headers.getOrDefault("Authorization", "").replace(", ", ","));
+    }
+
+    /** Sends the request, and returns the code of an error, or else the body. */
     String send() throws IOException {
+        String reply = exchange();
+        Matcher code = CODE.matcher(reply);
+        assertEquals(code.find(), !reply.startsWith("HTTP/1.1 2"), reply);
+        return reply.startsWith("HTTP/1.1 2") ? reply.substring(reply.indexOf("\r\n\r\n") + 4) : code.group(1);
+    }
+
+    /** Sends the request, and returns the headers of the reply that have a prefix, without that prefix. */
+    Map<String, String> replyHeaders(String prefix) throws IOException {
+        return exchange()
+                .lines()
+                .takeWhile(line -> !line.isEmpty())
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()).split(": ", 2))
+                .collect(Collectors.toMap(header -> header[0], header -> header[1]));
+    }
+
+    /** Uses loopback, whatever host the request names. */
+    private String exchange() throws IOException {
         StringBuilder text = new StringBuilder(method + " " + target + " HTTP/1.1\r\nConnection: close\r\n");
         headers.forEach(
                 (name, value) -> text.append(name).append(": ").append(value).append("\r\n"));
@@ -88,10 +113,7 @@ record RawRequest(String method, String target, Map<String, String> headers, Str
             if (body.length() < Integer.parseInt(headers.getOrDefault("Content-Length", "0"))) {
                 socket.shutdownOutput();
             }
-            String reply = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
-            Matcher code = CODE.matcher(reply);
-            assertEquals(code.find(), !reply.startsWith("HTTP/1.1 2"), reply);
-            return reply.startsWith("HTTP/1.1 2") ? reply.substring(reply.indexOf("\r\n\r\n") + 4) : code.group(1);
+            return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
         }
     }
 }

@@ -42,7 +42,7 @@ public enum ChecksumAlgorithm {
     /** Returns the algorithm whose header a request has; fails with InvalidRequest if there are several. */
     public static Optional<ChecksumAlgorithm> sentWith(S3Request request) {
         List<ChecksumAlgorithm> sent = Arrays.stream(values())
-                .filter(algorithm -> request.header(algorithm.header()).isPresent()
+                .filter(algorithm -> algorithm.valueIn(request).isPresent()
                         || request.header("x-amz-trailer")
                                 .filter(algorithm.header()::equalsIgnoreCase)
                                 .isPresent())
@@ -51,6 +51,14 @@ public enum ChecksumAlgorithm {
             throw new S3Exception(S3Error.INVALID_REQUEST, "checksums: " + sent + " (expected: at most one)");
         }
         return sent.stream().findFirst();
+    }
+
+    /** Returns the checksum in a request. The JavaScript SDK puts that of an empty body into presigned URLs, which is ignored. */
+    Optional<String> valueIn(S3Request request) {
+        return request.header(header())
+                .filter(value -> request.sentHeaders().containsKey(header())
+                        || !value.equals(Base64.getEncoder()
+                                .encodeToString(start().result().get())));
     }
 
     public String header() {

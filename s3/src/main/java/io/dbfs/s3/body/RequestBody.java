@@ -166,7 +166,8 @@ public final class RequestBody {
         if (sentChecksum.isPresent()) {
             String name = sentChecksum.get().header();
             List<String> sent = Stream.concat(
-                            request.header(name).stream(), chunks.flatMap(input -> input.trailer(name)).stream())
+                            sentChecksum.get().valueIn(request).stream(),
+                            chunks.flatMap(input -> input.trailer(name)).stream())
                     .toList();
             if (sent.isEmpty()) {
                 throw new S3Exception(S3Error.INVALID_REQUEST, "the trailer " + name + " was announced but not sent");

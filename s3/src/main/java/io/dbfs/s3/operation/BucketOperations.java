@@ -41,9 +41,30 @@ record BucketOperations(S3Call call) {
         RequestBody body = RequestBody.of(call.signed());
         if (body.length() > 0) {
             call.withDocument(
-                    body, "CreateBucketConfiguration", configuration -> configuration.allowOnly("LocationConstraint"));
+                    body,
+                    "CreateBucketConfiguration",
+                    configuration -> createIn(configuration
+                            .allowOnly("LocationConstraint")
+                            .findText("LocationConstraint")
+                            .orElse("")));
+        } else {
+            createIn("");
         }
-        call.buckets().create(call.request().bucket());
+    }
+
+    /** As at Amazon, creating one's own bucket again succeeds in the default region. It never changes the permissions. */
+    private void createIn(String region) {
+        boolean isRepeated = (region.isEmpty() || region.equals(REGION))
+                && call.buckets()
+                        .find(call.request().bucket())
+                        .filter(bucket -> bucket.directory().uid()
+                                == call.signed().user().ids().uid())
+                        .filter(bucket ->
+                                !call.isPrivate() || bucket.permissions().isPrivate())
+                        .isPresent();
+        if (!isRepeated) {
+            call.buckets().create(call.request().bucket());
+        }
         call.reply().header("Location", "/" + call.request().bucket());
     }
 

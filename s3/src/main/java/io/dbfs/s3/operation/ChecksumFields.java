@@ -39,4 +39,13 @@ record ChecksumFields(S3ObjectRecord record) {
         addForPart(result);
         algorithm().ifPresent(algorithm -> result.add("ChecksumType", type()));
     }
+
+    /** GetObjectAttributes reports a composite checksum without the number of parts. */
+    void addAsAttribute(XmlWriter result) {
+        algorithm()
+                .ifPresent(algorithm -> result.open("Checksum")
+                        .add(algorithm.element(), record.getChecksum().replaceFirst("-[0-9]+$", ""))
+                        .add("ChecksumType", type())
+                        .close());
+    }
 }

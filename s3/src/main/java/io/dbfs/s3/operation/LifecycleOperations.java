@@ -7,6 +7,8 @@ import io.dbfs.s3.protocol.S3Exception;
 import io.dbfs.s3.protocol.XmlElement;
 import io.dbfs.s3.protocol.XmlWriter;
 import io.dbfs.s3.store.BucketLifecycle;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Reads and changes the rules for expiry by age. A filter or action that would not be applied is refused. */
 record LifecycleOperations(S3Call call) {
@@ -14,6 +16,7 @@ record LifecycleOperations(S3Call call) {
     private static final int RULES_BYTES_MAX = 32 << 10;
 
     private static final int DAYS_MAX = 100_000;
+    private static final int ID_LENGTH_MAX = 255;
     private static final String ABORT = "AbortIncompleteMultipartUpload";
 
     void get() {
@@ -23,12 +26,13 @@ record LifecycleOperations(S3Call call) {
                         new S3Exception(S3Error.NO_SUCH_LIFECYCLE_CONFIGURATION, "the bucket has no lifecycle rules"));
         XmlWriter result = new XmlWriter("LifecycleConfiguration");
         for (S3LifecycleRecord.Rule rule : rules.getRulesList()) {
-            result.open("Rule")
-                    .add("ID", rule.getId())
-                    .open("Filter")
-                    .add("Prefix", rule.getPrefix())
-                    .close()
-                    .add("Status", rule.getEnabled() ? "Enabled" : "Disabled");
+            result.open("Rule").add("ID", rule.getId());
+            if (rule.getWithoutFilter()) {
+                result.add("Prefix", rule.getPrefix());
+            } else {
+                result.open("Filter").add("Prefix", rule.getPrefix()).close();
+            }
+            result.add("Status", rule.getEnabled() ? "Enabled" : "Disabled");
             if (rule.getExpirationDays() > 0) {
                 result.open("Expiration").add("Days", rule.getExpirationDays()).close();
             }
@@ -55,8 +59,19 @@ record LifecycleOperations(S3Call call) {
                 throw XmlElement.malformed(
                         "expected: at least one rule, and at most " + RULES_BYTES_MAX + " bytes of IDs and prefixes");
             }
+            requireValidIds(rules);
             lifecycle.put(rules);
         });
+    }
+
+    private static void requireValidIds(S3LifecycleRecord rules) {
+        Set<String> ids = new HashSet<>();
+        for (S3LifecycleRecord.Rule rule : rules.getRulesList()) {
+            String id = rule.getId();
+            if (id.length() > ID_LENGTH_MAX || (!id.isEmpty() && !ids.add(id))) {
+                throw S3Exception.invalid("ID", id, "a unique name of at most " + ID_LENGTH_MAX + " characters");
+            }
+        }
     }
 
     private static S3LifecycleRecord.Rule rule(XmlElement rule) {
@@ -74,6 +89,7 @@ record LifecycleOperations(S3Call call) {
         return S3LifecycleRecord.Rule.newBuilder()
                 .setId(rule.findText("ID").orElse(""))
                 .setEnabled(status.equals("Enabled"))
+                .setWithoutFilter(rule.find("Prefix").isPresent())
                 .setPrefix(rule.find("Filter")
                         .map(filter -> filter.allowOnly("Prefix"))
                         .orElse(rule)

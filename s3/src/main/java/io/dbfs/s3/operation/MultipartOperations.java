@@ -13,7 +13,6 @@ import io.dbfs.s3.protocol.Validators;
 import io.dbfs.s3.protocol.XmlWriter;
 import io.dbfs.s3.store.MultipartUpload;
 import io.dbfs.s3.store.MultipartUploads;
-import io.dbfs.s3.store.StagedObject;
 import io.dbfs.s3.store.StoredObject;
 import java.util.Optional;
 
@@ -44,7 +43,7 @@ record MultipartOperations(S3Call call) {
                 .setFullObjectChecksum(isFullObject)
                 .setOwnerOnly(call.isPrivate())
                 .build();
-        call.transfers().requireRoom(call.signed().user().ids());
+        call.gateway().transfers().requireRoom(call.signed().user().ids());
         MultipartUpload upload = new MultipartUploads(call.bucket()).create(record, MetadataHeaders.of(request));
         if (algorithm.isPresent()) {
             call.reply().header("x-amz-checksum-algorithm", algorithm.get());
@@ -82,15 +81,13 @@ record MultipartOperations(S3Call call) {
         int number = partNumber(call.request().parameter("partNumber").orElse(""));
         MultipartUpload upload = uploadOf(call);
         RequestBody body = RequestBody.of(call.signed());
-        try (StagedObject part = upload.stagePart(ObjectWrites.requireSize(body.length()))) {
-            S3ObjectRecord stored = body.transferTo(part::append, upload.checksum());
-            call.reply()
-                    .header(
-                            "ETag",
-                            Validators.quote(
-                                    upload.addPart(number, part, stored).etag()));
-            new ChecksumFields(stored).sendForPart(call.reply());
-        }
+        S3ObjectRecord stored = upload.addPart(
+                        number,
+                        ObjectWrites.requireSize(body.length()),
+                        part -> body.transferTo(part::append, upload.checksum()))
+                .record();
+        call.reply().header("ETag", Validators.quote(stored.getEtag()));
+        new ChecksumFields(stored).sendForPart(call.reply());
     }
 
     /** The range is cloned, but also read, because the ETag of the object is computed from the MD5 of each part. */
@@ -103,16 +100,16 @@ record MultipartOperations(S3Call call) {
                     .header("x-amz-copy-source-range")
                     .map(header -> ByteRange.parseExact(header, size))
                     .orElse(new ByteRange(0, size));
-            try (StagedObject part = upload.stagePart(range.length())) {
-                S3ObjectRecord stored = CopySource.hash(source, range, upload.checksum(), call.reply());
+            MultipartUpload.Part added = upload.addPart(number, range.length(), part -> {
+                S3ObjectRecord hashed = CopySource.hash(source, range, upload.checksum(), call.reply()::keepAlive);
                 part.append(source, range, call.reply()::keepAlive);
-                Validators added = upload.addPart(number, part, stored);
-                XmlWriter result = new XmlWriter("CopyPartResult")
-                        .add("ETag", Validators.quote(added.etag()))
-                        .addTime("LastModified", added.modified());
-                new ChecksumFields(stored).addForPart(result);
-                call.reply().send(result);
-            }
+                return hashed;
+            });
+            XmlWriter result = new XmlWriter("CopyPartResult")
+                    .add("ETag", Validators.quote(added.record().getEtag()))
+                    .addTime("LastModified", added.modified());
+            new ChecksumFields(added.record()).addForPart(result);
+            call.reply().send(result);
         }
     }
 

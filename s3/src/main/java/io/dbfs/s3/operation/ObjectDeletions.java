@@ -46,7 +46,9 @@ record ObjectDeletions(S3Call call) {
                             .add("Message", failure.get().explanation())
                             .close();
                 } else if (!isQuiet) {
-                    result.open("Deleted").add("Key", key).close();
+                    result.open("Deleted").add("Key", key);
+                    objects.get(at).findText("VersionId").ifPresent(version -> result.add("VersionId", version));
+                    result.close();
                 }
                 call.reply().keepAlive();
             }

@@ -9,10 +9,9 @@ import io.dbfs.s3.store.KeyListing;
 import io.dbfs.s3.store.KeyPage;
 import io.dbfs.s3.store.KeyQuery;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.Optional;
 
-/** The two versions of the listing of objects. Both continue after a key, so any gateway can serve the next page. */
+/** ListObjects, ListObjectsV2 and ListObjectVersions. All continue after a key, so any gateway can serve the next page. */
 record ObjectListings(S3Call call) {
     private static final BaseEncoding TOKENS = BaseEncoding.base64Url().omitPadding();
 
@@ -20,7 +19,7 @@ record ObjectListings(S3Call call) {
         ListedKeys keys = ListedKeys.of(call.request());
         KeyQuery query = query(call.request().parameter("marker").orElse(""));
         KeyPage page = KeyListing.read(call.bucket(), query);
-        XmlWriter result = begin(query, page, keys).add("Marker", keys.encode(query.after()));
+        XmlWriter result = begin("ListBucketResult", query, page, keys).add("Marker", keys.encode(query.after()));
         page.next().ifPresent(next -> result.add("NextMarker", keys.encode(next)));
         send(result, page, keys, true);
     }
@@ -35,7 +34,7 @@ record ObjectListings(S3Call call) {
                 .or(() -> start)
                 .orElse(""));
         KeyPage page = KeyListing.read(call.bucket(), query);
-        XmlWriter result = begin(query, page, keys)
+        XmlWriter result = begin("ListBucketResult", query, page, keys)
                 .add("KeyCount", page.objects().size() + page.prefixes().size());
         token.ifPresent(text -> result.add("ContinuationToken", text));
         start.ifPresent(key -> result.add("StartAfter", keys.encode(key)));
@@ -47,6 +46,31 @@ record ObjectListings(S3Call call) {
                 page,
                 keys,
                 request.parameter("fetch-owner").filter("true"::equals).isPresent());
+    }
+
+    /** Without versioning, each object has one version, whose ID is "null". */
+    void listObjectVersions() {
+        ListedKeys keys = ListedKeys.of(call.request());
+        String version = call.request().parameter("version-id-marker").orElse("");
+        if (!version.isEmpty() && !version.equals("null")) {
+            throw S3Exception.invalid("version-id-marker", version, "null");
+        }
+        KeyQuery query = query(call.request().parameter("key-marker").orElse(""));
+        KeyPage page = KeyListing.read(call.bucket(), query);
+        XmlWriter result = begin("ListVersionsResult", query, page, keys)
+                .add("KeyMarker", keys.encode(query.after()))
+                .add("VersionIdMarker", version);
+        page.next()
+                .ifPresent(
+                        next -> result.add("NextKeyMarker", keys.encode(next)).add("NextVersionIdMarker", "null"));
+        for (KeyPage.Item object : page.objects()) {
+            describe(result.open("Version"), object, keys, true)
+                    .add("VersionId", "null")
+                    .add("IsLatest", true)
+                    .close();
+        }
+        keys.addPrefixes(result, page.prefixes());
+        call.reply().send(result);
     }
 
     private static String keyOf(String token) {
@@ -65,9 +89,8 @@ record ObjectListings(S3Call call) {
                 request.pageSize("max-keys", KeyListing.PAGE_MAX));
     }
 
-    private XmlWriter begin(KeyQuery query, KeyPage page, ListedKeys keys) {
-        XmlWriter result =
-                new XmlWriter("ListBucketResult").add("Name", call.request().bucket());
+    private XmlWriter begin(String root, KeyQuery query, KeyPage page, ListedKeys keys) {
+        XmlWriter result = new XmlWriter(root).add("Name", call.request().bucket());
         keys.describe(result, query);
         return result.add("MaxKeys", query.limit())
                 .add("IsTruncated", page.next().isPresent());
@@ -75,20 +98,18 @@ record ObjectListings(S3Call call) {
 
     private void send(XmlWriter result, KeyPage page, ListedKeys keys, boolean withOwners) {
         for (KeyPage.Item object : page.objects()) {
-            result.open("Contents")
-                    .add("Key", keys.encode(object.key()))
-                    .addTime(
-                            "LastModified",
-                            Instant.EPOCH.plusNanos(object.attributes().mtimeNanos()))
-                    .add("ETag", Validators.quote(object.record().getEtag()))
-                    .add("Size", object.record().getSize())
-                    .add("StorageClass", "STANDARD");
-            if (withOwners) {
-                result.addUser("Owner", object.attributes().uid());
-            }
-            result.close();
+            describe(result.open("Contents"), object, keys, withOwners).close();
         }
         keys.addPrefixes(result, page.prefixes());
         call.reply().send(result);
+    }
+
+    private static XmlWriter describe(XmlWriter result, KeyPage.Item object, ListedKeys keys, boolean withOwner) {
+        result.add("Key", keys.encode(object.key()))
+                .addTime("LastModified", object.modified())
+                .add("ETag", Validators.quote(object.record().getEtag()))
+                .add("Size", object.record().getSize())
+                .add("StorageClass", "STANDARD");
+        return withOwner ? result.addUser("Owner", object.attributes().uid()) : result;
     }
 }

@@ -16,7 +16,7 @@ public record ObjectReads(S3Call call) {
     public static final int BUFFER_BYTES = 256 << 10;
 
     private static final int PARTIAL_CONTENT = 206;
-    private static final int NOT_MODIFIED = 304;
+    static final int NOT_MODIFIED = 304;
 
     void head() {
         try (StoredObject object = StoredObject.open(call.bucket(), call.key())) {
@@ -58,6 +58,7 @@ public record ObjectReads(S3Call call) {
         }
         reply.header("Accept-Ranges", "bytes");
         MetadataHeaders.send(object.metadata(), reply);
+        call.checksums().send(object, request, reply);
         MetadataHeaders.override(request, reply);
         Optional<ByteRange> range = rangeOf(object);
         if (range.isPresent()) {

@@ -12,11 +12,13 @@ import io.dbfs.s3.protocol.Validators;
 import io.dbfs.s3.protocol.XmlWriter;
 import io.dbfs.s3.store.DirectoryObjects;
 import io.dbfs.s3.store.ObjectMetadata;
+import io.dbfs.s3.store.ObjectStaging;
 import io.dbfs.s3.store.ObjectTarget;
 import io.dbfs.s3.store.StagedObject;
 import io.dbfs.s3.store.StoredObject;
 import io.dbfs.s3.store.WriteCondition;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** PutObject and CopyObject. */
 record ObjectWrites(S3Call call) {
@@ -28,9 +30,9 @@ record ObjectWrites(S3Call call) {
         if (target.key().isDirectory()) {
             requireDirectoryObject(target, body.length());
             body.transferTo(nothing -> {}, Optional.empty());
-            stored = DirectoryObjects.put(target.bucket(), target.key(), metadata, target.ownerOnly());
+            stored = DirectoryObjects.put(target, metadata, Optional.empty());
         } else {
-            try (StagedObject object = StagedObject.create(target, requireSize(body.length()), Optional.empty())) {
+            try (StagedObject object = ObjectStaging.create(target, requireSize(body.length()), Optional.empty())) {
                 stored = body.transferTo(object::append, Optional.empty());
                 Validators unused = object.publish(stored, metadata);
             }
@@ -62,6 +64,7 @@ record ObjectWrites(S3Call call) {
         ObjectTarget target = call.target();
         try (StoredObject source = CopySource.open(call)) {
             S3Request request = call.request();
+            requireEffect(request);
             ObjectMetadata metadata = new ObjectMetadata(
                     replaces("x-amz-metadata-directive")
                             ? MetadataHeaders.headersOf(request)
@@ -72,18 +75,30 @@ record ObjectWrites(S3Call call) {
             ByteRange all = new ByteRange(0, source.record().getSize());
             if (target.key().isDirectory()) {
                 requireDirectoryObject(target, all.length());
-                S3ObjectRecord stored =
-                        DirectoryObjects.put(target.bucket(), target.key(), metadata, target.ownerOnly());
+                S3ObjectRecord stored = DirectoryObjects.put(target, metadata, Optional.of(source.permissions()));
                 try (StoredObject directory = StoredObject.open(target.bucket(), target.key())) {
                     sendCopied(directory.validators(), stored);
                 }
                 return;
             }
-            try (StagedObject object = StagedObject.create(target, all.length(), source.file())) {
+            try (StagedObject object = ObjectStaging.create(target, all.length(), source.file())) {
                 S3ObjectRecord stored = describeCopy(source, all);
                 object.append(source, all, call.reply()::keepAlive);
                 sendCopied(object.publish(stored, metadata), stored);
             }
+        }
+    }
+
+    private void requireEffect(S3Request request) {
+        boolean changes = replaces("x-amz-metadata-directive")
+                || replaces("x-amz-tagging-directive")
+                || call.isPrivate()
+                || Stream.of("x-amz-checksum-algorithm", "x-amz-storage-class", ServerSideEncryption.HEADER)
+                        .anyMatch(name -> request.header(name).isPresent());
+        if (!changes && CopySource.of(request).equals(new CopySource(request.bucket(), request.key()))) {
+            throw new S3Exception(
+                    S3Error.INVALID_REQUEST,
+                    "a copy of an object onto itself must change something, for example with x-amz-metadata-directive: REPLACE");
         }
     }
 
@@ -101,7 +116,7 @@ record ObjectWrites(S3Call call) {
                 call.request().header("x-amz-checksum-algorithm").map(ChecksumAlgorithm::named);
         return wanted.isEmpty() || wanted.equals(new ChecksumFields(source.record()).algorithm())
                 ? source.record()
-                : CopySource.hash(source, all, wanted, call.reply());
+                : CopySource.hash(source, all, wanted, call.reply()::keepAlive);
     }
 
     private void sendCopied(Validators copy, S3ObjectRecord stored) {

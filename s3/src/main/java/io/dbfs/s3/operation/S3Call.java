@@ -1,5 +1,6 @@
 package io.dbfs.s3.operation;
 
+import com.google.common.primitives.Longs;
 import io.dbfs.common.Errno;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.s3.auth.SignedRequest;
@@ -14,8 +15,9 @@ import io.dbfs.s3.store.Buckets;
 import io.dbfs.s3.store.ObjectKey;
 import io.dbfs.s3.store.ObjectTarget;
 import io.dbfs.s3.store.WriteCondition;
-import io.dbfs.services.file.Transfers;
+import io.dbfs.services.GatewayFiles;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.eclipse.jetty.io.ByteBufferPool;
@@ -29,9 +31,10 @@ public record S3Call(
         SignedRequest signed,
         S3Reply reply,
         Buckets buckets,
-        Transfers transfers,
+        GatewayFiles gateway,
         HeapBudget.Account memory,
-        ByteBufferPool buffers) {
+        ByteBufferPool buffers,
+        SyncChecksums checksums) {
     /** The largest document is the list of 10,000 parts with their checksums. */
     private static final int DOCUMENT_BYTES_MAX = 3 << 20;
     /** The bytes, their text, and the tree of elements. */
@@ -44,7 +47,22 @@ public record S3Call(
     }
 
     Bucket bucket() {
-        return buckets.get(request().bucket());
+        return bucket(request().bucket(), "x-amz-expected-bucket-owner");
+    }
+
+    /** Returns a bucket, and checks its owner against a header. The UID may be padded to the 12 digits of an AWS account. */
+    Bucket bucket(String name, String ownerHeader) {
+        Bucket bucket = buckets.get(name);
+        request().header(ownerHeader).ifPresent(expected -> {
+            if (!Objects.equals(
+                    Longs.tryParse(expected),
+                    Integer.toUnsignedLong(bucket.directory().uid()))) {
+                throw new S3Exception(
+                        S3Error.ACCESS_DENIED,
+                        ownerHeader + ": " + expected + " (expected: the UID of the bucket's owner)");
+            }
+        });
+        return bucket;
     }
 
     ObjectKey key() {

@@ -15,6 +15,8 @@ public final class S3Operations {
 
     /** Blocks until the reply has been sent or has no body. Expected failures are S3Exception and FsException. */
     public static void run(S3Action action, S3Call call) {
+        ServerSideEncryption.confirm(call);
+        call.request().parameter("versionId").ifPresent(version -> call.reply().header("x-amz-version-id", version));
         call.reserving(REQUEST, operation(action, call));
     }
 
@@ -29,6 +31,12 @@ public final class S3Operations {
             case GET_BUCKET_LIFECYCLE -> new LifecycleOperations(call)::get;
             case PUT_BUCKET_LIFECYCLE -> new LifecycleOperations(call)::put;
             case DELETE_BUCKET_LIFECYCLE -> new LifecycleOperations(call)::delete;
+            case GET_BUCKET_ACL -> new AclOperations(call)::getOfBucket;
+            case PUT_BUCKET_ACL -> new AclOperations(call)::putOfBucket;
+            case GET_BUCKET_CORS -> new CorsOperations(call)::get;
+            case PUT_BUCKET_CORS -> new CorsOperations(call)::put;
+            case DELETE_BUCKET_CORS -> new CorsOperations(call)::delete;
+            case LIST_OBJECT_VERSIONS -> listing(call, new ObjectListings(call)::listObjectVersions);
             case LIST_OBJECTS -> listing(call, new ObjectListings(call)::listVersion1);
             case LIST_OBJECTS_V2 -> listing(call, new ObjectListings(call)::listVersion2);
             case GET_OBJECT -> new ObjectReads(call)::get;
@@ -37,6 +45,9 @@ public final class S3Operations {
             case COPY_OBJECT -> new ObjectWrites(call)::copy;
             case DELETE_OBJECT -> new ObjectDeletions(call)::deleteOne;
             case DELETE_OBJECTS -> new ObjectDeletions(call)::deleteMany;
+            case GET_OBJECT_ACL -> new AclOperations(call)::getOfObject;
+            case PUT_OBJECT_ACL -> new AclOperations(call)::putOfObject;
+            case GET_OBJECT_ATTRIBUTES -> new ObjectAttributeReads(call)::get;
             case GET_OBJECT_TAGGING -> new TagOperations(call)::get;
             case PUT_OBJECT_TAGGING -> new TagOperations(call)::put;
             case DELETE_OBJECT_TAGGING -> new TagOperations(call)::delete;

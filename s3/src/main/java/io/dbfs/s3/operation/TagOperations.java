@@ -22,7 +22,8 @@ record TagOperations(S3Call call) {
 
     /** Returns the tags that a new object is to have. */
     static Map<String, String> ofHeader(S3Request request) {
-        return checked(UriText.decodeQuery(request.header("x-amz-tagging").orElse("")));
+        return checked(UriText.decodeQuery(
+                S3Request.asText(request.header("x-amz-tagging").orElse(""))));
     }
 
     private static Map<String, String> checked(Map<String, String> tags) {

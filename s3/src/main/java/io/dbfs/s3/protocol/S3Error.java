@@ -3,6 +3,7 @@ package io.dbfs.s3.protocol;
 /** The error codes that the endpoint returns. All are Amazon's, except where noted. */
 public enum S3Error {
     ACCESS_DENIED("AccessDenied", 403),
+    ACCESS_FORBIDDEN("AccessForbidden", 403),
     AUTHORIZATION_HEADER_MALFORMED("AuthorizationHeaderMalformed", 400),
     AUTHORIZATION_QUERY_PARAMETERS_ERROR("AuthorizationQueryParametersError", 400),
     BAD_DIGEST("BadDigest", 400),
@@ -34,6 +35,7 @@ public enum S3Error {
     METADATA_TOO_LARGE("MetadataTooLarge", 400),
     MISSING_CONTENT_LENGTH("MissingContentLength", 411),
     NO_SUCH_BUCKET("NoSuchBucket", 404),
+    NO_SUCH_CORS_CONFIGURATION("NoSuchCORSConfiguration", 404),
     NO_SUCH_KEY("NoSuchKey", 404),
     NO_SUCH_LIFECYCLE_CONFIGURATION("NoSuchLifecycleConfiguration", 404),
     NO_SUCH_UPLOAD("NoSuchUpload", 404),

@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Response;
@@ -20,6 +22,7 @@ public final class S3Reply {
     private final Response http;
     private final String requestId;
     private final LongSupplier nanoTime;
+    private final Map<String, String> lastingHeaders = new HashMap<>();
     private long lastSentNanos;
     private boolean hasBegunDocument;
 
@@ -28,7 +31,9 @@ public final class S3Reply {
         this.requestId = requestId;
         this.nanoTime = nanoTime;
         this.lastSentNanos = nanoTime.getAsLong();
-        header(REQUEST_ID, requestId);
+        lastingHeader(REQUEST_ID, requestId);
+        // A browser must not reuse a cached reply without CORS headers for a request that needs them.
+        lastingHeader("Vary", "Origin");
     }
 
     /** Sets the status, which is 200 otherwise. */
@@ -38,6 +43,12 @@ public final class S3Reply {
 
     public void header(String name, Object value) {
         http.getHeaders().put(name, value.toString());
+    }
+
+    /** Sets a header that is also sent if the request fails. */
+    public void lastingHeader(String name, String value) {
+        lastingHeaders.put(name, value);
+        header(name, value);
     }
 
     /** Sends a part of the body, whose length has been set as a header. */
@@ -79,7 +90,7 @@ public final class S3Reply {
     public boolean fail(S3Exception failure) {
         if (!http.isCommitted()) {
             http.reset();
-            header(REQUEST_ID, requestId);
+            lastingHeaders.forEach(this::header);
             status(failure.error().status());
         } else if (!hasBegunDocument) {
             return false;

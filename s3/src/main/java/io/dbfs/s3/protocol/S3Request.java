@@ -1,5 +1,6 @@
 package io.dbfs.s3.protocol;
 
+import com.google.common.base.Utf8;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -102,6 +103,15 @@ public final class S3Request {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
+    /** Converts the value of a header to text; fails with InvalidArgument unless it is UTF-8. */
+    public static String asText(String header) {
+        byte[] bytes = header.getBytes(StandardCharsets.ISO_8859_1);
+        if (!Utf8.isWellFormed(bytes)) {
+            throw new S3Exception(S3Error.INVALID_ARGUMENT, "a key or tag in a header is not UTF-8");
+        }
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
     public String method() {
         return http.getMethod();
     }
@@ -167,6 +177,12 @@ public final class S3Request {
     /** Returns a header by its name in lower case. */
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
+    }
+
+    /** s3cmd sends no User-Agent, and unlike the SDKs puts no spaces between the fields of its signature. */
+    public boolean isFromS3cmd() {
+        return header("user-agent").isEmpty()
+                && header("authorization").orElse("").contains(",SignedHeaders=");
     }
 
     /** The body as it is sent. The first read answers {@code Expect: 100-continue}. */

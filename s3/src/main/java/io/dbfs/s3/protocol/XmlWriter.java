@@ -38,6 +38,15 @@ public final class XmlWriter {
         return this;
     }
 
+    /** Opens an element with an {@code xsi:type}, which must need no escaping. */
+    @CanIgnoreReturnValue
+    public XmlWriter openTyped(String name, String type) {
+        text.append(
+                "<%s xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\" xsi:type=\"%s\">".formatted(name, type));
+        open.push(name);
+        return this;
+    }
+
     @CanIgnoreReturnValue
     public XmlWriter close() {
         text.append("</").append(open.pop()).append('>');

@@ -23,6 +23,15 @@ public record Bucket(UserTree tree, FilePath path, Attributes directory) {
         tree.permissions().require(tree.user(), directory, Permissions.EXECUTE);
     }
 
+    public ObjectPermissions permissions() {
+        return ObjectPermissions.of(tree, directory);
+    }
+
+    /** Removes the permissions of everyone but the owner. */
+    public void makePrivate() {
+        ObjectPermissions.makePrivate(tree, directory);
+    }
+
     /** Follows a key as far as it leads through directories. */
     KeyPlace locate(ObjectKey key) {
         List<Attributes> parents = new ArrayList<>(List.of(directory));

@@ -3,12 +3,10 @@ package io.dbfs.s3.store;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.dbfs.common.Attributes;
-import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
-import io.dbfs.common.access.AccessRules;
 import io.dbfs.proto.S3LifecycleRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,8 +53,7 @@ public record BucketLifecycle(Bucket bucket) {
     }
 
     private void requireOwner() {
-        AccessRules.requireOwner(
-                bucket.tree().user().fileUser(), bucket.tree().permissions().of(bucket.directory()));
+        bucket.tree().requireOwner(bucket.directory());
     }
 
     private InodeId inode() {
@@ -77,9 +74,7 @@ public record BucketLifecycle(Bucket bucket) {
             return Optional.empty();
         }
         tree.setXattr(inode(), APPLIED_XATTR, Longs.toByteArray(now.getEpochSecond()));
-        return Optional.of(Instant.EPOCH.plusNanos(tree.fileSystem()
-                .getAttributes(Caller.ROOT, inode(), Optional.empty())
-                .ctimeNanos()));
+        return Optional.of(Instant.EPOCH.plusNanos(tree.attributes(inode()).ctimeNanos()));
     }
 
     /**

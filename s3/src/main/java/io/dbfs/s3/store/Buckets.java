@@ -21,7 +21,7 @@ public final class Buckets {
     private static final Pattern SERVED = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,254}");
     /** Amazon's rules, which make every new bucket addressable by a host name. */
     private static final Pattern CREATED =
-            Pattern.compile("(?!.*\\.\\.)(?![0-9]+(\\.[0-9]+){3}$)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
+            Pattern.compile("(?!.*(\\.[.-]|-\\.))(?![0-9]+(\\.[0-9]+){3}$)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
 
     private final UserTree tree;
     private final FilePath rootPath;
@@ -51,7 +51,7 @@ public final class Buckets {
         return find(name).orElseThrow(() -> new S3Exception(S3Error.NO_SUCH_BUCKET, "the bucket does not exist"));
     }
 
-    private Optional<Bucket> find(String name) {
+    public Optional<Bucket> find(String name) {
         return SERVED.matcher(name).matches()
                 ? tree.lookupDirectory(root, Name.of(name)).map(directory -> bucket(Name.of(name), directory))
                 : Optional.empty();
@@ -106,7 +106,7 @@ public final class Buckets {
     public void delete(Bucket bucket) {
         Name name = bucket.path().last();
         if (!tree.removeIfEmpty(root, name, bucket.directory())
-                && !(new ObjectRemoval(bucket).removeLeftovers()
+                && !(VacantTrees.clear(tree, bucket.directory())
                         && tree.removeIfEmpty(root, name, bucket.directory()))) {
             throw new S3Exception(
                     S3Error.BUCKET_NOT_EMPTY, "the bucket has objects, or entries that only a mount shows");

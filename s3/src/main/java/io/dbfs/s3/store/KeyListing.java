@@ -1,6 +1,7 @@
 package io.dbfs.s3.store;
 
 import com.google.common.base.Splitter;
+import com.google.common.base.Suppliers;
 import com.google.common.base.Utf8;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Attributes;
@@ -41,6 +42,7 @@ public final class KeyListing {
 
     private final UserTree tree;
     private final KeyQuery query;
+    private final VacantTrees vacant;
     private final ByteString prefix;
     private final ByteString after;
     private final List<KeyPage.Item> objects = new ArrayList<>();
@@ -57,6 +59,7 @@ public final class KeyListing {
     private KeyListing(UserTree tree, KeyQuery query) {
         this.tree = tree;
         this.query = query;
+        this.vacant = new VacantTrees(tree, EXAMINED_MAX);
         this.prefix = ByteString.copyFromUtf8(query.prefix());
         this.after = ByteString.copyFromUtf8(query.after());
         this.from = after.isEmpty() ? prefix : KeyOrder.later(prefix, KeyOrder.after(after));
@@ -69,8 +72,8 @@ public final class KeyListing {
         if (top.isPresent()) {
             bucket.tree().requireListable(top.get());
             if (query.limit() > 0) {
-                Supplier<S3ObjectRecord> stored =
-                        () -> ObjectRecords.read(bucket.tree(), top.get().inode());
+                Supplier<S3ObjectRecord> stored = Suppliers.memoize(
+                        () -> ObjectRecords.read(bucket.tree(), top.get().inode()));
                 listing.visitDirectory(top.get(), ByteString.copyFromUtf8(topKey), stored, 0);
             }
         }
@@ -107,7 +110,7 @@ public final class KeyListing {
                 isLast = false;
             }
             ByteString name = KeyOrder.keyOf(entry);
-            visit(entry, key.concat(name), depth);
+            visit(entry, key.concat(name), stored, depth);
             // Another request only to learn that a full page is also the last would be wasted on all other pages.
             if (!isFinished && entries.isEmpty() && !isLast && admit()) {
                 isLast = fetch(
@@ -135,7 +138,7 @@ public final class KeyListing {
         }
     }
 
-    private void visit(SortedEntry entry, ByteString key, int depth) {
+    private void visit(SortedEntry entry, ByteString key, Supplier<S3ObjectRecord> parent, int depth) {
         InodeType type = entry.attributes().type();
         boolean isHandled = KeyOrder.isBefore(key, from) && !(type == InodeType.DIRECTORY && from.startsWith(key));
         if (isHandled || key.size() > ObjectKey.BYTES_MAX || !key.isValidUtf8()) {
@@ -152,8 +155,10 @@ public final class KeyListing {
         String text = key.toStringUtf8();
         Optional<String> common = query.commonPrefix(text);
         if (common.isPresent()) {
-            if (type == InodeType.REGULAR || type == InodeType.DIRECTORY) {
+            if (type == InodeType.REGULAR || (type == InodeType.DIRECTORY && !isHidden(entry, parent))) {
                 addPrefix(common.get());
+            } else if (common.get().equals(text)) {
+                pass(key, KeyOrder.after(key));
             }
         } else if (type == InodeType.DIRECTORY && allows(entry, Permissions.READ | Permissions.EXECUTE)) {
             visitDirectory(
@@ -167,6 +172,20 @@ public final class KeyListing {
             }
             pass(key, KeyOrder.after(key));
         }
+    }
+
+    /** A directory without keys is no common prefix. Only those that a deletion has marked are searched, because that costs requests. */
+    private boolean isHidden(SortedEntry entry, Supplier<S3ObjectRecord> parent) {
+        Attributes directory = entry.attributes();
+        if (VacantTrees.hasFiles(directory)) {
+            return false;
+        }
+        S3ObjectRecord record = ObjectRecords.parse(entry.xattrValues().get(0));
+        return record.getImplicit()
+                && (directory.sizeBytes() == 0
+                        || record.getEmptied()
+                        || parent.get().getEmptied())
+                && vacant.isVacant(directory);
     }
 
     private void addPrefix(String common) {

@@ -2,6 +2,7 @@ package io.dbfs.s3.store;
 
 import io.dbfs.common.Attributes;
 import io.dbfs.proto.S3ObjectRecord;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,5 +13,9 @@ import java.util.Optional;
  */
 public record KeyPage(List<Item> objects, List<String> prefixes, Optional<String> next) {
     /** An object, whose record has its size and ETag. */
-    public record Item(String key, Attributes attributes, S3ObjectRecord record) {}
+    public record Item(String key, Attributes attributes, S3ObjectRecord record) {
+        public Instant modified() {
+            return ObjectRecords.modified(record, attributes);
+        }
+    }
 }

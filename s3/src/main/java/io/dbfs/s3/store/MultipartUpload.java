@@ -1,12 +1,15 @@
 package io.dbfs.s3.store;
 
 import com.google.common.base.Strings;
+import com.google.common.primitives.Longs;
 import io.dbfs.client.restore.DirectoryWalk;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
+import io.dbfs.common.fs.ObjectAccess;
+import io.dbfs.common.fs.QuotaAccess;
 import io.dbfs.proto.S3ObjectRecord;
 import io.dbfs.proto.S3UploadRecord;
 import io.dbfs.s3.body.ChecksumAlgorithm;
@@ -15,9 +18,13 @@ import io.dbfs.s3.protocol.S3Exception;
 import io.dbfs.s3.protocol.Validators;
 import io.dbfs.services.path.Permissions;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,18 +75,50 @@ public record MultipartUpload(Bucket bucket, String id, Attributes directory, S3
                 .inode());
     }
 
-    /** Creates the file of a part, which is then passed to {@link #addPart}. */
-    public StagedObject stagePart(long bytes) {
-        return StagedObject.create(target(WriteCondition.NONE), bytes, home());
+    /**
+     * Stores a part durably, and replaces an earlier one with this number. It is charged to the directory quotas of the destination,
+     * which need no room for what it will replace.
+     *
+     * @param writer appends the bytes, and returns their ETag and checksum
+     */
+    public Part addPart(int number, long bytes, Function<StagedObject, S3ObjectRecord> writer) {
+        QuotaAccess quotas = bucket.tree().fileSystem().quotas();
+        KeyPlace place = bucket.locate(ObjectKey.parse(record.getKey()));
+        // Unlike the parent of the key, a directory with a quota is not removed with its last object.
+        Optional<InodeId> charged =
+                quotas.limitedDirectories(place.parent().inode()).stream().findFirst();
+        long replacedBytes = place.object()
+                .filter(file -> file.linkCount() == 1)
+                .map(Attributes::allocatedBytes)
+                .orElse(0L);
+        if (charged.isPresent()) {
+            replacedBytes += chargedSizes(parts(number - 1, 1).stream().filter(part -> part.number() == number))
+                    .getSum();
+        }
+        return quotas.withCredit(replacedBytes, PARTS_MAX, () -> storePart(number, bytes, writer, charged));
     }
 
-    /** Makes a part durable, and replaces an earlier one with this number. */
-    public Validators addPart(int number, StagedObject part, S3ObjectRecord described) {
-        try {
-            return part.publishIn(directory.inode(), Name.of(partName(number)), described);
+    private Part storePart(
+            int number, long bytes, Function<StagedObject, S3ObjectRecord> writer, Optional<InodeId> charged) {
+        try (StagedObject part = ObjectStaging.createPart(target(WriteCondition.NONE), bytes, home())) {
+            S3ObjectRecord described = writer.apply(part).toBuilder()
+                    .setSize(bytes)
+                    .setCharged(charged.isPresent())
+                    .build();
+            charged.ifPresent(limited -> bucket.tree()
+                    .setXattr(part.inode(), ObjectAccess.CHARGED_XATTR, Longs.toByteArray(limited.value())));
+            Validators stored = part.publishIn(directory.inode(), Name.of(partName(number)), described);
+            return new Part(number, part.inode(), stored.modified(), described);
         } catch (FsException e) {
             throw missingOr(e);
         }
+    }
+
+    private static LongSummaryStatistics chargedSizes(Stream<Part> parts) {
+        return parts.map(Part::record)
+                .filter(S3ObjectRecord::getCharged)
+                .mapToLong(S3ObjectRecord::getSize)
+                .summaryStatistics();
     }
 
     /** Names have one length, so that their order is that of the numbers. */
@@ -96,7 +135,9 @@ public record MultipartUpload(Bucket bucket, String id, Attributes directory, S3
                     parts.add(new Part(
                             Integer.parseInt(entry.name().toString()),
                             entry.attributes().inode(),
-                            Instant.EPOCH.plusNanos(entry.attributes().mtimeNanos()),
+                            Instant.EPOCH
+                                    .plusNanos(entry.attributes().mtimeNanos())
+                                    .truncatedTo(ChronoUnit.SECONDS),
                             ObjectRecords.parse(entry.xattrValues().get(0))));
                 }
                 return parts.size() < limit;
@@ -115,23 +156,31 @@ public record MultipartUpload(Bucket bucket, String id, Attributes directory, S3
      * @param progress is called between the steps
      */
     public void complete(List<Part> parts, S3ObjectRecord whole, WriteCondition condition, Runnable progress) {
-        UserTree tree = bucket.tree();
-        try (StagedObject object = StagedObject.createPrepaid(target(condition), whole.getSize(), home())) {
-            ObjectMetadata metadata = ObjectMetadata.of(tree.xattrs(directory.inode()));
-            for (Part part : parts) {
-                // The parts are deleted next, so their owner needs no room for the bytes twice.
-                Part unused = tree.fileSystem().quotas().overdraw(() -> {
-                    object.appendPart(part.inode(), part.record().getSize());
-                    return part;
-                });
-                progress.run();
-            }
-            Validators unused = object.publish(whole.toBuilder().setUploadId(id).build(), metadata);
-        }
+        LongSummaryStatistics freed = chargedSizes(parts.stream());
+        Validators unused = bucket.tree()
+                .fileSystem()
+                .quotas()
+                .withCredit(freed.getSum(), freed.getCount(), () -> assemble(parts, whole, condition, progress));
         try {
             abort(progress);
         } catch (FsException e) {
             LOG.warn("the parts of the completed upload {} will be deleted when they expire: {}", id, e.explanation());
+        }
+    }
+
+    private Validators assemble(List<Part> parts, S3ObjectRecord whole, WriteCondition condition, Runnable progress) {
+        UserTree tree = bucket.tree();
+        try (StagedObject object = ObjectStaging.createPrepaid(target(condition), whole.getSize(), home())) {
+            ObjectMetadata metadata = ObjectMetadata.of(tree.xattrs(directory.inode()));
+            for (Part part : parts) {
+                // The parts are deleted next, so their owner needs no room for the bytes twice.
+                Part unused = tree.fileSystem().quotas().overdraw(() -> {
+                    object.appendPart(part);
+                    return part;
+                });
+                progress.run();
+            }
+            return object.publish(whole.toBuilder().setUploadId(id).build(), metadata);
         }
     }
 

@@ -38,7 +38,7 @@ public record MultipartUploads(Bucket bucket) {
         String id = idPrefix() + HexFormat.of().formatHex(SecretBox.random(RANDOM_BYTES));
         ObjectTarget target =
                 new ObjectTarget(bucket, ObjectKey.parse(record.getKey()), WriteCondition.NONE, record.getOwnerOnly());
-        try (StagedObject home = StagedObject.create(target, 0, Optional.empty());
+        try (StagedObject home = ObjectStaging.create(target, 0, Optional.empty());
                 References references = new References(tree.fileSystem())) {
             Attributes directory = references.add(
                     tree.fileSystem().makeDirectory(tree.user().caller(), InodeId.TRANSFERS, nameOf(id), MODE));

@@ -1,10 +1,12 @@
 package io.dbfs.s3.store;
 
+import com.google.common.collect.Maps;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The headers and tags that are stored with an object. Each is an extended attribute, which programs on a mount can read and set.
@@ -25,6 +27,22 @@ public record ObjectMetadata(Map<String, String> headers, Map<String, String> ta
     private static final String USER_XATTR = "user.s3.meta.";
     /** The same tags that {@code dbfs tag} sets and {@code dbfs find} searches. */
     private static final String TAG_XATTR = "user.tag.";
+
+    /** The names under which sync tools store checksums, times and sizes. */
+    private static final Pattern OF_CONTENTS = Pattern.compile(
+            "md5|sha-?[0-9]|crc-?[0-9]|blake[23]|xxh|ch(ec)?ksum|digest|hash$|last.?modified(?!.?by)|mod(ification)?.?time"
+                    + "|[-_.]([acm]time|etag|crc|attrs)($|[-_.])|(meta|file|content|original).?(size|length|modified)$",
+            Pattern.CASE_INSENSITIVE);
+
+    /** Removes the user metadata that is wrong once the contents have changed. */
+    ObjectMetadata withoutContentFacts() {
+        return new ObjectMetadata(
+                Maps.filterKeys(
+                        headers,
+                        name -> !name.startsWith(USER_HEADER)
+                                || !OF_CONTENTS.matcher(name).find()),
+                tags);
+    }
 
     static ObjectMetadata of(Map<String, byte[]> xattrs) {
         Map<String, String> headers = new TreeMap<>();

@@ -4,17 +4,22 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.ContentsStamps;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.proto.S3ObjectRecord;
+import java.time.Instant;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the extended attribute that holds an object's ETag and checksum. */
 final class ObjectRecords {
-    static final String XATTR = "trusted.dbfs.s3";
+    static final String XATTR = ObjectAccess.RECORD_XATTR;
 
     /** Marks a directory that was created only because a key leads through it. */
     static final S3ObjectRecord IMPLICIT =
             S3ObjectRecord.newBuilder().setImplicit(true).build();
+
+    /** Marks a directory that stayed when its last key was deleted. */
+    static final S3ObjectRecord EMPTIED = IMPLICIT.toBuilder().setEmptied(true).build();
 
     /** Marks a directory that was put as an object. Its ETag is the MD5 of no bytes. */
     static final S3ObjectRecord MARKER = S3ObjectRecord.newBuilder()
@@ -51,5 +56,19 @@ final class ObjectRecords {
                 .setSize(file.sizeBytes())
                 .setEtag(HexFormat.of().toHexDigits(inode) + HexFormat.of().toHexDigits(stamp) + "-1")
                 .build();
+    }
+
+    /** Whether the result of {@link #current} describes a file that was written through a mount. */
+    static boolean isFromMount(S3ObjectRecord current) {
+        return current.getInode() == 0 && !current.equals(MARKER);
+    }
+
+    /**
+     * Returns the time of an object in whole seconds, because HTTP headers have no fractions. That of a write through a mount is rounded
+     * up, so that it is later than an upload or download in the same second.
+     */
+    static Instant modified(S3ObjectRecord current, Attributes file) {
+        Instant exact = Instant.EPOCH.plusNanos(file.mtimeNanos());
+        return Instant.ofEpochSecond(exact.getEpochSecond() + (isFromMount(current) && exact.getNano() > 0 ? 1 : 0));
     }
 }

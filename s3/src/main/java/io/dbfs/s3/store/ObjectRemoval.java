@@ -1,19 +1,23 @@
 package io.dbfs.s3.store;
 
 import io.dbfs.common.Attributes;
-import io.dbfs.common.Caller;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.common.fs.ObjectAccess.SortedEntry;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.dbfs.proto.S3ObjectRecord;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** Deletes objects, and the directories that were created only to hold them. */
+/**
+ * Deletes objects, and the directories that are left without keys. A directory that has settings of its own, or that the user may not
+ * remove, becomes implicit instead, which hides it from listings.
+ */
 public record ObjectRemoval(Bucket bucket) {
-    /** Bounds the work of deleting a bucket. A repeated request continues it. */
-    private static final int LEFTOVERS_MAX = 1000;
+    /** A larger tree is marked without being searched for keys, which listings then do. */
+    private static final int PROBED_MAX = 16;
 
     /** Deletes an object. It is no error if there is none, unless the condition requires it. */
     public void delete(ObjectKey key, WriteCondition condition) {
@@ -21,102 +25,101 @@ public record ObjectRemoval(Bucket bucket) {
             KeyPlace place = bucket.locate(key);
             condition.require(bucket.tree(), place);
             if (place.object().isPresent()) {
-                remove(place, place.object().get());
+                remove(place, place.object().get(), record -> !record.equals(ObjectRecords.MARKER));
             }
         });
     }
 
-    /** Deletes a file if it is still the one that was listed, and has not been modified since. Returns whether it was deleted. */
+    /** Deletes a file if it is still the one that was listed, and has not been modified since. Returns whether it was deleted. Directories that a mount has created stay. */
     boolean deleteUnchanged(ObjectKey key, Attributes listed) {
         return Races.retrying(() -> {
             KeyPlace place = bucket.locate(key);
             Optional<Attributes> unchanged = place.object()
                     .filter(found -> found.inode().equals(listed.inode()) && found.mtimeNanos() == listed.mtimeNanos());
-            unchanged.ifPresent(found -> remove(place, found));
+            unchanged.ifPresent(found -> remove(place, found, S3ObjectRecord::getImplicit));
             return unchanged.isPresent();
         });
     }
 
-    private void remove(KeyPlace place, Attributes object) {
+    /** @param prunes selects the parents that go with their last key */
+    private void remove(KeyPlace place, Attributes object, Predicate<S3ObjectRecord> prunes) {
         UserTree tree = bucket.tree();
-        Name name = place.key().last();
-        if (!place.key().isDirectory()) {
-            tree.permissions().requireRemovable(tree.user(), place.parent(), object);
-            tree.fileSystem()
-                    .objects()
-                    .unlink(tree.user().caller(), place.parent().inode(), name, object.inode());
-        } else if (!tree.removeIfEmpty(place.parent(), name, object)) {
-            // It stays for the keys below it, and goes with the last of them.
+        tree.permissions().requireRemovable(tree.user(), place.parent(), object);
+        List<Attributes> path = new ArrayList<>(place.parents());
+        if (place.key().isDirectory()) {
             if (ObjectRecords.read(tree, object.inode()).equals(ObjectRecords.MARKER)) {
+                tree.replaceXattrs(
+                        object.inode(),
+                        ObjectMetadata::isMetadata,
+                        Map.of(ObjectRecords.XATTR, ObjectRecords.IMPLICIT.toByteArray()));
+            } else if (object.sizeBytes() == 0) {
+                // Unlike pruning, this reports a directory that is immutable.
                 tree.setXattr(object.inode(), ObjectRecords.XATTR, ObjectRecords.IMPLICIT.toByteArray());
             }
-            return;
+            path.add(object);
+        } else {
+            tree.fileSystem()
+                    .objects()
+                    .unlink(
+                            tree.user().caller(),
+                            place.parent().inode(),
+                            place.key().last(),
+                            object.inode());
         }
-        removeEmptyParents(place);
-    }
-
-    private void removeEmptyParents(KeyPlace place) {
-        List<Attributes> parents = place.parents();
-        int depth = parents.size() - 1;
+        int depth = path.size() - 1;
         while (depth > 0
-                && removeIfImplicit(parents.get(depth - 1), place.key().names().get(depth - 1), parents.get(depth))) {
+                && prune(
+                        path.get(depth - 1),
+                        place.key().names().get(depth - 1),
+                        path.get(depth).inode(),
+                        prunes)) {
             depth--;
         }
     }
 
-    /** Returns whether the directory is gone. One that the user may not remove stays, which is no failure of the deletion. */
-    private boolean removeIfImplicit(Attributes parent, Name name, Attributes directory) {
+    /** Removes or hides a directory without keys, and returns whether its parent may have none either. */
+    private boolean prune(Attributes parent, Name name, InodeId inode, Predicate<S3ObjectRecord> prunes) {
         UserTree tree = bucket.tree();
         try {
-            // The size of a directory is its number of entries. Checking it saves most deletions a commit.
-            return tree.fileSystem()
-                                    .getAttributes(Caller.ROOT, directory.inode(), Optional.empty())
-                                    .sizeBytes()
-                            == 0
-                    && ObjectRecords.read(tree, directory.inode()).getImplicit()
-                    && tree.removeIfEmpty(parent, name, directory);
+            Attributes directory = tree.attributes(inode);
+            if (VacantTrees.hasFiles(directory)) {
+                return false;
+            }
+            S3ObjectRecord record = ObjectRecords.read(tree, inode);
+            if (!prunes.test(record)) {
+                return false;
+            }
+            VacantTrees probe = new VacantTrees(tree, PROBED_MAX);
+            if (!probe.isVacant(directory) && !probe.isExhausted()) {
+                return false;
+            }
+            if (!(directory.sizeBytes() == 0 && removeIfPlain(parent, name, directory)) && !record.getEmptied()) {
+                tree.setXattr(inode, ObjectRecords.XATTR, ObjectRecords.EMPTIED.toByteArray());
+            }
+            return true;
         } catch (FsException e) {
+            // The object is deleted, even if its directory has been removed concurrently or is immutable.
             return switch (e.errno()) {
-                case ENOENT, EACCES, EPERM -> false;
+                case ENOENT -> true;
+                case EPERM, ENOTDIR -> false;
                 default -> throw e;
             };
         }
     }
 
-    /**
-     * Removes the implicit directories that are left when a mount deletes their files, or when a gateway dies. No listing of keys
-     * shows them, so a client could not. Stops at anything else, and returns whether the bucket is empty.
-     */
-    boolean removeLeftovers() {
+    private boolean removeIfPlain(Attributes parent, Name name, Attributes directory) {
         UserTree tree = bucket.tree();
-        Deque<SortedEntry> path = new ArrayDeque<>();
-        for (int step = 0; step < LEFTOVERS_MAX; step++) {
-            Attributes current = deepest(path);
-            List<SortedEntry> first = tree.fileSystem()
+        try {
+            tree.permissions().requireRemovable(tree.user(), parent, directory);
+            tree.fileSystem()
                     .objects()
-                    .readSorted(current.inode(), new byte[0], 1, List.of(ObjectRecords.XATTR))
-                    .entries();
-            if (!first.isEmpty()) {
-                if (!UserTree.isDirectory(first.get(0).attributes())
-                        || !ObjectRecords.parse(first.get(0).xattrValues().get(0))
-                                .getImplicit()) {
-                    return false;
-                }
-                tree.requireListable(current);
-                path.push(first.get(0));
-            } else if (path.isEmpty()) {
-                return true;
-            } else {
-                Name name = path.pop().name();
-                if (!tree.removeIfEmpty(deepest(path), name, current)) {
-                    return false;
-                }
-            }
+                    .removePlainDirectory(tree.user().caller(), parent.inode(), name, directory.inode());
+            return true;
+        } catch (FsException e) {
+            return switch (e.errno()) {
+                case ENOTEMPTY, EACCES, EPERM -> false;
+                default -> throw e;
+            };
         }
-        return false;
-    }
-
-    private Attributes deepest(Deque<SortedEntry> path) {
-        return path.isEmpty() ? bucket.directory() : path.element().attributes();
     }
 }

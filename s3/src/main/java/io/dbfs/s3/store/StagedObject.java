@@ -2,7 +2,6 @@ package io.dbfs.s3.store;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.common.Attributes;
-import io.dbfs.common.Caller;
 import io.dbfs.common.ContentsStamps;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -10,18 +9,19 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.RenameMode;
-import io.dbfs.common.fs.QuotaAccess;
 import io.dbfs.proto.S3ObjectRecord;
 import io.dbfs.s3.protocol.ByteRange;
 import io.dbfs.s3.protocol.Validators;
-import io.dbfs.services.file.DestinationRoom;
 import io.dbfs.services.file.FileAccess;
 import io.dbfs.services.path.References;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StagedObject implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StagedObject.class);
-    private static final int MODE = 0666;
+
     /** Small enough to be copied between clusters within a few seconds. */
     private static final long COPY_STEP_BYTES = 64 << 20;
 
@@ -40,79 +40,40 @@ public final class StagedObject implements AutoCloseable {
     private final UserTree tree;
     private final FileSystem fileSystem;
     private final FileAccess file;
+    /** The permissions of the copied objects that not everyone may read. */
+    private final List<ObjectPermissions> sources = new ArrayList<>();
     /** Its name among the transfers, from which a rename can replace an object in one step. */
     private @Nullable Name waiting;
 
     private long sizeBytes;
 
-    private StagedObject(ObjectTarget target, FileAccess file) {
+    StagedObject(ObjectTarget target, FileAccess file) {
         this.target = target;
         this.tree = target.bucket().tree();
         this.fileSystem = tree.fileSystem();
         this.file = file;
     }
 
-    /**
-     * Creates the file. Permissions, conditions and quotas are checked now, before the client sends the body, and again at the end.
-     *
-     * @param neighbour a file whose bytes will be cloned
-     */
-    public static StagedObject create(ObjectTarget target, long bytes, Optional<InodeId> neighbour) {
-        StagedObject staged = createPrepaid(target, bytes, neighbour);
+    /** Closes the file if a step fails. */
+    StagedObject prepared(Consumer<StagedObject> step) {
         try {
-            QuotaAccess quotas = staged.fileSystem.quotas();
-            if (quotas.exist()) {
-                Attributes created = staged.file.attributes();
-                quotas.requireOwnerRoom(created.uid(), created.gid(), bytes);
-            }
-            return staged;
+            step.accept(this);
+            return this;
         } catch (RuntimeException e) {
-            staged.close();
+            close();
             throw e;
         }
     }
 
-    /** As {@link #create}, for bytes that the quotas of their owner include already. */
-    static StagedObject createPrepaid(ObjectTarget target, long bytes, Optional<InodeId> neighbour) {
-        FileSystem fileSystem = target.bucket().tree().fileSystem();
-        return Races.retrying(() -> {
-            KeyPlace place = target.requirePlace();
-            // Missing parents are created only for a complete object. They inherit what the file inherits from this
-            // one.
-            InodeId directory = place.parent().inode();
-            boolean isLimited =
-                    !fileSystem.quotas().limitedDirectories(directory).isEmpty();
-            if (isLimited) {
-                DestinationRoom.of(
-                                fileSystem,
-                                target.bucket().path().resolve(target.key().names()),
-                                directory,
-                                place.object())
-                        .require(bytes);
-            }
-            Supplier<FileAccess> creation = () -> createFile(target, directory, neighbour);
-            // A replacement needs no room in a quota on inodes.
-            StagedObject staged = new StagedObject(
-                    target, place.object().isPresent() ? fileSystem.quotas().overdraw(creation) : creation.get());
-            try {
-                if (isLimited) {
-                    // The directory's quota need not have room for two versions. The final rename checks it exactly.
-                    staged.setAside();
-                }
-                return staged;
-            } catch (RuntimeException e) {
-                staged.close();
-                throw e;
-            }
-        });
+    void requireOwnerRoom(long bytes) {
+        if (fileSystem.quotas().exist()) {
+            Attributes created = file.attributes();
+            fileSystem.quotas().requireOwnerRoom(created.uid(), created.gid(), bytes);
+        }
     }
 
-    private static FileAccess createFile(ObjectTarget target, InodeId directory, Optional<InodeId> neighbour) {
-        UserTree tree = target.bucket().tree();
-        Caller owner = tree.creator(target.ownerOnly());
-        return neighbour.isPresent()
-                ? FileAccess.unnamedBeside(tree.fileSystem(), owner, directory, MODE, neighbour.get())
-                : FileAccess.unnamed(tree.fileSystem(), owner, directory, MODE);
+    InodeId inode() {
+        return file.inode();
     }
 
     /** Appends bytes; blocks while the nodes are slower than the client. */
@@ -136,13 +97,20 @@ public final class StagedObject implements AutoCloseable {
             progress.run();
         }
         source.requireUnchanged();
+        Optional.of(source.permissions())
+                .filter(copied -> !copied.isReadableByAll())
+                .ifPresent(sources::add);
         sizeBytes += range.length();
     }
 
     /** Appends a whole part, which only the endpoint can write. */
-    void appendPart(InodeId part, long bytes) {
-        try (FileAccess source = FileAccess.toRead(fileSystem, tree.user().caller(), part)) {
+    void appendPart(MultipartUpload.Part part) {
+        long bytes = part.record().getSize();
+        try (FileAccess source = FileAccess.toRead(fileSystem, tree.user().caller(), part.inode())) {
             file.copyFrom(source, 0, sizeBytes, bytes);
+            if (part.record().getRestricted()) {
+                sources.add(ObjectPermissions.of(tree, source.attributes()));
+            }
         }
         sizeBytes += bytes;
     }
@@ -158,6 +126,9 @@ public final class StagedObject implements AutoCloseable {
         Validators sealed = seal(record);
         Races.retry(() -> {
             KeyPlace place = target.requirePlace();
+            if (place.object().isPresent() || !sources.isEmpty()) {
+                setPermissions(place.object());
+            }
             InodeId directory = place.makeParents(tree).inode();
             if (target.condition().etags().isPresent()) {
                 fileSystem
@@ -177,10 +148,29 @@ public final class StagedObject implements AutoCloseable {
         return sealed;
     }
 
+    private void setPermissions(Optional<Attributes> replaced) {
+        Attributes current = file.attributes();
+        ObjectPermissions wanted = ObjectPermissions.of(tree, current);
+        if (replaced.isPresent()) {
+            wanted = wanted.replacing(ObjectPermissions.of(tree, replaced.get()), tree.user(), target.ownerOnly());
+        }
+        for (ObjectPermissions source : sources) {
+            wanted = wanted.limitedBy(source, tree.user());
+        }
+        wanted.applyTo(tree, current);
+    }
+
     /** As {@link #publish}, under a name in the directory of a multipart upload. Fails with ENOENT if that is gone. */
     @CanIgnoreReturnValue
     Validators publishIn(InodeId upload, Name name, S3ObjectRecord record) {
-        Validators sealed = seal(record);
+        for (ObjectPermissions source : sources) {
+            // The part carries the permissions of its source to the completion, which another endpoint may run.
+            ObjectPermissions.of(tree, file.attributes())
+                    .replacing(source, tree.user(), false)
+                    .applyTo(tree, file.attributes());
+        }
+        Validators sealed =
+                seal(record.toBuilder().setRestricted(!sources.isEmpty()).build());
         try {
             name(upload, name, false);
         } catch (FsException e) {
@@ -205,7 +195,8 @@ public final class StagedObject implements AutoCloseable {
                         .build()
                         .toByteArray());
         return new Validators(
-                record.getEtag(), Instant.EPOCH.plusNanos(file.attributes().mtimeNanos()));
+                record.getEtag(),
+                Instant.EPOCH.plusNanos(file.attributes().mtimeNanos()).truncatedTo(ChronoUnit.SECONDS));
     }
 
     /** Fails with EEXIST if the name exists but is not to be replaced. */
@@ -225,7 +216,7 @@ public final class StagedObject implements AutoCloseable {
     }
 
     @CanIgnoreReturnValue
-    private Name setAside() {
+    Name setAside() {
         if (waiting == null) {
             Name name = Name.of("upload-" + UUID.randomUUID());
             link(InodeId.TRANSFERS, name);

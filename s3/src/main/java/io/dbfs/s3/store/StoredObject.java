@@ -10,7 +10,6 @@ import io.dbfs.s3.protocol.Validators;
 import io.dbfs.services.file.FileAccess;
 import io.dbfs.services.path.Permissions;
 import java.nio.ByteBuffer;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +26,7 @@ public final class StoredObject implements AutoCloseable {
     private final Attributes attributes;
     private final S3ObjectRecord record;
     private final ObjectMetadata metadata;
+    private final boolean wasUploaded;
 
     private StoredObject(UserTree tree, FileAccess file) {
         this.tree = tree;
@@ -36,6 +36,7 @@ public final class StoredObject implements AutoCloseable {
         Map<String, byte[]> xattrs = tree.xattrs(file.inode());
         this.record =
                 ObjectRecords.current(tree, ObjectRecords.parse(xattrs.get(ObjectRecords.XATTR)), attributes, version);
+        this.wasUploaded = xattrs.containsKey(ObjectRecords.XATTR);
         this.metadata = ObjectMetadata.of(xattrs);
     }
 
@@ -45,6 +46,7 @@ public final class StoredObject implements AutoCloseable {
         this.version = 0;
         this.attributes = directory;
         this.record = ObjectRecords.MARKER;
+        this.wasUploaded = false;
         this.metadata = ObjectMetadata.of(xattrs);
     }
 
@@ -89,12 +91,32 @@ public final class StoredObject implements AutoCloseable {
         return record;
     }
 
+    /** The metadata that applies to the current contents. */
     public ObjectMetadata metadata() {
-        return metadata;
+        return ObjectRecords.isFromMount(record) ? metadata.withoutContentFacts() : metadata;
+    }
+
+    /** Returns a stored header, even if it describes earlier contents. */
+    public Optional<String> storedHeader(String name) {
+        return Optional.ofNullable(metadata.headers().get(name));
+    }
+
+    /** Whether an endpoint created the file, which a mount may have changed since. */
+    public boolean wasUploaded() {
+        return wasUploaded;
+    }
+
+    public ObjectPermissions permissions() {
+        return ObjectPermissions.of(tree, attributes);
+    }
+
+    /** Removes the permissions of everyone but the owner. */
+    public void makePrivate() {
+        ObjectPermissions.makePrivate(tree, attributes);
     }
 
     public Validators validators() {
-        return new Validators(record.getEtag(), Instant.EPOCH.plusNanos(attributes.mtimeNanos()));
+        return new Validators(record.getEtag(), ObjectRecords.modified(record, attributes));
     }
 
     /** The regular file beside which a clone has to be created. */

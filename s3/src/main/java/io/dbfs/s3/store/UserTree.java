@@ -3,6 +3,7 @@ package io.dbfs.s3.store;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.dbfs.client.restore.DirectoryWalk;
+import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
@@ -10,6 +11,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
+import io.dbfs.common.access.AccessRules;
 import io.dbfs.common.access.XattrRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.XattrMode;
@@ -30,10 +32,11 @@ import java.util.function.Predicate;
 public record UserTree(GatewayFiles gateway, ServiceUser user) {
     /** Unless a default ACL applies, new files get the mode 0644, and new directories 0755. */
     private static final int UMASK = 022;
-    /** For buckets, which S3 clients expect to be private, and for objects with the ACL "private". */
-    private static final int PRIVATE_UMASK = 077;
 
     private static final int DIRECTORY_MODE = 0777;
+    /** For buckets and the ACL "private". Unlike a umask, the mode also limits a default ACL. */
+    private static final int PRIVATE_DIRECTORY_MODE = 0700;
+
     private static final int PAGE_ENTRIES = 1000;
 
     FileSystem fileSystem() {
@@ -44,8 +47,8 @@ public record UserTree(GatewayFiles gateway, ServiceUser user) {
         return new Permissions(fileSystem());
     }
 
-    Caller creator(boolean ownerOnly) {
-        return user.caller().withUmask(ownerOnly ? PRIVATE_UMASK : UMASK);
+    Caller creator() {
+        return user.caller().withUmask(UMASK);
     }
 
     /** Returns an entry of a directory that the user may search. */
@@ -69,7 +72,9 @@ public record UserTree(GatewayFiles gateway, ServiceUser user) {
     Attributes makeDirectory(Attributes parent, Name name, boolean ownerOnly) {
         permissions().requireCreate(user, parent);
         try (References references = new References(fileSystem())) {
-            return references.add(fileSystem().makeDirectory(creator(ownerOnly), parent.inode(), name, DIRECTORY_MODE));
+            return references.add(fileSystem()
+                    .makeDirectory(
+                            creator(), parent.inode(), name, ownerOnly ? PRIVATE_DIRECTORY_MODE : DIRECTORY_MODE));
         }
     }
 
@@ -92,6 +97,18 @@ public record UserTree(GatewayFiles gateway, ServiceUser user) {
     void requireAttributesWritable(Attributes inode) {
         permissions().requireLive(inode);
         XattrRules.requireWrite(user.fileUser(), permissions().of(inode), ByteString.copyFromUtf8("user."));
+    }
+
+    void requireOwner(Attributes inode) {
+        AccessRules.requireOwner(user.fileUser(), permissions().of(inode));
+    }
+
+    Attributes attributes(InodeId inode) {
+        return fileSystem().getAttributes(Caller.ROOT, inode, Optional.empty());
+    }
+
+    void change(Attributes inode, AttributeChange change) {
+        fileSystem().setAttributes(user.caller(), inode.inode(), Optional.empty(), change);
     }
 
     Map<String, byte[]> xattrs(InodeId inode) {
@@ -134,16 +151,22 @@ public record UserTree(GatewayFiles gateway, ServiceUser user) {
 
     /** Passes the entries of a directory to a visitor in the order of their keys, with one extended attribute, until it returns false. */
     void scan(InodeId directory, String from, String xattr, Predicate<SortedEntry> visitor) {
+        scan(directory, from, xattr, PAGE_ENTRIES, visitor);
+    }
+
+    /** The same with a page size. Returns whether the visitor accepted every entry. */
+    @CanIgnoreReturnValue
+    boolean scan(InodeId directory, String from, String xattr, int pageEntries, Predicate<SortedEntry> visitor) {
         byte[] next = from.getBytes(StandardCharsets.UTF_8);
         while (true) {
-            SortedPage page = fileSystem().objects().readSorted(directory, next, PAGE_ENTRIES, List.of(xattr));
+            SortedPage page = fileSystem().objects().readSorted(directory, next, pageEntries, List.of(xattr));
             for (SortedEntry entry : page.entries()) {
                 if (!visitor.test(entry)) {
-                    return;
+                    return false;
                 }
             }
             if (page.end()) {
-                return;
+                return true;
             }
             next = KeyOrder.after(
                             KeyOrder.keyOf(page.entries().get(page.entries().size() - 1)))

@@ -1,0 +1,189 @@
+package io.dbfs.s3;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.common.Attributes;
+import io.dbfs.proto.GetInodesRequest;
+import io.dbfs.proto.NamesGrpc;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.services.s3.model.GetObjectAclResponse;
+
+/** No operation widens access. */
+final class ObjectPermissionsTest extends BucketFixture {
+    private void putPrivate(String key) {
+        s3.putObject(request -> request.bucket(bucket).key(key).acl("private"), RequestBody.empty());
+    }
+
+    private String readAsBob(String key) {
+        return system.bob
+                .getObjectAsBytes(request -> request.bucket(bucket).key(key))
+                .asUtf8String();
+    }
+
+    private String access(String key) {
+        Attributes file = stat(key);
+        return "%o %d:%d".formatted(file.mode(), file.uid(), file.gid());
+    }
+
+    private List<String> grants(String key) {
+        return s3.getObjectAcl(request -> request.bucket(bucket).key(key)).grants().stream()
+                .map(grant -> Objects.toString(
+                                grant.grantee().id(), grant.grantee().typeAsString()) + " " + grant.permission())
+                .toList();
+    }
+
+    @Test
+    void privateOverridesADefaultAclAndExistingPermissions() {
+        setAcl("", "access", 7, 0);
+        setAcl("", "default", 7, 0);
+        put("old", "text");
+        put("existing/k", "text");
+        assertEquals("text", readAsBob("old"));
+        assertError(
+                "AccessDenied",
+                () -> system.bob.putObject(
+                        request -> request.bucket(bucket).key("existing/").acl("private"), RequestBody.empty()));
+        for (String key : List.of("new", "old", "folder/", "existing/")) {
+            putPrivate(key);
+            assertEquals(key.endsWith("/") ? 0700 : 0600, stat(key).mode(), key);
+            assertError("AccessDenied", () -> readAsBob(key));
+        }
+    }
+
+    @Test
+    void aReplacementKeepsTheModeGroupAclAndReplicas() {
+        chmod("", 0755);
+        put("k", "old");
+        chgrp("k", 77);
+        setAcl("k", "access", 4, 0);
+        chmod("k", 04750);
+        setReplicas("k", 1);
+        put("k", "new");
+        put("open", "copied");
+        copy("open", "k");
+        s3.copyObject(request -> request.sourceBucket(bucket)
+                .sourceKey("k")
+                .destinationBucket(bucket)
+                .destinationKey("k")
+                .metadataDirective("REPLACE"));
+        assertEquals(List.of("750 1000:77", "copied"), List.of(access("k"), readAsBob("k")));
+        assertEquals(
+                1,
+                system.admin
+                        .call(
+                                NamesGrpc.getGetInodesMethod(),
+                                GetInodesRequest.newBuilder()
+                                        .addIds(stat("k").inode().value())
+                                        .build())
+                        .getInodes(0)
+                        .getStorageClass()
+                        .getReplicas());
+    }
+
+    @Test
+    void aReplacementOrCopyDoesNotAcquireADefaultAcl() {
+        chmod("", 0755);
+        put("k", "old");
+        chmod("k", 0640);
+        setAcl("", "default", 7, 0);
+        put("k", "new");
+        copy("k", "copy");
+        assertError("AccessDenied", () -> readAsBob("k"));
+        assertError("AccessDenied", () -> readAsBob("copy"));
+    }
+
+    @Test
+    void aUserWhoCannotKeepTheGroupDoesNotPassItsPermissionsToAnother() {
+        chmod("", 0777);
+        put("k", "old");
+        chmod("k", 0640);
+        system.bob.putObject(request -> request.bucket(bucket).key("k"), RequestBody.empty());
+        assertEquals("600 2000:200", access("k"));
+    }
+
+    @Test
+    void aCopyHasNoReadersThatItsSourceOrItsDestinationLacks() {
+        chmod("", 0755);
+        List.of("group", "other-group", "open", "denied").forEach(key -> put(key, "text"));
+        putPrivate("private");
+        putPrivate("folder/");
+        chgrp("group", 77);
+        chmod("group", 0640);
+        chmod("other-group", 0640);
+        setAcl("denied", "access", 0, 4);
+        List.of("private", "group", "open", "denied", "folder/").forEach(key -> copy(key, "new/" + key));
+        copy("private", "open");
+        copy("group", "other-group");
+        assertEquals(
+                List.of("600 1000:100", "640 1000:77", "644 1000:100", "700 1000:100", "600 1000:100", "600 1000:100"),
+                Stream.of("new/private", "new/group", "new/open", "new/folder", "open", "other-group")
+                        .map(this::access)
+                        .toList());
+        assertError("AccessDenied", () -> readAsBob("new/denied"));
+    }
+
+    @Test
+    void aCopyWithinASharedBucketStaysShared() {
+        setAcl("", "access", 7, 0);
+        setAcl("", "default", 7, 0);
+        put("k", "text");
+        chgrp("k", 77);
+        copy("k", "copy");
+        assertEquals(List.of("660 1000:100", "text"), List.of(access("copy"), readAsBob("copy")));
+    }
+
+    @Test
+    void anAclShowsThePermissionsAndCanOnlyBeMadePrivate() {
+        String etag = put("k", "text").eTag();
+        assertEquals(List.of("1000 FULL_CONTROL"), grants("k"));
+        chmod("", 0755);
+        assertEquals(List.of("1000 FULL_CONTROL", "Group READ"), grants("k"));
+        setAcl("k", "access", 6, 0);
+        GetObjectAclResponse shared =
+                s3.getObjectAcl(request -> request.bucket(bucket).key("k"));
+        Runnable putShared = () -> s3.putObjectAcl(request -> request.bucket(bucket)
+                .key("k")
+                .accessControlPolicy(policy -> policy.owner(shared.owner()).grants(shared.grants())));
+        putShared.run();
+        assertEquals(List.of("1000 FULL_CONTROL", "2000 READ", "2000 WRITE"), grants("k"));
+        assertError(
+                "AccessDenied",
+                () -> system.bob.putObjectAcl(
+                        request -> request.bucket(bucket).key("k").acl("private")));
+
+        s3.putObjectAcl(request -> request.bucket(bucket)
+                .key("k")
+                .accessControlPolicy(policy -> policy.grants(shared.grants().get(0))));
+        assertError("NotImplemented", putShared::run);
+        assertError("AccessDenied", () -> readAsBob("k"));
+        assertEquals(etag, head("k").eTag());
+
+        assertEquals(
+                2, s3.getBucketAcl(request -> request.bucket(bucket)).grants().size());
+        assertError(
+                "BucketAlreadyOwnedByYou",
+                () -> s3.createBucket(request -> request.bucket(bucket).acl("private")));
+        s3.putBucketAcl(request -> request.bucket(bucket).acl("private"));
+        assertEquals(0700, stat("").mode());
+        assertError("AccessDenied", () -> system.bob.getBucketAcl(request -> request.bucket(bucket)));
+    }
+
+    @Test
+    void s3cmdSeesTheGrantThatItRevokes() throws IOException {
+        put("k", "text");
+        chmod("k", 0640);
+        RawRequest read = raw(SdkHttpMethod.GET, "k?acl", "");
+        assertFalse(read.send().contains("AllUsers"));
+        assertTrue(read.asS3cmd().send().contains("AllUsers"));
+        s3.putObjectAcl(request -> request.bucket(bucket).key("k").acl("private"));
+        assertFalse(read.asS3cmd().send().contains("AllUsers"));
+    }
+}
