@@ -129,6 +129,7 @@ missing_packages() {
         ;;
       browser) command -v chromium >/dev/null || echo chromium ;;
       python) command -v python3 >/dev/null || echo python3 ;;
+      ext4) command -v mkfs.ext4 >/dev/null || [[ -x /usr/sbin/mkfs.ext4 ]] || echo e2fsprogs ;;
       openssl) command -v openssl >/dev/null || echo openssl ;;
       search)
         command -v plocate >/dev/null || echo plocate

@@ -17,7 +17,7 @@ use_conda_programs() {
 isolate() {
   local variable
   for variable in $(compgen -e); do
-    case ${variable^^} in AWS_* | RCLONE_* | RESTIC_* | *_PROXY | DBFS_TOKEN | DBFS_AUTHORITY) unset "$variable" ;; esac
+    case ${variable^^} in AWS_* | RCLONE_* | RESTIC_* | S3_* | TF_* | *_PROXY | DBFS_TOKEN | DBFS_AUTHORITY) unset "$variable" ;; esac
   done
   export DBFS_RUN=$1/run DBFS_SECURITY=$1/no-certificates
   export AWS_EC2_METADATA_DISABLED=true AWS_CONFIG_FILE=$1/aws-config AWS_SHARED_CREDENTIALS_FILE=$1/no-credentials

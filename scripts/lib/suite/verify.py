@@ -40,7 +40,7 @@ STEPS = {
                      scripts("programs"), uses_host_ports=True),
     "upgrade": Step("a rolling upgrade from each earlier release, a rollback, a second upgrade, and finalization",
                     scripts("upgrade 0.1.0", "upgrade 0.2.0", "upgrade 0.3.0")),
-    "s3": Step("the AWS CLI, boto3, rclone, restic and s3cmd, with a killed gateway; needs micromamba",
+    "s3": Step("the AWS CLI and SDKs, rclone, restic, s3cmd, s5cmd and OpenTofu; needs micromamba",
                scripts("s3"), uses_host_ports=True),
     "packages": Step("installation, upgrade, removal and purge on fresh Debian 12 and 13 systems",
                      scripts("packages-test"), uses_host_ports=True),
