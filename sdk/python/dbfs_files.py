@@ -232,6 +232,7 @@ class Client:
         own = False
         sent = False
         busy = 0
+        verified = at is not None
         while True:
             gateway = self._current
             try:
@@ -243,6 +244,9 @@ class Client:
                     own = False
                     if transfer.committed_bytes > before:
                         attempts.progressed()
+                if not verified:
+                    self._verify(gateway, source, transfer)
+                    verified = True
                 sent = True
                 header = _pb.UploadHeader(transfer_id=transfer.id, offset=transfer.committed_bytes)
                 return self._upload(gateway, source, header)
@@ -265,6 +269,24 @@ class Client:
                     attempts.failed(gateway if own else None, failure)
                 else:
                     raise DbfsError._of(failure) from failure
+
+    def _verify(self, gateway: int, source: "_Source", transfer: "_pb.Transfer") -> None:
+        """Raises EBADMSG unless the bytes that a transfer has received are a prefix of the source."""
+        if not transfer.committed_bytes:
+            return
+        remedy = "cancel the transfer and upload the file again"
+        try:
+            # The call has no deadline, because the gateway reads all bytes of the transfer.
+            stored = self._stubs[gateway].DigestTransfer(_pb.TransferRequest(id=transfer.id), metadata=self._metadata)
+        except grpc.RpcError as failure:
+            if failure.code() != grpc.StatusCode.UNIMPLEMENTED:
+                raise
+            # An old gateway still checks an announced digest before the file appears.
+            if transfer.destination.sha256:
+                return
+            raise DbfsError("EBADMSG", f"the gateway is too old to verify a transfer; {remedy}", grpc.StatusCode.DATA_LOSS) from failure
+        if stored.size != transfer.committed_bytes or stored.sha256 != source.digest(stored.size):
+            raise DbfsError("EBADMSG", f"the source differs from the data of transfer {transfer.id}; {remedy}", grpc.StatusCode.DATA_LOSS)
 
     def _upload(self, gateway, source, header):
         # gRPC's thread asks for messages before this one has the call.
@@ -311,9 +333,9 @@ class Client:
                     raise DbfsError._of(failure) from failure
                 attempts.failed(gateway, failure)
 
-    def make_directory(self, path):
+    def make_directory(self, path, *, mode=None):
         """Makes a directory, and missing ones above it; succeeds if there is one."""
-        return self._call("MakeDirectory", _pb.MakeDirectoryRequest(path=_bytes(path)))
+        return self._call("MakeDirectory", _pb.MakeDirectoryRequest(path=_bytes(path), mode=mode))
 
     def delete(self, path, recursive=False):
         """Deletes a file, an empty directory or a tree; returns the number of names."""
@@ -447,6 +469,14 @@ class _Source:
         self._lock = threading.Lock()
         self._calls = 0
         self.failure = None
+
+    def digest(self, size: int) -> bytes:
+        """Reads the first `size` bytes and returns their SHA-256 digest. Must be called before any message is sent."""
+        digest = hashlib.sha256()
+        while self._position < size and (data := self._file.read(min(_MESSAGE_BYTES, size - self._position))):
+            digest.update(data)
+            self._position += len(data)
+        return digest.digest()
 
     def messages(self, header, started):
         """The messages of a call, which is put into the queue `started` when it has begun."""

@@ -146,7 +146,10 @@ class Client:
         mtime_nanos: int | None = None,
         sha256: bytes = b"",
     ) -> FileInfo:
-        """Writes a file atomically and durably, from bytes or from the current position of a binary file object."""
+        """Writes a file atomically and durably, from bytes or from the current position of a binary file object.
+
+        Without `mode`, a new file gets 0o644, and a replaced file keeps its mode, owner and ACL.
+        """
         if isinstance(source, (str, os.PathLike)):
             raise TypeError(
                 f'source: {type(source).__name__} (expected: bytes or a binary file object, as from open(name, "rb"))'
@@ -172,10 +175,10 @@ class Client:
         with os_errors(path):
             return bytes(self._files.download(path, None, offset, length))
 
-    def make_directory(self, path: AnyPath) -> FileInfo:
-        """Creates a directory and its missing parents. Succeeds if the directory exists."""
+    def make_directory(self, path: AnyPath, *, mode: int | None = None) -> FileInfo:
+        """Creates a directory with `mode`, and its missing parents with the default 0o755. Succeeds if it exists."""
         with os_errors(path):
-            return to_file_info(self._files.make_directory(path))
+            return to_file_info(self._files.make_directory(path, mode=mode))
 
     def delete(self, path: AnyPath, recursive: bool = False) -> int:
         """Deletes a file, an empty directory or a tree, and returns the number of deleted entries."""
@@ -238,7 +241,10 @@ class Client:
             return [to_transfer(transfer) for transfer in self._files.transfers()]
 
     def resume(self, transfer: Transfer, source: _Source) -> FileInfo:
-        """Completes an interrupted upload. The source must be positioned at the first byte of the file."""
+        """Completes an interrupted upload. The source must be positioned at the first byte of the file.
+
+        Fails with EBADMSG, and leaves the transfer incomplete, if the source differs from the data received so far.
+        """
         with os_errors(transfer.path):
             return to_file_info(self._files.upload(None, source, transfer=transfer))
 

@@ -17,6 +17,11 @@ _STATUS_ERRNOS = {
 }
 
 
+def is_missing(failure: BaseException) -> bool:
+    """Returns whether a failure means that its path leads to no file."""
+    return isinstance(failure, OSError) and failure.errno in (errno.ENOENT, errno.ENOTDIR, errno.ELOOP)
+
+
 def os_error(number: int, path: AnyPath, message: str | None = None) -> OSError:
     """Returns the subclass of OSError that belongs to an errno."""
     return OSError(number, message or os.strerror(number), os.fspath(path))

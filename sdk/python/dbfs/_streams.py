@@ -110,7 +110,9 @@ class Writer(_RemoteFile):
 
     mode = "wb"
 
-    def __init__(self, client: Client, path: AnyPath, replace: bool, autocommit: bool = True) -> None:
+    def __init__(
+        self, client: Client, path: AnyPath, replace: bool, autocommit: bool = True, permissions: int | None = None
+    ) -> None:
         super().__init__(client, path)
         # Set first, because the finalizer calls close even if this constructor fails.
         self._uploads_on_close = False
@@ -119,6 +121,7 @@ class Writer(_RemoteFile):
             if not replace or existing.type == "DIRECTORY":
                 raise os_error(errno.EISDIR if replace else errno.EEXIST, path)
         self._replace = replace
+        self._permissions = permissions
         self._data = tempfile.TemporaryFile()
         self._uploads_on_close = autocommit
 
@@ -140,7 +143,7 @@ class Writer(_RemoteFile):
         self._uploads_on_close = False
         with self._data:
             self._data.seek(0)
-            self._client.upload(self.name, self._data, replace=self._replace)
+            self._client.upload(self.name, self._data, replace=self._replace, mode=self._permissions)
 
     def discard(self) -> None:
         self._uploads_on_close = False

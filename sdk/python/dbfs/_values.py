@@ -55,6 +55,11 @@ class Transfer:
     expires_nanos: int
 
 
+def copied_mode(source_mode: int, directory: bool) -> int:
+    """Returns the mode of a new copy: that of its source under the umask 022, but always usable by its owner."""
+    return source_mode & 0o755 | (0o700 if directory else 0o600)
+
+
 def to_file_info(message: Any) -> FileInfo:
     return FileInfo(
         path=os.fsdecode(message.path),

@@ -7,23 +7,27 @@ import errno
 import os
 import posixpath
 import shutil
+import stat
 from collections.abc import Sequence
 from datetime import datetime, timezone
+from pathlib import Path
 from typing import Any
 
-from fsspec.spec import AbstractBufferedFile, AbstractFileSystem  # type: ignore[import]
+from fsspec.spec import AbstractBufferedFile  # type: ignore[import]
 from fsspec.utils import stringify_path  # type: ignore[import]
 
 from dbfs._client import Client
 from dbfs._connection import ADDRESS
-from dbfs._errors import os_error
+from dbfs._errors import is_missing, os_error
+from dbfs._moves import move_all
 from dbfs._streams import Reader, Writer
-from dbfs._values import FileInfo
+from dbfs._strict import StrictFileSystem
+from dbfs._values import FileInfo, copied_mode
 
 _TYPES = {"REGULAR": "file", "DIRECTORY": "directory", "SYMLINK": "link", "OTHER": "other"}
 
 
-class DbfsFileSystem(AbstractFileSystem):  # type: ignore[misc]
+class DbfsFileSystem(StrictFileSystem):
     """A DBFS system. The storage options are the parameters of dbfs.Client. Listings are not cached."""
 
     protocol = "dbfs"
@@ -78,7 +82,7 @@ class DbfsFileSystem(AbstractFileSystem):  # type: ignore[misc]
                 # A traversal must not follow links to directories, which can form cycles.
                 file = file if listed and target.type == "DIRECTORY" else target
             except OSError as failure:
-                if failure.errno not in (errno.ENOENT, errno.ENOTDIR, errno.ELOOP, errno.EACCES):
+                if not is_missing(failure) and failure.errno != errno.EACCES:
                     raise
         attributes = {"mode": file.mode, "uid": file.uid, "gid": file.gid, "ino": file.inode, "nlink": file.links}
         mtime = file.mtime_nanos / 1e9
@@ -87,6 +91,20 @@ class DbfsFileSystem(AbstractFileSystem):  # type: ignore[misc]
     def exists(self, path: str, **_: Any) -> bool:
         # The inherited method would also return False if no gateway responds.
         return self.client.exists(self._strip_protocol(path))
+
+    def isdir(self, path: str) -> bool:
+        return self._has_type(path, "DIRECTORY")
+
+    def isfile(self, path: str) -> bool:
+        return self._has_type(path, "REGULAR")
+
+    def _has_type(self, path: str, expected: str) -> bool:
+        try:
+            return self.client.stat(self._strip_protocol(path)).type == expected
+        except OSError as failure:
+            if is_missing(failure):
+                return False
+            raise
 
     def modified(self, path: str) -> datetime:
         return datetime.fromtimestamp(self.info(path)["mtime"], timezone.utc)
@@ -126,9 +144,9 @@ class DbfsFileSystem(AbstractFileSystem):  # type: ignore[misc]
             self.client.delete(match, recursive)
 
     def mv(self, path1: Any, path2: Any, recursive: bool = False, maxdepth: int | None = None, **options: Any) -> None:
-        """Renames atomically. Patterns and lists are copied and then deleted, as for other filesystems."""
+        """Renames each file or directory atomically. Nothing is copied."""
         if isinstance(path1, list) or isinstance(path2, list) or maxdepth is not None or not self.lexists(path1):
-            super().mv(path1, path2, recursive=recursive, maxdepth=maxdepth, **options)
+            move_all(self, path1, path2, recursive, maxdepth)
             return
         source, target = self._strip_protocol(path1), self._strip_protocol(path2)
         if source != target and (str(path2).endswith("/") or self.isdir(target)):
@@ -144,11 +162,38 @@ class DbfsFileSystem(AbstractFileSystem):  # type: ignore[misc]
         return True
 
     def cp_file(self, path1: str, path2: str, **_: Any) -> None:
-        if self.info(path1)["type"] == "directory":
-            self.makedirs(path2, exist_ok=True)
+        original, target = self.client.stat(self._strip_protocol(path1)), self._strip_protocol(path2)
+        try:
+            if original.type == "DIRECTORY":
+                self.client.make_directory(target, mode=copied_mode(original.mode, directory=True))
+                return
+            with self.client.open(original.path, "rb") as source:
+                self.client.upload(target, source, mode=self._upload_mode(target, original.mode))
+        except FileNotFoundError as failure:
+            if not self.exists(path1):
+                raise
+            # A recursive copy would take this error for a source that has been deleted, and ignore it.
+            raise os_error(errno.EIO, target, f"cannot write the copy ({failure.strerror})") from failure
+
+    def _upload_mode(self, target: str, source_mode: int) -> int | None:
+        """Returns None for an existing file, which then keeps its permissions."""
+        return None if self.client.exists(target) else copied_mode(source_mode, directory=False)
+
+    def get_file(self, rpath: str, lpath: Any = None, *arguments: Any, **options: Any) -> None:
+        has_outfile = options.get("outfile") is not None or any(arguments[1:])
+        if isinstance(lpath, (str, os.PathLike)) and not has_outfile and not os.path.lexists(lpath):
+            self._create_local_copy(self.client.stat(self._strip_protocol(rpath)), Path(lpath))
+        super().get_file(rpath, lpath, *arguments, **options)
+
+    def _create_local_copy(self, source: FileInfo, target: Path) -> None:
+        """Creates an empty file or directory with the mode of the source, reduced by the umask."""
+        if source.type == "DIRECTORY":
+            target.mkdir(source.mode & 0o777 | 0o700, parents=True, exist_ok=True)
             return
-        with self.client.open(self._strip_protocol(path1), "rb") as source:
-            self.client.upload(self._strip_protocol(path2), source)
+        # An unreadable source must not leave an empty file behind.
+        self.client.read_bytes(source.path, 0, 0)
+        target.parent.mkdir(parents=True, exist_ok=True)
+        target.touch(source.mode & 0o777 | 0o600)
 
     def cat_file(self, path: str, start: int | None = None, end: int | None = None, **_: Any) -> bytes:
         path = self._strip_protocol(path)
@@ -162,15 +207,17 @@ class DbfsFileSystem(AbstractFileSystem):  # type: ignore[misc]
             file.write(value)
 
     def put_file(self, lpath: str, rpath: str, callback: Any = None, mode: str = "overwrite", **_: Any) -> None:
-        if os.path.isdir(lpath):
-            self.makedirs(rpath, exist_ok=True)
+        rpath, local_mode = self._strip_protocol(rpath), os.stat(lpath).st_mode
+        if stat.S_ISDIR(local_mode):
+            self.client.make_directory(rpath, mode=copied_mode(local_mode, directory=True))
             return
+        permissions = self._upload_mode(rpath, local_mode)
         with open(lpath, "rb") as source:
             if self._intrans:
-                with self.open(rpath, "xb" if mode == "create" else "wb") as target:
+                with self.open(rpath, "xb" if mode == "create" else "wb", permissions=permissions) as target:
                     shutil.copyfileobj(source, target)
             else:
-                self.client.upload(self._strip_protocol(rpath), source, replace=mode != "create")
+                self.client.upload(rpath, source, replace=mode != "create", mode=permissions)
             if callback is not None:
                 callback.set_size(source.tell())
                 callback.absolute_update(source.tell())
@@ -179,7 +226,7 @@ class DbfsFileSystem(AbstractFileSystem):  # type: ignore[misc]
         if mode == "rb":
             return _CachedReader(self, Reader(self.client, path), **options)
         if mode in ("wb", "xb"):
-            return Writer(self.client, path, replace=mode == "wb", autocommit=autocommit)
+            return Writer(self.client, path, mode == "wb", autocommit, options.get("permissions"))
         if mode == "ab" and autocommit:
             return self.client.open(path, "ab")
         raise ValueError(f"mode: {mode!r} (expected: r, w, x or, outside a transaction, a)")

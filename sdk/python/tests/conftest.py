@@ -3,7 +3,9 @@
 import os
 import uuid
 from pathlib import Path, PurePosixPath
+from typing import Any
 
+import fsspec
 import pytest
 
 import dbfs
@@ -18,6 +20,11 @@ def gateway():
 def files(gateway):
     with dbfs.Client(gateway, timeout=60) as client:
         yield client
+
+
+@pytest.fixture
+def fs(gateway: str) -> Any:
+    return fsspec.filesystem("dbfs", gateways=gateway, timeout=60)
 
 
 @pytest.fixture

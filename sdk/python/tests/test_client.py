@@ -5,6 +5,7 @@ import io
 import os
 import subprocess
 import sys
+from pathlib import PurePosixPath
 
 import pytest
 
@@ -54,6 +55,23 @@ def test_an_interrupted_upload_is_resumed(files, directory):
         files.upload(directory / "f", Failing())
     (transfer,) = [one for one in files.transfers() if one.path == f"{directory}/f"]
     assert files.resume(transfer, b"data").size == 4
+
+
+def test_an_upload_is_resumed_only_from_its_own_source(files: dbfs.Client, directory: PurePosixPath) -> None:
+    raw, messages = files._files, dbfs_files._pb
+    destination = messages.Destination(path=bytes(directory / "f"))
+    begun = raw._call("BeginTransfer", messages.BeginTransferRequest(destination=destination))
+    header = messages.UploadHeader(transfer_id=begun.id, partial=True)
+    raw._upload(0, dbfs_files._Source(io.BytesIO(b"first")), header)
+    (transfer,) = [one for one in files.transfers() if one.id == begun.id]
+    for other in (b"other part", b"fir"):
+        with pytest.raises(OSError) as caught:
+            files.resume(transfer, other)
+        assert caught.value.errno == errno.EBADMSG
+    assert not files.exists(directory / "f")
+    with subprocess.Popen(["printf", "first part"], stdout=subprocess.PIPE) as pipe:
+        files.resume(transfer, pipe.stdout)
+    assert files.read_bytes(directory / "f") == b"first part"
 
 
 def test_failures_are_subclasses_of_os_error(files, directory):

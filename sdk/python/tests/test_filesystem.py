@@ -8,11 +8,6 @@ import pytest
 from fsspec.tests import abstract
 
 
-@pytest.fixture
-def fs(gateway):
-    return fsspec.filesystem("dbfs", gateways=gateway, timeout=60)
-
-
 class Fixtures(abstract.AbstractFixtures):
     @pytest.fixture
     def fs(self, gateway):
