@@ -86,6 +86,13 @@ abstract class GatewaySystem {
         return closed(Gateway.start(config, new GatewayServices(config, patience), RefusedCalls.NOT_NOTED));
     }
 
+    /** Returns the operations and the filesystem of another gateway. */
+    Backend newBackend() {
+        GatewayServices other = new GatewayServices(GatewayConfig.of("127.0.0.1:0", List.of(supernode), "localhost"));
+        closed.add(0, other);
+        return other.backend();
+    }
+
     private Gateway closed(Gateway started) {
         closed.add(0, started);
         return started;

@@ -2,6 +2,8 @@ package io.dbfs.host.copy;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.access.AccessRules;
+import io.dbfs.common.access.PosixAcl;
 import io.dbfs.files.FileInfo;
 import io.dbfs.host.files.RemoteTree;
 import io.dbfs.host.files.TreePath;
@@ -37,8 +39,12 @@ record LocalEntry(LocalFile directory, ByteString name, TreePath path) {
             return Optional.empty();
         }
         Optional<LocalStatus> overwritten = replaceable(existing).filter(LocalStatus::isRegular);
+        Optional<byte[]> acl = Optional.empty();
         if (overwritten.isPresent()) {
             directory.requireWritable(name.toByteArray());
+            try (LocalFile old = directory.openEntry(name.toByteArray())) {
+                acl = old.acl();
+            }
         }
         byte[] temporary = temporaryName();
         int mode = rules.preserves() || overwritten.isPresent()
@@ -53,10 +59,7 @@ record LocalEntry(LocalFile directory, ByteString name, TreePath path) {
             if (rules.preserves()) {
                 preserve(file, received);
             } else if (overwritten.isPresent()) {
-                // As with write(2), only root keeps the set-id bits.
-                LocalStatus old = overwritten.get();
-                setOwnerAndMode(
-                        file, old.uid(), old.gid(), ProcessUser.id() == 0 ? old.mode() : old.mode() & ~SET_ID_BITS);
+                keepPermissions(file, overwritten.get(), acl);
             }
             directory.rename(temporary, name.toByteArray());
             return Optional.of(received);
@@ -64,6 +67,24 @@ record LocalEntry(LocalFile directory, ByteString name, TreePath path) {
             discard(temporary, e);
             throw e;
         }
+    }
+
+    private static void keepPermissions(LocalFile file, LocalStatus old, Optional<byte[]> acl) throws NativeException {
+        // As with write(2), only root keeps the set-id bits.
+        int mode = ProcessUser.id() == 0 ? old.mode() : old.mode() & ~SET_ID_BITS;
+        if (!setOwner(file, old.uid(), old.gid())) {
+            mode = ACCESS_BITS & (file.status().gid() == old.gid() ? mode : AccessRules.modeForAnotherGroup(mode));
+        }
+        if (acl.isPresent()) {
+            file.setAcl(PosixAcl.parse(ByteString.copyFrom(acl.get()))
+                    .withMode(mode)
+                    .toBytes()
+                    .toByteArray());
+        } else if (file.acl().isPresent()) {
+            // The new file has inherited the default ACL of its directory.
+            file.removeAcl();
+        }
+        file.setMode(mode);
     }
 
     /** Creates a copy of a symbolic link. */

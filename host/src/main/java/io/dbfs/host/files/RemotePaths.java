@@ -1,5 +1,6 @@
 package io.dbfs.host.files;
 
+import io.dbfs.admin.connection.GatewayFailures;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -108,9 +109,7 @@ public final class RemotePaths {
         try {
             return Optional.of(client.stat(file, follows));
         } catch (StatusRuntimeException e) {
-            // FAILED_PRECONDITION is ENOTDIR or ELOOP.
-            if (e.getStatus().getCode() == Status.Code.NOT_FOUND
-                    || e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
+            if (GatewayFailures.isMissing(e)) {
                 return Optional.empty();
             }
             throw e;

@@ -38,6 +38,10 @@ public final class LocalFile implements AutoCloseable {
     private static final int EPERM = 1;
     private static final int ENOENT = 2;
     private static final int EINVAL = 22;
+    private static final int ENODATA = 61;
+    private static final int EOPNOTSUPP = 95;
+    private static final int XATTR_SIZE_MAX = 65536;
+    private static final String ACCESS_ACL = "system.posix_acl_access";
     private static final int PATH_MAX = 4096;
     private static final int DIRENT_LENGTH_OFFSET = 16;
     private static final int DIRENT_NAME_OFFSET = 19;
@@ -187,6 +191,30 @@ public final class LocalFile implements AutoCloseable {
 
     public void setMode(int mode) throws NativeException {
         descriptor.call("chmod", at -> SystemCalls.C.chmod(procPath(at), mode));
+    }
+
+    /** Returns the access ACL in the format of its extended attribute, if the file has one. */
+    public Optional<byte[]> acl() throws NativeException {
+        byte[] value = new byte[XATTR_SIZE_MAX];
+        try {
+            long size = descriptor.call(
+                    "getxattr", at -> SystemCalls.C.getxattr(procPath(at), ACCESS_ACL, value, value.length));
+            return Optional.of(Arrays.copyOf(value, (int) size));
+        } catch (NativeException e) {
+            if (e.errno() == ENODATA || e.errno() == EOPNOTSUPP) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Sets the access ACL, and with it the permission bits. */
+    public void setAcl(byte[] value) throws NativeException {
+        descriptor.call("setxattr", at -> SystemCalls.C.setxattr(procPath(at), ACCESS_ACL, value, value.length, 0));
+    }
+
+    public void removeAcl() throws NativeException {
+        descriptor.call("removexattr", at -> SystemCalls.C.removexattr(procPath(at), ACCESS_ACL));
     }
 
     public void setModified(Instant time) throws NativeException {

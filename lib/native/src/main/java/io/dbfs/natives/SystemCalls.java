@@ -79,6 +79,12 @@ final class SystemCalls {
 
         int chmod(String path, int mode);
 
+        long getxattr(String path, String name, @Out byte[] value, long size);
+
+        int setxattr(String path, String name, @In byte[] value, long size, int flags);
+
+        int removexattr(String path, String name);
+
         int utimensat(int directory, String path, @In long[] times, int flags);
 
         int socket(int domain, int type, int protocol);

@@ -4,18 +4,11 @@ import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.access.AccessRules;
-import io.dbfs.common.access.InodeAccess;
-import io.dbfs.common.access.SetIdRules;
 import io.dbfs.services.path.ServiceUser;
 
 /** The mode and owner that a copy takes from its source or from the file that it replaces. */
 public record CopiedAttributes(int mode, int uid, int gid) {
     private static final int ACCESS_BITS = 0777;
-
-    /** Returns what an overwritten file keeps, which is what write(2) would leave. */
-    static CopiedAttributes ofReplaced(ServiceUser user, InodeAccess replaced) {
-        return new CopiedAttributes(SetIdRules.afterWrite(user.fileUser(), replaced), replaced.uid(), replaced.gid());
-    }
 
     /** Applies them as {@code cp -p} does: the owner and group as far as the user may, and the special bits only with both. */
     Attributes applyTo(FileStore files, ServiceUser user, Attributes file) {

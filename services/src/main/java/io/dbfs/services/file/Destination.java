@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * @param mtimeNanos absent: when the upload completes
  * @param sizeBytes absent: any
  * @param sha256 empty: not checked
- * @param keepsAttributes whether the mode and owner of a replaced file are kept
+ * @param keepsAttributes whether a replaced file must be writable, and keeps its permissions even if there is a mode
  * @param preserved the mode and owner of the source
  */
 // Not grouped: one component for each field of the message.

@@ -283,16 +283,15 @@ public final class Uploads {
         }
     }
 
-    /** Gives a complete file the mode and owner of its source or of the file that it replaces, if the destination asks for that. */
+    /** Gives a complete file the permissions of its source or of the file that it replaces, unless the destination only names a mode. */
     void copyAttributes(ServiceUser user, Destination destination, Place place, InodeId inode) {
-        Optional<CopiedAttributes> attributes = destination
-                .preserved()
-                .or(() -> place.entry()
-                        .filter(replaced -> destination.keepsAttributes() && replaced.type() == InodeType.REGULAR)
-                        .map(replaced -> CopiedAttributes.ofReplaced(
-                                user, files.permissions().of(replaced))));
-        if (attributes.isPresent()) {
-            attributes.get().applyTo(files, user, fileSystem.getAttributes(Caller.ROOT, inode, Optional.empty()));
+        if (destination.preserved().isPresent()) {
+            destination
+                    .preserved()
+                    .get()
+                    .applyTo(files, user, fileSystem.getAttributes(Caller.ROOT, inode, Optional.empty()));
+        } else if (destination.keepsAttributes() || destination.mode().isEmpty()) {
+            ReplacedPermissions.at(files, place).ifPresent(replaced -> replaced.applyTo(files, user, inode));
         }
     }
 

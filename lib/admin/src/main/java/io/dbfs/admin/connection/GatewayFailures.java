@@ -16,4 +16,13 @@ public final class GatewayFailures {
         return (code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED)
                 && (trailers == null || !trailers.containsKey(Overload.REASON));
     }
+
+    /** Returns whether a path leads to no file. */
+    public static boolean isMissing(StatusRuntimeException failure) {
+        Metadata trailers = failure.getTrailers();
+        String reason = trailers == null ? null : trailers.get(Overload.REASON);
+        return failure.getStatus().getCode() == Status.Code.NOT_FOUND
+                || "ENOTDIR".equals(reason)
+                || "ELOOP".equals(reason);
+    }
 }

@@ -200,4 +200,9 @@ public final class AccessRules {
             throw new FsException(Errno.EPERM, "only root can change the flags of a file");
         }
     }
+
+    /** Returns the mode for a replacement that cannot keep the group of the old file. Its group gets no more than others had. */
+    public static int modeForAnotherGroup(int mode) {
+        return (mode & ~0070) | (mode & ((mode & 0007) << 3));
+    }
 }
