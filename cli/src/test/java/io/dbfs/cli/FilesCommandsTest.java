@@ -13,6 +13,7 @@ import io.dbfs.common.ExitCode;
 import io.dbfs.files.Destination;
 import io.dbfs.files.Transfer;
 import io.dbfs.files.UpdateRequest;
+import io.dbfs.host.files.RemotePaths;
 import io.dbfs.services.Gateway;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.client.FilesClient;
@@ -97,6 +98,38 @@ final class FilesCommandsTest {
         assertEquals(
                 "{\"gateways\":[\"" + gateway + "\"],\"token\":false}",
                 run("connection", "--json").strip());
+    }
+
+    @Test
+    void aPatternDoesNotMatchNamesThatAreCreatedWhileItIsExpanded() {
+        try (FilesClient client = new FilesClient(List.of(gateway), "0:0", Duration.ofMinutes(1))) {
+            List<String> expected = new ArrayList<>();
+            for (int i = 0; i < 1010; i++) {
+                expected.add("/many/" + i);
+                client.makeDirectory(ByteString.copyFromUtf8("/many/" + i));
+            }
+            List<String> matches = new ArrayList<>();
+            new RemotePaths(client).expand("/many/*", path -> {
+                if (matches.isEmpty()) {
+                    client.makeDirectory(ByteString.copyFromUtf8("/many/new"));
+                }
+                matches.add(path.toBytes().toStringUtf8());
+            });
+            client.delete(ByteString.copyFromUtf8("/many"), true);
+            assertEquals(expected, matches);
+        }
+    }
+
+    @Test
+    void getKeepsTheAclOfAnExistingFile() throws Exception {
+        run("put", Files.writeString(directory.resolve("source"), "new").toString(), "/f");
+        shell("touch with without && chmod 600 with && setfacl -m u:2000:r with && setfacl -d -m u:3000:r .");
+        String before = shell("getfacl with without");
+        for (String name : List.of("with", "without")) {
+            run("get", "/f", directory.resolve(name).toString());
+            assertEquals("new", Files.readString(directory.resolve(name)));
+        }
+        assertEquals(before, shell("getfacl with without"));
     }
 
     @Test
@@ -456,5 +489,15 @@ final class FilesCommandsTest {
     @Test
     void cancellingAnUnknownUploadIsReported() {
         refused(0, "x is not among your uploads", "transfers", "--cancel", "x");
+    }
+
+    private String shell(String command) throws IOException, InterruptedException {
+        Process shell = new ProcessBuilder("sh", "-c", command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, shell.waitFor(), output);
+        return output;
     }
 }

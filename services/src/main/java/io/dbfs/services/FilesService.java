@@ -149,16 +149,21 @@ final class FilesService extends FilesGrpc.FilesImplBase {
         }
     }
 
-    private FilePages listing(ServiceUser user, FilePath path, ListRequest request) {
-        if (request.getAfter() < 0 || (request.getAfter() > 0 && (request.getRecursive() || request.hasOwner()))) {
+    private static void requireCursor(ListRequest request, String field, long cursor) {
+        if (cursor < 0 || (cursor > 0 && (request.getRecursive() || request.hasOwner()))) {
             throw new FsException(
                     Errno.EINVAL,
-                    "after: " + Long.toUnsignedString(request.getAfter())
+                    field + ": " + Long.toUnsignedString(cursor)
                             + " (expected: a cursor, without recursive and owner)");
         }
+    }
+
+    private FilePages listing(ServiceUser user, FilePath path, ListRequest request) {
+        requireCursor(request, "after", request.getAfter());
+        requireCursor(request, "end_cursor", request.getEndCursor());
         return request.hasOwner()
                 ? OwnedFiles.below(files(), user, path, request.getOwner())
-                : new Listing(files(), user, path, request.getRecursive(), request.getAfter());
+                : new Listing(files(), user, path, request.getRecursive(), request.getAfter(), request.getEndCursor());
     }
 
     @Override

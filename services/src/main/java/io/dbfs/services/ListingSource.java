@@ -29,6 +29,7 @@ final class ListingSource implements ReplyStream.Source<ListPart> {
                 ? Optional.empty()
                 : Optional.of(ListPart.newBuilder()
                         .addAllEntries(page.stream().map(Messages::of).toList())
+                        .setEndCursor(listing.endCursor())
                         .setMore(singlePart && !listing.isComplete())
                         .build());
     }

@@ -1,5 +1,6 @@
 package io.dbfs.services;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,10 +11,13 @@ import io.dbfs.files.ListTransfersRequest;
 import io.dbfs.files.Transfer;
 import io.dbfs.files.TransferRequest;
 import io.dbfs.files.UploadHeader;
+import io.dbfs.services.client.FilesClient;
+import io.dbfs.services.client.UploadSource;
 import io.dbfs.services.file.Transfers;
 import io.dbfs.testing.Await;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -51,6 +55,23 @@ final class TransferInputTest extends GatewaySystem {
 
         assertFails(Status.Code.INVALID_ARGUMENT, "EINVAL", upload::end);
         assertEquals(List.of(), list("/", true));
+    }
+
+    @Test
+    void aTransferIsResumedOnlyFromItsOwnSource() throws IOException {
+        try (FilesClient client =
+                new FilesClient(List.of("127.0.0.1:" + gateway.port()), ALICE, Duration.ofMinutes(1))) {
+            String id = client.beginTransfer(destination("/f").build()).getId();
+            client.sendPart(id, 0, bytes("first").toByteArray(), false);
+            for (String other : List.of("other part", "fir")) {
+                assertFails(Status.Code.DATA_LOSS, "EBADMSG", () -> client.resume(source(other), id, sent -> {}));
+            }
+            assertEquals(List.of(), list("/", true));
+
+            client.resume(source("first part"), id, sent -> {});
+
+            assertArrayEquals(bytes("first part").toByteArray(), download(as(ALICE), from("/f")));
+        }
     }
 
     @Test
@@ -108,5 +129,9 @@ final class TransferInputTest extends GatewaySystem {
 
     private static DownloadRequest.Builder from(String path) {
         return DownloadRequest.newBuilder().setPath(bytes(path));
+    }
+
+    private static UploadSource source(String text) {
+        return offset -> bytes(text).substring((int) offset).newInput();
     }
 }

@@ -27,7 +27,8 @@ public final class IndexCalls {
         after.ifPresent(position -> request.setAfter(OwnedPosition.newBuilder()
                 .setInode(position.inode())
                 .setDirectory(position.directory())
-                .setCookie(position.cookie())));
+                .setCookie(position.cookie())
+                .setLastInode(position.lastInode())));
         return RemoteCall.of(NamesGrpc.getListOwnedMethod(), request.build())
                 .map(reply -> new OwnedPage(
                         reply.getNamesList().stream()
@@ -40,7 +41,8 @@ public final class IndexCalls {
     }
 
     private static Position position(OwnedPosition position) {
-        return new Position(position.getInode(), position.getDirectory(), position.getCookie());
+        return new Position(
+                position.getInode(), position.getDirectory(), position.getCookie(), position.getLastInode());
     }
 
     /** Where up to 1000 directories are, and where those above them are. */

@@ -182,7 +182,8 @@ public final class NameCalls {
                                 .map(entry -> entry.getInode())
                                 .toList())
                         : List.of(),
-                reply.getEnd());
+                reply.getEnd(),
+                reply.getLastCookie());
     }
 
     private static DirectoryEntry entry(io.dbfs.proto.DirectoryEntry entry) {

@@ -20,6 +20,7 @@ import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.ForwardingFileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.KernelCache;
+import io.dbfs.common.fs.ListingEnd;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -97,6 +98,11 @@ public final class SquashedFileSystem extends ForwardingFileSystem {
             @Override
             public boolean wantsEntries() {
                 return sink.wantsEntries();
+            }
+
+            @Override
+            public Optional<ListingEnd> end() {
+                return sink.end();
             }
         });
     }

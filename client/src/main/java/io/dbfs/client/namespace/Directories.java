@@ -18,6 +18,7 @@ import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.DirectorySink;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.fs.ListingEnd;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class Directories {
     private final Handles<DirectoryHandle> handles;
     private final HeapBudget budget;
     private final ListAhead ahead;
+    private final ReopenedListings reopened;
 
     /** An open directory with its current page, which is fetched again if it was evicted. Thread-safe: pages are immutable. */
     private static final class DirectoryHandle {
@@ -55,6 +57,9 @@ public final class Directories {
 
         /** The page whose successor was requested. */
         private volatile long continued = -1;
+
+        /** Null until the first read. */
+        private volatile @Nullable ListingEnd end;
 
         DirectoryHandle(Runnable sync, HeapBudget budget) {
             this.sync = sync;
@@ -74,7 +79,8 @@ public final class Directories {
 
     /** The entries after cookie {@code after}, in the order of cookies, with attributes for each or for none. */
     private record Page(long after, DirectoryPage listing, List<Attributes> attributes) {
-        static final Page NONE = new Page(-1, new DirectoryPage(InodeId.ROOT, List.of(), List.of(), false), List.of());
+        static final Page NONE =
+                new Page(-1, new DirectoryPage(InodeId.ROOT, List.of(), List.of(), false, 0), List.of());
 
         /** What is kept for the next part: programs may have changed the files by then. */
         Page withoutAttributes() {
@@ -101,6 +107,7 @@ public final class Directories {
             HandleRecords records,
             Consumer<InodeId> orphanClosed) {
         this.ahead = new ListAhead(this::loadAhead, background, caches::nowNanos);
+        this.reopened = new ReopenedListings(caches::nowNanos);
         this.budget = budget;
         this.handles = new Handles<>(budget, HANDLE, records);
         this.names = names;
@@ -171,10 +178,12 @@ public final class Directories {
     }
 
     private void list(Caller caller, InodeId directory, DirectoryHandle handle, long cookie, DirectorySink sink) {
+        ListingEnd end = sink.end().orElseGet(() -> end(directory, handle, cookie));
         long after = cookie <= PARENT_COOKIE ? 0 : cookie;
         // Offset 0 starts a new listing, because rewinddir(3) must show recent changes.
         Page kept = handle.page;
         Page page = cookie != 0 && kept.continuesFrom(after) ? kept : load(caller, directory, handle, after);
+        end.setIfUnknown(page.listing().lastCookie());
         if (cookie != 0 && !page.listing().end() && handle.continued != page.after() && caches.keepsListings()) {
             handle.continued = page.after();
             ahead.continues(caller, directory, page.listing());
@@ -185,6 +194,9 @@ public final class Directories {
         while (true) {
             for (int i = 0; i < page.listing().entries().size(); i++) {
                 DirectoryEntry entry = page.listing().entries().get(i);
+                if (end.excludes(entry.cookie())) {
+                    return;
+                }
                 if (entry.cookie() > after) {
                     EntryName name = new EntryName(directory, entry.name());
                     Optional<FileSystem.Entry> known = page.attributes().isEmpty()
@@ -202,6 +214,18 @@ public final class Directories {
             }
             page = load(caller, directory, handle, after);
         }
+    }
+
+    private ListingEnd end(InodeId directory, DirectoryHandle handle, long cookie) {
+        ListingEnd end = handle.end;
+        if (cookie == 0) {
+            reopened.started(directory);
+            end = new ListingEnd();
+        } else if (end == null) {
+            end = reopened.continued(directory, cookie);
+        }
+        handle.end = end;
+        return end;
     }
 
     private static boolean offerDots(InodeId directory, InodeId parent, long cookie, DirectorySink sink) {

@@ -11,6 +11,7 @@ import io.dbfs.common.Name;
 import io.dbfs.common.fs.DirectorySink;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.fs.ListingEnd;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,6 +67,11 @@ public final class DirectoryWalk {
         return new Child(names.remove(names.size() - 1), left, current().cookie);
     }
 
+    /** Returns the end of the top directory. To continue an earlier listing, set it before the first entry is read. */
+    public ListingEnd end() {
+        return levels.get(0).end;
+    }
+
     public boolean isAtTop() {
         return names.isEmpty();
     }
@@ -103,7 +109,7 @@ public final class DirectoryWalk {
 
     private void read(Level level) {
         InodeId directory = level.directory.inode();
-        Page sink = new Page();
+        Page sink = new Page(level.end);
         HandleId handle = fileSystem.openDirectory(Caller.ROOT, directory);
         try {
             fileSystem.readDirectory(Caller.ROOT, directory, handle, level.cookie, sink);
@@ -125,6 +131,7 @@ public final class DirectoryWalk {
 
     private static final class Level {
         private final Attributes directory;
+        private final ListingEnd end = new ListingEnd();
         private Deque<Child> page = new ArrayDeque<>();
         private long cookie;
         private boolean complete;
@@ -144,6 +151,16 @@ public final class DirectoryWalk {
 
     private static final class Page implements DirectorySink {
         private final List<Listed> entries = new ArrayList<>();
+        private final ListingEnd end;
+
+        Page(ListingEnd end) {
+            this.end = end;
+        }
+
+        @Override
+        public Optional<ListingEnd> end() {
+            return Optional.of(end);
+        }
 
         @Override
         public boolean offer(

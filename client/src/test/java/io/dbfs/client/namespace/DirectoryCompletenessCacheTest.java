@@ -92,7 +92,7 @@ final class DirectoryCompletenessCacheTest {
             if (fails) {
                 throw new FsException(Errno.ETIMEDOUT);
             }
-            return new DirectoryPage(InodeId.ROOT, page, List.of(), end);
+            return new DirectoryPage(InodeId.ROOT, page, List.of(), end, 0);
         }
     }
 

@@ -42,7 +42,7 @@ final class ListAheadTest {
                 .mapToObj(i -> new DirectoryEntry(
                         Name.of("d" + i), new InodeId(10 * directory + i), InodeType.DIRECTORY, 3 + i))
                 .toList();
-        return new DirectoryPage(InodeId.ROOT, entries, List.of(), true);
+        return new DirectoryPage(InodeId.ROOT, entries, List.of(), true, 0);
     }
 
     private void list(long directory) {

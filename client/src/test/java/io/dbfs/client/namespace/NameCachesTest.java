@@ -146,7 +146,8 @@ final class NameCachesTest {
                 InodeId.ROOT,
                 List.of(new DirectoryEntry(ENTRY.name(), FILE.inode(), InodeType.REGULAR, 16)),
                 List.of(FILE),
-                true);
+                true,
+                0);
         assertEquals(List.of(FILE), caches.listed(DIRECTORY.inode(), 0, page, caches.stamp()));
         assertEquals(page.withoutIdentities(), caches.listing(DIRECTORY.inode(), 0));
         assertNotNull(caches.target(ENTRY), "listing fills the cache of names");

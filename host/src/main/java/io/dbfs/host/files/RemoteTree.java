@@ -46,7 +46,8 @@ public final class RemoteTree {
     public Optional<Found> next() {
         Level level = levels.remove(levels.size() - 1);
         if (level.page.isEmpty() && level.more) {
-            ListPart part = client.listPage(level.directory.path().location(), level.cursor);
+            ListPart part = client.listPage(level.directory.path().location(), level.cursor, level.endCursor);
+            level.endCursor = part.getEndCursor();
             level.page.addAll(part.getEntriesList());
             level.more = part.getMore();
         }
@@ -75,6 +76,7 @@ public final class RemoteTree {
         private final Found directory;
         private Deque<FileInfo> page = new ArrayDeque<>();
         private long cursor;
+        private long endCursor;
         private boolean more = true;
 
         Level(Found directory) {

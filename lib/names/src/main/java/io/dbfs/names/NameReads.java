@@ -6,6 +6,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.refusal.Refusals;
+import io.dbfs.names.state.Cookies;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.EntryRecord;
@@ -92,8 +93,10 @@ public final class NameReads {
         Inode directory = names.directory(id);
         int limit = limit(request.getLimit());
         List<EntryRecord> entries = names.entriesAfter(id, request.getAfterCookie(), limit);
-        ReadDirectoryReply.Builder reply =
-                ReadDirectoryReply.newBuilder().setParent(directory.getParent()).setEnd(entries.size() < limit);
+        ReadDirectoryReply.Builder reply = ReadDirectoryReply.newBuilder()
+                .setParent(directory.getParent())
+                .setLastCookie(Cookies.last(directory))
+                .setEnd(entries.size() < limit);
         for (EntryRecord entry : entries) {
             DirectoryEntry.Builder listed = reply.addEntriesBuilder()
                     .setName(entry.getName())

@@ -8,8 +8,10 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
+import io.dbfs.common.fs.DirectorySink;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.fs.ListingEnd;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.Permissions;
 import io.dbfs.services.path.References;
@@ -36,17 +38,21 @@ public final class Listing implements FilePages {
 
     /** @throws FsException as opendir(3) */
     public Listing(FileStore files, ServiceUser user, FilePath path, boolean recursive) {
-        this(files, user, path, recursive, 0);
+        this(files, user, path, recursive, 0, 0);
     }
 
-    /** @param after the cursor of the entry of the top directory after which the listing starts, or 0 */
-    public Listing(FileStore files, ServiceUser user, FilePath path, boolean recursive, long after) {
+    /**
+     * @param after the cursor of the entry of the top directory after which the listing starts, or 0
+     * @param endCursor the {@link #endCursor} of the listing that is continued, or 0
+     */
+    public Listing(FileStore files, ServiceUser user, FilePath path, boolean recursive, long after, long endCursor) {
         this.files = files;
         this.user = user;
         this.recursive = recursive;
         Attributes directory = open(files, user, path);
         this.top = directory.inode();
         this.tree = new TreeCursor(files.fileSystem(), path, directory, after);
+        tree.end().setIfUnknown(endCursor);
     }
 
     /** A directory that the user may list; fails as opendir(3). */
@@ -67,16 +73,25 @@ public final class Listing implements FilePages {
         }
     }
 
-    /** All names in a directory. */
+    /** Returns all names in a directory, including those added meanwhile, so that a transfer is found while it changes its name. */
     static List<Name> names(FileSystem fileSystem, InodeId directory) {
         List<Name> names = new ArrayList<>();
         HandleId handle = fileSystem.openDirectory(Caller.ROOT, directory);
         try {
-            fileSystem.readDirectory(Caller.ROOT, directory, handle, 0, (name, inode, type, cookie, entry) -> {
-                if (!isDots(name)) {
-                    names.add(Name.of(name));
+            fileSystem.readDirectory(Caller.ROOT, directory, handle, 0, new DirectorySink() {
+                @Override
+                public Optional<ListingEnd> end() {
+                    return Optional.of(ListingEnd.unlimited());
                 }
-                return true;
+
+                @Override
+                public boolean offer(
+                        byte[] name, InodeId inode, InodeType type, long cookie, Optional<FileSystem.Entry> entry) {
+                    if (!isDots(name)) {
+                        names.add(Name.of(name));
+                    }
+                    return true;
+                }
             });
         } finally {
             fileSystem.releaseDirectory(directory, handle);
@@ -96,9 +111,7 @@ public final class Listing implements FilePages {
             Cancellation.check();
             Optional<Child> child = tree.next();
             if (child.isPresent()) {
-                FileEntry entry = visit(child.get());
-                page.add(entry);
-                bytes += entry.variableBytes();
+                bytes += FilePages.addUnlessDeleted(page, () -> visit(child.get()));
             } else if (tree.isAtTop()) {
                 complete = true;
             } else {
@@ -122,6 +135,11 @@ public final class Listing implements FilePages {
             tree.enter(child);
         }
         return entry;
+    }
+
+    @Override
+    public long endCursor() {
+        return recursive ? 0 : tree.end().cookie();
     }
 
     @Override

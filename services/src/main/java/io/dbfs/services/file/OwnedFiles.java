@@ -92,10 +92,9 @@ public final class OwnedFiles implements FilePages {
             Owned name = page.remove();
             Optional<FilePath> path = paths.entry(name.directory(), name.name());
             if (path.isPresent()) {
-                FileEntry entry =
-                        new FileEntry(path.get(), name.attributes(), files.target(name.attributes()), Map.of());
-                entries.add(entry);
-                bytes += entry.variableBytes();
+                bytes += FilePages.addUnlessDeleted(
+                        entries,
+                        () -> new FileEntry(path.get(), name.attributes(), files.target(name.attributes()), Map.of()));
             }
         }
         return entries;

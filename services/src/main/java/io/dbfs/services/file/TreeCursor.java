@@ -7,6 +7,7 @@ import io.dbfs.common.Attributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem;
+import io.dbfs.common.fs.ListingEnd;
 import io.dbfs.services.path.FilePath;
 import java.util.Optional;
 
@@ -48,6 +49,11 @@ public final class TreeCursor {
     @CanIgnoreReturnValue
     public Child leave() {
         return walk.leave();
+    }
+
+    /** See {@link DirectoryWalk#end}. */
+    ListingEnd end() {
+        return walk.end();
     }
 
     public boolean isAtTop() {

@@ -33,9 +33,15 @@ final class IndexReads {
         requireComplete(names);
         int limit = request.getLimit() == 0 ? LIMIT_MAX : Math.min(LIMIT_MAX, Math.max(1, request.getLimit()));
         OwnedPosition after = request.getAfter();
-        List<NamedInode> owned = names.index()
+        long lastInode =
+                after.getLastInode() != 0 ? after.getLastInode() : names.index().lastOwned(request.getUid());
+        List<NamedInode> owned = names
+                .index()
                 .ownedAfter(
-                        request.getUid(), new Link(after.getInode(), after.getDirectory(), after.getCookie()), limit);
+                        request.getUid(), new Link(after.getInode(), after.getDirectory(), after.getCookie()), limit)
+                .stream()
+                .takeWhile(name -> name.link().inode() <= lastInode)
+                .toList();
         ListOwnedReply.Builder reply = ListOwnedReply.newBuilder();
         owned.forEach(name -> reply.addNamesBuilder()
                 .setInode(name.inode())
@@ -44,6 +50,7 @@ final class IndexReads {
         if (owned.size() == limit) {
             Link last = owned.get(limit - 1).link();
             reply.getNextBuilder()
+                    .setLastInode(lastInode)
                     .setInode(last.inode())
                     .setDirectory(last.directory())
                     .setCookie(last.cookie());

@@ -66,6 +66,23 @@ class IndexReadsTest {
     }
 
     @Test
+    void aListingByOwnerOmitsInodesThatAreCreatedAfterItsFirstPage() {
+        try (LocalGroup group = group(FeatureLevel.NEWEST)) {
+            Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+            ListOwnedRequest.Builder request = ListOwnedRequest.newBuilder().setLimit(1);
+            for (long inode : List.of(make(namespace, ROOT, "a"), make(namespace, ROOT, "b"))) {
+                ListOwnedReply page = namespace.readHere(names -> IndexReads.listOwned(names, request.build()));
+                assertEquals(inode, page.getNames(0).getInode().getId());
+                request.setAfter(page.getNext());
+                make(namespace, ROOT, "new" + inode);
+            }
+            assertEquals(
+                    ListOwnedReply.getDefaultInstance(),
+                    namespace.readHere(names -> IndexReads.listOwned(names, request.build())));
+        }
+    }
+
+    @Test
     void anIncompleteIndexIsRefusedWithHowFarItIs() {
         try (LocalGroup group = group(FeatureLevel.FIRST)) {
             Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);

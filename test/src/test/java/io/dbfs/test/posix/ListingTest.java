@@ -111,6 +111,30 @@ final class ListingTest {
     }
 
     @PosixTest
+    void aListingEndsIfEveryEntryIsRenamed(Place place) {
+        Set<String> unseen = new HashSet<>();
+        for (int i = 0; i < 3 * MANY; i++) {
+            unseen.add("old" + i);
+            ok(ROOT.symlink("x", place.at("old" + i)));
+        }
+        int renamed = 0;
+        try (DirectoryStream stream = ROOT.opendir(place.directory().toString()).get()) {
+            for (Optional<DirectoryStream.Entry> entry = stream.next(); entry.isPresent(); entry = stream.next()) {
+                String name = entry.get().name();
+                if (!name.startsWith(".")) {
+                    unseen.remove(name);
+                    ok(ROOT.rename(place.at(name), place.at("new" + renamed)));
+                    // ext4 lists some of the new names too.
+                    assertTrue(++renamed < 9 * MANY, "the listing does not end");
+                }
+            }
+            assertEquals(Set.of(), unseen);
+            stream.rewind();
+            assertEquals(3 * MANY + 2, count(stream));
+        }
+    }
+
+    @PosixTest
     void seekdirGoesBackToWhereTelldirWas(Place place) {
         place.needs(PathApiLimit.TELLDIR);
         for (int i = 0; i < 100; i++) {

@@ -24,4 +24,9 @@ public interface DirectorySink {
     default boolean wantsEntries() {
         return false;
     }
+
+    /** Returns the end of the listing if the reader keeps it across handles. By default, the handle keeps it. */
+    default Optional<ListingEnd> end() {
+        return Optional.empty();
+    }
 }

@@ -235,7 +235,8 @@ public interface FileSystem extends AutoCloseable {
 
     /**
      * Passes the entries after {@code cookie} (0: from the start, "." and ".." included) to the sink until it takes no more. An
-     * entry that exists throughout is returned exactly once, whatever is added and removed concurrently.
+     * entry that exists throughout is returned exactly once, whatever is added and removed concurrently. Entries that are added
+     * after the read at cookie 0 are left out; see {@link ListingEnd}.
      */
     void readDirectory(Caller caller, InodeId directory, HandleId handle, long cookie, DirectorySink sink);
 

@@ -36,8 +36,8 @@ public interface OwnerIndex {
     /** A name of an inode. */
     record Owned(InodeId directory, Name name, Attributes attributes) {}
 
-    /** Where a page ends. */
-    record Position(long inode, long directory, long cookie) {}
+    /** Where a page ends, and the highest inode number that its listing includes. */
+    record Position(long inode, long directory, long cookie, long lastInode) {}
 
     /**
      * Where a file or directory is: one of its names.

@@ -3,12 +3,13 @@ package io.dbfs.names.state;
 import io.dbfs.machine.ApplyContext;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.Inode;
+import io.dbfs.proto.InodeOrBuilder;
 
 /**
  * Assigns cookies, the positions of entries in a directory's listing. A new entry's cookie is above all that the directory's
  * entries have had, so that a listing that is under way neither repeats nor skips an older entry.
  */
-final class Cookies {
+public final class Cookies {
     /** Lower cookies are reserved for "." and "..". */
     private static final int FIRST = 16;
     /** Entries that one command can add at feature level 0, which derived cookies from the log index. */
@@ -38,8 +39,13 @@ final class Cookies {
             }
             return at.index() * PER_INDEX + given++ + FIRST;
         }
-        long last = directory.getLastCookie() == 0 ? AFTER_INDEXES : directory.getLastCookie();
+        long last = last(directory);
         directory.setLastCookie(last + 1);
         return last + 1;
+    }
+
+    /** Returns an upper bound of a directory's cookies. Since feature level 1, all later entries are above it. */
+    public static long last(InodeOrBuilder directory) {
+        return directory.getLastCookie() == 0 ? AFTER_INDEXES : directory.getLastCookie();
     }
 }

@@ -48,6 +48,22 @@ public final class IndexedNames {
         return owned;
     }
 
+    /** Returns the highest inode number that a user owns, or 0. It takes a binary search, because tables are only scanned forward. */
+    public long lastOwned(int uid) {
+        long found = 0;
+        long bound = new NamesReader(state).namespace().getLastInode();
+        while (found < bound) {
+            long middle = bound - (bound - found) / 2;
+            List<InodeId> next = inodesFrom(uid, middle, 1);
+            if (next.isEmpty()) {
+                bound = middle - 1;
+            } else {
+                found = next.get(0).value();
+            }
+        }
+        return found;
+    }
+
     /** At most {@code limit} names of an inode. */
     public List<NamedInode> names(Inode inode, int limit) {
         return namesAfter(inode, new Link(inode.getId(), 0, 0), limit);

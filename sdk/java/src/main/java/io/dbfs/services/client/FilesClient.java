@@ -105,12 +105,24 @@ public final class FilesClient implements AutoCloseable {
      * Returns the next entries of a directory. A gateway before 0.3.0 returns all of them at once, without cursors.
      *
      * @param after the cursor of the last entry that the caller has processed, or 0
+     * @see #listPage(FileLocation, long, long)
      */
     public ListPart listPage(FileLocation directory, long after) {
+        return listPage(directory, after, 0);
+    }
+
+    /**
+     * Returns the next entries of a directory without those that were added since the first page, so that the listing always ends.
+     *
+     * @param after the cursor of the last entry that the caller has processed, or 0
+     * @param endCursor the end cursor of the previous page, or 0
+     */
+    public ListPart listPage(FileLocation directory, long after, long endCursor) {
         ListRequest request = ListRequest.newBuilder()
                 .setPath(directory.path())
                 .setParent(directory.parent())
                 .setAfter(after)
+                .setEndCursor(endCursor)
                 .setSinglePart(true)
                 .build();
         ListPart.Builder page = gateways.attempt(stub -> {
@@ -260,9 +272,14 @@ public final class FilesClient implements AutoCloseable {
         return new Uploader(gateways, source, beginTransfer(destination), gateways.address(), progress).run();
     }
 
-    /** Continues a transfer that an earlier program began; EBUSY while that is still sending it. */
+    /**
+     * Continues a transfer that an earlier program began, after reading the source from its start to verify the received bytes.
+     *
+     * @throws StatusRuntimeException EBUSY while the other program is still sending; EBADMSG if the verification fails, in which case
+     *     the transfer remains incomplete
+     */
     public FileInfo resume(UploadSource source, String transferId, TransferProgress progress) throws IOException {
-        return new Uploader(gateways, source, transfer(transferId), "", progress).run();
+        return resumeVerified(source, transferId, progress).orElseThrow(() -> Uploader.unverified(transferId));
     }
 
     /**

@@ -11,6 +11,7 @@ import io.dbfs.files.TransferDigest;
 import io.dbfs.files.TransferRequest;
 import io.dbfs.files.UploadHeader;
 import io.dbfs.rpc.Overload;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -117,6 +118,9 @@ final class Uploader {
             String gateway = gateways.address();
             try {
                 resume(gateway);
+                if (transfer.getCommittedBytes() == 0) {
+                    return true;
+                }
                 // The call has no deadline, because the gateway reads all bytes of the transfer.
                 TransferDigest stored = gateways.stream(gateway)
                         .digestTransfer(TransferRequest.newBuilder()
@@ -126,11 +130,21 @@ final class Uploader {
                         && stored.getSha256().equals(digestOfSource(stored.getSize()));
             } catch (StatusRuntimeException e) {
                 if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                    return false;
+                    // An old gateway still checks an announced digest before the file appears.
+                    return !transfer.getDestination().getSha256().isEmpty();
                 }
                 prepareNext(gateway, e);
             }
         }
+    }
+
+    static StatusRuntimeException unverified(String transferId) {
+        Metadata trailers = new Metadata();
+        trailers.put(Overload.REASON, "EBADMSG");
+        return Status.DATA_LOSS
+                .withDescription("the source differs from the data of transfer " + transferId
+                        + ", or the gateway is too old to verify it; cancel the transfer and upload the file again")
+                .asRuntimeException(trailers);
     }
 
     private ByteString digestOfSource(long bytes) throws IOException {
