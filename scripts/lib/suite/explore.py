@@ -162,4 +162,6 @@ def main(_checkout: Checkout, arguments: list[str]) -> int:
         deadline = now + seconds + part.grace_minutes * 60
         results.append(run_step(name, commands, log, has_passed(deadline), part.busy_loops))
         print_outcome(results[-1], log)
+        # An overrun extends the run, so that the later parts keep their time.
+        end += max(0, time.monotonic() - (now + seconds))
     return summary.conclude_steps(results, time.monotonic() - start)

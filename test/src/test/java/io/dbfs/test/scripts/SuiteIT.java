@@ -225,6 +225,36 @@ final class SuiteIT {
     }
 
     @Test
+    void theThrasherMayOverrunWithoutShorteningTheLaterParts() throws IOException {
+        checkout.addScript("scripts/system-tests/thrash", "touch ../late; until [ -e ../seen ]; do sleep 0.05; done");
+        assertEnd(0, exploreWithOverrun(9), "\n2 passed, 0 failed");
+        assertEquals("2 5\n", Files.readString(home.resolve("soak-arguments")));
+    }
+
+    @Test
+    void theThrasherIsStoppedAfterItsGracePeriod() throws IOException {
+        checkout.addScript("scripts/system-tests/thrash", "touch ../late; exec sleep infinity");
+        assertEnd(0, exploreWithOverrun(11), "time limit reached", "\n1 passed, 0 failed, 1 unfinished");
+        assertEquals("2 5\n", Files.readString(home.resolve("soak-arguments")));
+    }
+
+    /** The thrasher gets 10 of 18 minutes. The clock stands at 0 until the file {@code late} exists. */
+    private Output exploreWithOverrun(int minutes) throws IOException {
+        checkout.addScript("scripts/system-tests/soak", "echo $@ >../soak-arguments");
+        checkout.write("late.py", """
+                import pathlib, runpy, subprocess, time
+                def clock() -> float:
+                    if not pathlib.Path("../late").exists():
+                        return 0
+                    pathlib.Path("../seen").touch()
+                    return (10 + %d) * 60
+                time.monotonic = clock
+                runpy.run_module("suite", run_name="__main__")
+                """.formatted(minutes));
+        return checkout.run("python3 -B late.py explore --minutes 18 --seed 5 thrasher soak");
+    }
+
+    @Test
     void aPartInWhichNoClassFinishedHasNotPassed() throws IOException {
         checkout.addClass("EndlessTest", "@Test void waits() throws Exception { Thread.currentThread().join(); }");
         checkout.addScript("scripts/test", "exec python3 -B -m suite test --only EndlessTest --minutes 0.01");
