@@ -3,6 +3,7 @@ package io.dbfs.test.thrasher;
 import io.dbfs.test.harness.Scratch;
 import io.dbfs.test.posix.libc.LibC;
 import io.dbfs.testing.Seeds;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.opentest4j.MultipleFailuresError;
 
 /** Runs the {@link Thrasher}. {@code scripts/system-tests/thrash} sets the properties of the long run. */
 @Timeout(value = 7, unit = TimeUnit.DAYS)
@@ -58,19 +56,10 @@ final class ThrasherIT {
             return;
         }
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("dbfs.thrasher.minutes"));
-        // A finding does not stop the other seeds.
-        Map<Long, AssertionError> findings = new TreeMap<>();
-        for (long seed = Seeds.ofRun(); System.nanoTime() < end; seed++) {
-            try {
-                run(seed, shuffled(seed, Math.min(end, System.nanoTime() + TIME_PER_SEED.toNanos())));
-            } catch (AssertionError finding) {
-                findings.put(seed, finding);
-            }
-        }
-        if (!findings.isEmpty()) {
-            throw new MultipleFailuresError(
-                    "findings with the seeds " + findings.keySet(), List.copyOf(findings.values()));
-        }
+        SeedSeries.run(
+                Seeds.ofRun(),
+                () -> System.nanoTime() < end,
+                seed -> run(seed, shuffled(seed, Math.min(end, System.nanoTime() + TIME_PER_SEED.toNanos()))));
     }
 
     private static Stream<Action> shuffled(long seed, long endNanos) {
@@ -84,7 +73,9 @@ final class ThrasherIT {
         Path directory = Scratch.create("thrasher");
         List<String> performed = new ArrayList<>();
         long start = System.nanoTime();
-        try (Thrasher thrasher = new Thrasher(directory, seed)) {
+        Closeable removal = () -> Scratch.remove(directory);
+        try (removal;
+                Thrasher thrasher = new Thrasher(directory, seed)) {
             try {
                 thrasher.run(
                         actions.peek(action -> performed.add(action.label())).iterator());
@@ -94,14 +85,17 @@ final class ThrasherIT {
                 String report = "seed " + seed + " after " + secondsSince(start) + " s: " + finding.getMessage()
                         + "\nLogs: " + evidence + "\nTo repeat it: scripts/system-tests/thrash --seed " + seed
                         + " --actions " + (performed.isEmpty() ? Action.WORK.label() : String.join(",", performed));
-                thrasher.journal().report(report);
-                thrasher.saveEvidence(evidence);
-                throw new AssertionError(report, finding);
+                Closeable saving = () -> {
+                    thrasher.journal().report(report);
+                    thrasher.saveEvidence(evidence);
+                };
+                // A failure to save the logs is attached to the finding, and does not replace it.
+                try (saving) {
+                    throw new AssertionError(report, finding);
+                }
             } finally {
                 System.out.println(thrasher.journal().coverage());
             }
-        } finally {
-            Scratch.remove(directory);
         }
     }
 
