@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * An in-process cluster of several nodes without persistent state; for tests. The nodes communicate over loopback; only the first
@@ -71,15 +72,29 @@ public final class MemoryCluster implements AutoCloseable {
     public static MemoryCluster start(
             String name, int nodes, List<String> supernodes, LeaderSettings settings, TransportSecurity security)
             throws IOException {
+        return start(name, nodes, supernodes, settings, security, cluster -> {
+            if (!supernodes.isEmpty()) {
+                cluster.awaitRoute(name, supernodes.get(0), security);
+            }
+        });
+    }
+
+    /** As above, with another final wait. If anything fails, no node keeps running. */
+    static MemoryCluster start(
+            String name,
+            int nodes,
+            List<String> supernodes,
+            LeaderSettings settings,
+            TransportSecurity security,
+            Consumer<MemoryCluster> awaitReady)
+            throws IOException {
         MemoryCluster cluster = new MemoryCluster();
         try {
             for (int number = 1; number <= nodes; number++) {
                 awaitJoined(cluster.add(name, NodeIdentity.inMemory(), supernodes, settings, security));
             }
-            if (!supernodes.isEmpty()) {
-                cluster.awaitRoute(name, supernodes.get(0), security);
-            }
-        } catch (IOException failure) {
+            awaitReady.accept(cluster);
+        } catch (IOException | RuntimeException | AssertionError failure) {
             cluster.close();
             throw failure;
         }
