@@ -1,6 +1,7 @@
 package io.dbfs.search.feed;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.TimeSource;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.MessageCommand;
@@ -11,6 +12,7 @@ import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.names.NamesMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.Caller;
+import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.ConfirmReleasedCommand;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.FindReply;
@@ -121,6 +123,21 @@ public final class IndexedNamespace implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns a feed that has reached this index in the log of the namespace. */
+    IndexFeed feedAt(long index, GroupLogs groups) throws IOException {
+        indexer.commit(
+                Positions.since(0, ChangePosition.newBuilder().setIndex(index).build())
+                        .toText());
+        return new IndexFeed(
+                group,
+                groups,
+                new ClusterContents(groups, channels, System::nanoTime),
+                "test index",
+                indexer,
+                TimeSource.SYSTEM,
+                () -> false);
     }
 
     public FindReply find(FindRequest.Builder request) {
