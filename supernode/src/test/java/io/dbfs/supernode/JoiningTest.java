@@ -26,6 +26,7 @@ import io.dbfs.proto.Refusal;
 import io.dbfs.proto.RenewRequest;
 import io.dbfs.proto.RevokeCertificateRequest;
 import io.dbfs.proto.RevokeTokenRequest;
+import io.dbfs.proto.RotateAuthorityReply;
 import io.dbfs.proto.RotateAuthorityRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.proto.SecurityGrpc.SecurityBlockingStub;
@@ -193,5 +194,22 @@ class JoiningTest {
                     .generateCertificate(new ByteArrayInputStream(certificate.toByteArray())));
         }
         return certificates;
+    }
+
+    @Test
+    void overlappingAttemptsOfOneRotationAllSucceedAndAddOneCa() throws Exception {
+        awaitAuthority();
+        RotateAuthorityRequest request = RotateAuthorityRequest.newBuilder()
+                .setReplaces(ByteString.copyFrom(authority.certificate().getEncoded()))
+                .build();
+        List<Future<RotateAuthorityReply>> attempts = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            attempts.add(SecurityGrpc.newFutureStub(channels.control(server.address()))
+                    .rotateAuthority(request));
+        }
+        for (Future<RotateAuthorityReply> attempt : attempts) {
+            RotateAuthorityReply reply = attempt.get();
+            assertEquals(2, reply.getTrust().getAuthoritiesCount(), reply.getRefusal()::toString);
+        }
     }
 }

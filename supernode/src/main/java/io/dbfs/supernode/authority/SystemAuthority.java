@@ -163,16 +163,16 @@ public final class SystemAuthority {
 
     /** Makes a new authority, which issues from now on; EBUSY. */
     public CompletableFuture<Trust> rotate() {
-        return authorities()
-                .thenCompose(before -> {
-                    CertificateAuthority current = keys.open(before.getAuthorities(0));
-                    CertificateAuthority successor = current.successor(clock.instant());
-                    byte[] byCurrent = Der.encode(current.certify(successor));
-                    AuthorityRecord.Builder record =
-                            keys.seal(successor).setByPredecessor(ByteString.copyFrom(byCurrent));
-                    return add(before, record, List.of(), false);
-                })
-                .thenCompose(added -> trust());
+        return authorities().thenCompose(this::rotate);
+    }
+
+    /** Replaces the CA that issues in this state. Fails with EBUSY if it has been replaced since. */
+    CompletableFuture<Trust> rotate(SecurityRecord before) {
+        CertificateAuthority current = keys.open(before.getAuthorities(0));
+        CertificateAuthority successor = current.successor(clock.instant());
+        byte[] byCurrent = Der.encode(current.certify(successor));
+        AuthorityRecord.Builder record = keys.seal(successor).setByPredecessor(ByteString.copyFrom(byCurrent));
+        return add(before, record, List.of(), false).thenCompose(added -> trust());
     }
 
     /**

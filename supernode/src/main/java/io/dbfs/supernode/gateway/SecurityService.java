@@ -33,6 +33,7 @@ import io.dbfs.proto.RotateAuthorityRequest;
 import io.dbfs.proto.SecurityGrpc;
 import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.supernode.authority.AuthorityKeys;
+import io.dbfs.supernode.authority.CaRotation;
 import io.dbfs.supernode.authority.CertificateRequests;
 import io.dbfs.supernode.authority.Recertification;
 import io.dbfs.supernode.authority.SharedSecrets;
@@ -229,10 +230,8 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                 SecurityGrpc.getRotateAuthorityMethod(),
                 request,
                 client,
-                caller -> authority
-                        .read(secrets::successor)
-                        .thenCompose(authority::apply)
-                        .thenCompose(renewed -> authority.rotate())
+                caller -> new CaRotation(authority, secrets)
+                        .replace(request.getReplaces())
                         .thenApply(trust -> RotateAuthorityReply.newBuilder()
                                 .setTrust(trust)
                                 .build()));

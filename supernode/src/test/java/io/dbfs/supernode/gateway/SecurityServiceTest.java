@@ -37,6 +37,8 @@ import io.dbfs.proto.RevokeTokenReply;
 import io.dbfs.proto.RevokeTokenRequest;
 import io.dbfs.proto.RotateAuthorityReply;
 import io.dbfs.proto.RotateAuthorityRequest;
+import io.dbfs.proto.Trust;
+import io.dbfs.supernode.authority.SharedSecrets;
 import io.dbfs.testing.Await;
 import io.dbfs.testing.Seeds;
 import java.io.IOException;
@@ -339,5 +341,31 @@ class SecurityServiceTest {
         assertTrue(lines.get(1).contains("\"subject\":\"node/a\",\"outcome\":\"done\""), log);
         assertTrue(lines.get(2).contains("used up"), log);
         assertFalse(log.contains(JoinToken.parse(token.getToken()).secret()), log);
+    }
+
+    @Test
+    void aRetriedRotationAddsOneCaAndOneCapabilityKey() {
+        Trust before = system.call(ADMIN, GetTrustRequest.getDefaultInstance(), system.service::getTrust)
+                .getTrust();
+        RotateAuthorityReply first = rotate(before.getAuthorities(0));
+        int key = newestCapabilityKey();
+
+        assertEquals(2, rotate(before.getAuthorities(0)).getTrust().getAuthoritiesCount());
+        assertEquals(key, newestCapabilityKey());
+        assertEquals(3, rotate(first.getTrust().getAuthorities(0)).getTrust().getAuthoritiesCount());
+        assertEquals(
+                Errno.EINVAL.code(),
+                rotate(ByteString.copyFromUtf8("other")).getRefusal().getErrno());
+    }
+
+    private int newestCapabilityKey() {
+        return system.namespace.readHere(names -> SharedSecrets.newest(names.security()));
+    }
+
+    private RotateAuthorityReply rotate(ByteString replaced) {
+        return system.call(
+                ADMIN,
+                RotateAuthorityRequest.newBuilder().setReplaces(replaced).build(),
+                system.service::rotateAuthority);
     }
 }

@@ -5,6 +5,7 @@ import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.security.Role;
 import io.dbfs.proto.AllowPlainRequest;
 import io.dbfs.proto.CertificateInfo;
+import io.dbfs.proto.GetTrustRequest;
 import io.dbfs.proto.LeaveSystemRequest;
 import io.dbfs.proto.ListCertificatesReply;
 import io.dbfs.proto.ListCertificatesRequest;
@@ -48,7 +49,13 @@ public record CertificateAdmin(SystemAccess access) {
 
     /** Creates a new certificate authority, and returns the authorities that are trusted now. */
     public Trust rotate() {
-        return access.supernode(SecurityGrpc.getRotateAuthorityMethod(), RotateAuthorityRequest.getDefaultInstance())
+        Trust before = access.supernode(SecurityGrpc.getGetTrustMethod(), GetTrustRequest.getDefaultInstance())
+                .getTrust();
+        return access.supernode(
+                        SecurityGrpc.getRotateAuthorityMethod(),
+                        RotateAuthorityRequest.newBuilder()
+                                .setReplaces(before.getAuthorities(0))
+                                .build())
                 .getTrust();
     }
 
