@@ -70,7 +70,7 @@ final class Provisioner implements AutoCloseable {
             throw CsiCalls.refusal(Status.ABORTED, "the clone for volume " + id + " was cancelled; try again");
         }
         // For a clone, this only adds the export.
-        Volume volume = volumes.create(id, range.getRequiredBytes());
+        Volume volume = volumes.create(id, VolumeWishes.capacity(range, 0));
         requireMatch(volume, range, source);
         return volume;
     }
@@ -90,7 +90,7 @@ final class Provisioner implements AutoCloseable {
         String original = source.getVolume().getVolumeId();
         long sourceBytes =
                 source.hasSnapshot() ? readySnapshot(snapshot).getSizeBytes() : volumes.capacityBytes(original);
-        long capacityBytes = Math.max(sourceBytes, range.getRequiredBytes());
+        long capacityBytes = VolumeWishes.capacity(range, sourceBytes);
         if (!VolumeWishes.fits(range, capacityBytes)) {
             throw CsiCalls.refusal(
                     Status.OUT_OF_RANGE,

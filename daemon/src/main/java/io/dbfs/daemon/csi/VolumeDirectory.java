@@ -107,8 +107,7 @@ final class VolumeDirectory {
         Directory volume = tree(id).orElseThrow(() -> CsiCalls.refusal(Status.NOT_FOUND, "no volume " + id));
         Optional<Volume> stored = record(id, volume);
         long before = Math.max(stored.map(Volume::getCapacityBytes).orElse(0L), quotas.limitBytes(volume));
-        long needed = Math.max(before, range.getRequiredBytes());
-        long bytes = needed == 0 ? range.getLimitBytes() : needed;
+        long bytes = VolumeWishes.capacity(range, before);
         if (!VolumeWishes.fits(range, bytes)) {
             throw CsiCalls.refusal(
                     Status.OUT_OF_RANGE,

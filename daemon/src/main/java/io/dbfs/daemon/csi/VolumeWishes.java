@@ -101,6 +101,12 @@ final class VolumeWishes {
         }
     }
 
+    /** Returns the capacity for a volume that needs at least some bytes. Without any lower bound, it is the upper bound, or 0 for none. */
+    static long capacity(CapacityRange range, long minimumBytes) {
+        long needed = Math.max(minimumBytes, range.getRequiredBytes());
+        return needed == 0 ? range.getLimitBytes() : needed;
+    }
+
     /** Whether a volume of this size is within the range. */
     static boolean fits(CapacityRange range, long bytes) {
         return bytes >= range.getRequiredBytes() && (range.getLimitBytes() == 0 || bytes <= range.getLimitBytes());

@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.proto.csi.CapacityRange;
+import io.dbfs.proto.csi.CreateVolumeRequest;
 import io.dbfs.proto.csi.GetCapacityRequest;
 import io.dbfs.proto.csi.InfoRequest;
 import io.dbfs.proto.csi.ListVolumesReply;
@@ -28,6 +29,7 @@ import io.dbfs.proto.csi.RegistrationStatus;
 import io.dbfs.proto.csi.UnpublishVolumeRequest;
 import io.dbfs.proto.csi.ValidateVolumeReply;
 import io.dbfs.proto.csi.ValidateVolumeRequest;
+import io.dbfs.proto.csi.Volume;
 import io.dbfs.proto.csi.VolumeCapability;
 import io.dbfs.proto.csi.VolumeSource;
 import io.dbfs.proto.csi.VolumeStatsRequest;
@@ -159,6 +161,24 @@ final class StorageDriverIT {
         Path clone = published(caller.cloneOf("sized", "sized-clone").getVolumeId(), GIB);
         remove("sized", pod);
         remove("sized-clone", clone);
+    }
+
+    @Test
+    void aVolumeWithOnlyAnUpperBoundIsLimitedToIt() {
+        caller.create("unbounded", 0);
+        CapacityRange range = CapacityRange.newBuilder().setLimitBytes(4 * MIB).build();
+        CreateVolumeRequest.Builder clone = request("bounded-clone", 0);
+        clone.getVolumeContentSourceBuilder().getVolumeBuilder().setVolumeId("unbounded");
+        for (CreateVolumeRequest.Builder request : List.of(request("bounded", 0), clone)) {
+            Volume volume = caller.controller()
+                    .createVolume(request.setCapacityRange(range).build())
+                    .getVolume();
+            assertEquals(4 * MIB, volume.getCapacityBytes());
+            assertEquals(
+                    volume, caller.controller().createVolume(request.build()).getVolume());
+            remove(volume.getVolumeId(), published(volume.getVolumeId(), 4 * MIB));
+        }
+        caller.delete("unbounded");
     }
 
     @Test
