@@ -20,6 +20,7 @@ import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.common.security.Role;
+import io.dbfs.names.state.QuotaTable;
 import io.dbfs.proto.CapabilitiesGrpc;
 import io.dbfs.proto.CloneOperation;
 import io.dbfs.proto.ContentsGrpc;
@@ -27,12 +28,17 @@ import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.CreateExportRequest;
 import io.dbfs.proto.ExportsGrpc;
 import io.dbfs.proto.GetCapabilitiesRequest;
+import io.dbfs.proto.GetHeadroomRequest;
 import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.ListSnapshotsRequest;
 import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.OpenRequest;
+import io.dbfs.proto.QuotaSubject;
+import io.dbfs.proto.QuotaUsage;
+import io.dbfs.proto.QuotasGrpc;
 import io.dbfs.proto.RotateAuthorityRequest;
 import io.dbfs.proto.SecurityGrpc;
+import io.dbfs.proto.SetQuotaRequest;
 import io.dbfs.proto.SnapshotsGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.leader.RetryPolicy;
@@ -374,6 +380,34 @@ final class LimitedMountTest {
                     .build();
             assertEquals(
                     Errno.EACCES.code(), cluster.execute(clone).getRefusal().getErrno());
+        }
+    }
+
+    @Test
+    void thePathsOfQuotasAreHiddenFromALimitedMount() throws IOException {
+        unlimited.in("measured");
+        QuotaSubject subject = QuotaTable.directory(unlimited.inode("measured").value());
+        GetHeadroomRequest request = GetHeadroomRequest.newBuilder()
+                .addSubjects(subject)
+                .setFresh(true)
+                .build();
+        try (Channels whole = system.channels(TestCertificates.identity(Role.MOUNT, "server"));
+                Channels part = system.channels(TestCertificates.limited("laptop", "projects"))) {
+            QuotasGrpc.QuotasBlockingStub quotas = QuotasGrpc.newBlockingStub(whole.control(system.supernodeAddress()));
+            Refusals.check(quotas.setQuota(SetQuotaRequest.newBuilder()
+                            .setSubject(subject)
+                            .setInodes(9)
+                            .build())
+                    .getRefusal());
+            assertEquals(
+                    "/measured",
+                    quotas.getHeadroom(request).getQuotas(0).getPath().toStringUtf8());
+
+            QuotaUsage seen = QuotasGrpc.newBlockingStub(part.control(system.supernodeAddress()))
+                    .getHeadroom(request)
+                    .getQuotas(0);
+            assertEquals(9, seen.getQuota().getInodes());
+            assertEquals(ByteString.EMPTY, seen.getPath());
         }
     }
 }

@@ -168,4 +168,16 @@ final class GatewayQuotasTest extends RestoreSystem {
     private void replace(String path) {
         restore(ROOT, from("s", path).setExisting(ExistingTarget.EXISTING_TARGET_REPLACE));
     }
+
+    @Test
+    void aRefusalNamesTheDirectoryWhoseQuotaIsFull() {
+        store("/q/inner/a", 1);
+        limit("/q/inner", 10 * MIB, 0);
+        limit("/q", MIB, 2);
+        for (Executable call : List.<Executable>of(
+                () -> store("/q/inner/b", 2 * MIB), () -> as(ALICE).makeDirectory(directory("/q/inner/d")))) {
+            String message = assertThrows(StatusRuntimeException.class, call).toString();
+            assertTrue(message.contains("the quota of /q would be exceeded"), message);
+        }
+    }
 }

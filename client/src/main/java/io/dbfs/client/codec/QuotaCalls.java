@@ -6,6 +6,7 @@ import io.dbfs.client.model.Headroom.Standing;
 import io.dbfs.client.model.Headroom.Subject;
 import io.dbfs.client.model.QuotaKinds;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.text.Quoting;
 import io.dbfs.names.state.QuotaTable;
 import io.dbfs.proto.GetHeadroomReply;
 import io.dbfs.proto.GetHeadroomRequest;
@@ -45,12 +46,17 @@ public final class QuotaCalls {
 
     private static Headroom headroom(GetHeadroomReply reply) {
         Map<Subject, Standing> quotas = new HashMap<>();
+        Map<Subject, String> paths = new HashMap<>();
         for (QuotaUsage usage : reply.getQuotasList()) {
             Quota quota = usage.getQuota();
+            Subject subject = new Subject(
+                    Subject.Kind.valueOf(quota.getSubject().getKind().name()),
+                    quota.getSubject().getId());
+            if (!usage.getPath().isEmpty()) {
+                paths.put(subject, Quoting.name(usage.getPath()));
+            }
             quotas.put(
-                    new Subject(
-                            Subject.Kind.valueOf(quota.getSubject().getKind().name()),
-                            quota.getSubject().getId()),
+                    subject,
                     new Standing(
                             usage.hasUsed() ? new Amount(quota.getBytes(), quota.getInodes()) : Amount.NONE,
                             amount(usage.getUsed()),
@@ -62,7 +68,8 @@ public final class QuotaCalls {
                         .toList(),
                 quotas,
                 reply.getFresh(),
-                amount(reply.getMoved()));
+                amount(reply.getMoved()),
+                paths);
     }
 
     private static Amount amount(UsageTotals totals) {

@@ -10,8 +10,15 @@ import java.util.Map;
  * @param above the quotas of the directory that was asked for and of those above it
  * @param fresh whether the usage includes everything that the servers had acknowledged before the request
  * @param moved the usage below the directory that is about to be moved
+ * @param paths the quoted paths of those directories that the supernode has named
  */
-public record Headroom(List<Subject> above, Map<Subject, Standing> quotas, boolean fresh, Amount moved) {
+public record Headroom(
+        List<Subject> above, Map<Subject, Standing> quotas, boolean fresh, Amount moved, Map<Subject, String> paths) {
+    /** Returns the name of a subject for messages. */
+    public String describe(Subject subject) {
+        return paths.getOrDefault(subject, subject.toString());
+    }
+
     /** A directory, user or group. */
     public record Subject(Kind kind, long id) {
         public enum Kind {

@@ -209,7 +209,8 @@ public final class QuotaLedger {
                     stillOpenUntilNanos = now + STILL_OPEN_NANOS;
                 }
                 throw new FsException(
-                        Errno.EDQUOT, "the quota of " + full.get() + " would be exceeded; see: dbfs quota list");
+                        Errno.EDQUOT,
+                        "the quota of " + reply.describe(full.get()) + " would be exceeded; see: dbfs quota list");
             }
             if (full.isPresent()) {
                 LockSupport.parkNanos(SETTLE_PAUSE_NANOS);

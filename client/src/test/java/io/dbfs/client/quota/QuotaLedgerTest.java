@@ -75,7 +75,7 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
     @Override
     public Headroom ask(RemoteCall<Headroom> request) {
         Standing full = new Standing(Amount.ofBytes(100), Amount.ofBytes(usedBytes), true);
-        return new Headroom(List.of(), Map.of(USER, full), true, Amount.NONE);
+        return new Headroom(List.of(), Map.of(USER, full), true, Amount.NONE, Map.of());
     }
 
     @Override

@@ -34,6 +34,9 @@ record UsageQueries(NamesReader names, Optional<UsageReader> usage) {
     /** Paths may be long. */
     private static final int LISTED_MAX = 250;
 
+    /** Keeps error messages, and a reply with {@link #ITEMS_MAX} paths, within their size limits. */
+    private static final int MESSAGE_PATH_BYTES_MAX = 512;
+
     ListQuotasReply list(ListQuotasRequest request) {
         ListQuotasReply.Builder reply = ListQuotasReply.newBuilder();
         if (request.hasSubject()) {
@@ -75,13 +78,15 @@ record UsageQueries(NamesReader names, Optional<UsageReader> usage) {
         Predicate<Long> visible =
                 limited.map(holder -> visibleIn(holder.in(names))).orElse(directory -> true);
         GetHeadroomReply.Builder reply = GetHeadroomReply.newBuilder();
+        // A fresh request precedes each refusal. A path would reveal the names above an export.
+        boolean withPaths = request.getFresh() && limited.isEmpty();
         for (QuotaSubject subject : request.getSubjectsList()) {
             Quota quota = names.quotas().of(subject);
             boolean shown = QuotaTable.hasLimits(quota)
                     && (subject.getKind() != QuotaSubject.Kind.DIRECTORY || visible.test(subject.getId()));
             reply.addQuotas(
                     shown
-                            ? Usage.of(quota, usage)
+                            ? standing(quota, withPaths)
                             : Usage.of(Quota.newBuilder().setSubject(subject).build(), Optional.empty()));
         }
         if (request.getDirectory() != 0) {
@@ -96,6 +101,12 @@ record UsageQueries(NamesReader names, Optional<UsageReader> usage) {
             usage.ifPresent(reader -> reply.setMoved(reader.of(QuotaTable.directory(request.getMoved()))));
         }
         return reply;
+    }
+
+    private QuotaUsage standing(Quota quota, boolean withPath) {
+        Optional<QuotaUsage> named = withPath ? described(quota) : Optional.empty();
+        return named.filter(found -> found.getPath().size() <= MESSAGE_PATH_BYTES_MAX)
+                .orElseGet(() -> Usage.of(quota, usage));
     }
 
     private Predicate<Long> visibleIn(ExportScope scope) {
