@@ -168,11 +168,13 @@ public final class SystemStatus {
         if (security.localPeers().isPresent()) {
             return Protection.PROTECTION_REQUIRED;
         }
+        // A new system requires certificates before its CA is in the replicated state.
+        boolean requiresCertificates = security.protectsServer() && !security.allowsPlain();
         return names.security()
                 .authorities()
                 .map(record ->
                         record.getAllowsPlain() ? Protection.PROTECTION_OPTIONAL : Protection.PROTECTION_REQUIRED)
-                .orElse(Protection.PROTECTION_OFF);
+                .orElse(requiresCertificates ? Protection.PROTECTION_REQUIRED : Protection.PROTECTION_OFF);
     }
 
     private MountStatus mount(SessionId id, SessionRecord session, int directoryLeases) {
