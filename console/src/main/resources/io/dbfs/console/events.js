@@ -14,6 +14,7 @@ export function open(page, tools) {
 /** Adds a table of the events that a function selects. */
 export function showEvents(page, tools, isSelected) {
   const rows = table("Events", ["Time", "Subject", "Finding", "Event"], "No events.");
+  rows.box.className = "events";
   page.append(rows.box);
   tools.follow("events", {}, (events) => {
     const numbered = events.filter(isSelected).map((event, index, all) => ({ ...event, key: all.length - index }));

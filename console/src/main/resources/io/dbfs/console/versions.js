@@ -88,6 +88,7 @@ export async function showVersions(live, tools, restored) {
     return;
   }
   const rows = table("Versions", ["Modified", "#Size", "First snapshot", "#Snapshots", ""], "No versions.");
+  rows.box.className = "versions";
   const note = element("p", { className: "quiet" }, data.more ? `Showing only the newest ${number(data.versions.length)} versions.` : "");
   const dialog = showDialog(tools, `Versions of ${live.path}`, rows.box, note);
   rows.show(data.versions, (version) => version.first_snapshot?.name ?? "", ({ file, current, first_snapshot: first, snapshot_count: count }) => {

@@ -218,7 +218,14 @@ final class ConsoleBrowserIT {
         show("events");
         browser.awaitText("became the leader");
         browser.awaitText("NODE_SILENT");
-        browser.photograph(PICTURES.resolve("events.png"));
+        browser.evaluate("""
+                import('/events.js').then(({ showEvents }) => showEvents(document.querySelector('main'), {
+                  follow: (page, query, show) => show([{
+                    time: '2026-12-28T22:00:00Z', subject: 'supernode storage-01.example.com:7400', severity: 'warning', code: 'KEY_ON_DATA_DISK',
+                    text: '/etc/dbfs/security/supernode/storage.key is on the same disk as the data. '.repeat(2),
+                  }]),
+                }, () => true))""");
+        assertNotClipped("main", "events", 1366, 1024);
         assertEquals(List.of(), browser.takeProblems());
     }
 
@@ -417,7 +424,7 @@ final class ConsoleBrowserIT {
         show("files/limited");
         browser.awaitText("inner");
         browser.choose(Files.write(profile.resolve("too-large"), new byte[100_000]));
-        browser.awaitText("/limited/too-large: the quota of");
+        browser.awaitText("/limited/too-large: the quota of /limited would be exceeded");
         show("space/quotas/other");
         browser.awaitText("No quota matches the filter.");
         show("space/quotas");
@@ -497,7 +504,9 @@ final class ConsoleBrowserIT {
         browser.press("Details of <b>%41");
         browser.press("Versions");
         browser.awaitText("(current)");
-        browser.photograph(PICTURES.resolve("versions.png"));
+        browser.evaluate(
+                "[...document.querySelectorAll('dialog[open] td')].find((cell) => cell.innerText === 'monday').append('-before-the-upgrade-2026-12-28-220000')");
+        assertNotClipped("dialog[open]", "versions", 600, 1366);
         browser.press("Restore the version of monday");
         browser.awaitText("to this path");
         browser.enter();
@@ -506,6 +515,20 @@ final class ConsoleBrowserIT {
         awaitTransfers(4);
         assertEquals("old\n", Shell.run(system.mount(), "cat 'site/<b>%41'"));
         assertEquals(List.of(), problemsOtherThan("404 (Not Found)"));
+    }
+
+    /** Checks that the tables in an element need no horizontal scrolling in windows of these widths. */
+    private void assertNotClipped(String selector, String picture, int... widths) {
+        for (int width : widths) {
+            browser.resize(width, 768, false);
+            browser.await("innerWidth === " + width);
+            browser.photograph(PICTURES.resolve(picture + "-" + width + ".png"));
+            assertEquals(
+                    "0",
+                    browser.evaluate("Math.max(...[...document.querySelectorAll('" + selector
+                            + " .scroll')].map((box) => box.scrollWidth - box.clientWidth))"),
+                    "hidden pixels at a width of " + width);
+        }
     }
 
     private void awaitTransfers(int count) {
