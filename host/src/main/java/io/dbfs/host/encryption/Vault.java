@@ -9,6 +9,7 @@ import io.dbfs.common.PrivateDirectory;
 import io.dbfs.common.crypto.RecoveryKey;
 import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.file.DurableFiles;
+import io.dbfs.host.service.FileUsers;
 import io.dbfs.natives.Fscrypt;
 import io.dbfs.natives.NativeException;
 import io.dbfs.proto.DirectoryKeys;
@@ -23,6 +24,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An unlocked data directory. The server's files are in the subdirectory {@code encrypted}, whose random key is stored only wrapped, in
@@ -32,6 +35,7 @@ public final class Vault implements Closeable {
     static final String KEYS = "KEYS";
     static final String CONTENTS = "encrypted";
 
+    private static final Logger LOG = LoggerFactory.getLogger(Vault.class);
     private static final String PURPOSE = "directory key";
 
     private final Path data;
@@ -217,11 +221,23 @@ public final class Vault implements Closeable {
         }
     }
 
-    /** Removes the key from the kernel. */
+    /** Removes the key from the kernel, and logs a warning if files remain readable. */
     @Override
     public void close() throws IOException {
         try (lock) {
-            Fscrypt.removeKey(data, keys.getDirectoryId().toByteArray());
+            Fscrypt.Removal removal =
+                    Fscrypt.removeKey(data, keys.getDirectoryId().toByteArray());
+            if (removal == Fscrypt.Removal.OTHER_USERS) {
+                LOG.warn(
+                        "{} remains unlocked, because another user has also added its key to the kernel; to lock it, unmount the disk or reboot",
+                        contents());
+            } else if (removal == Fscrypt.Removal.FILES_BUSY) {
+                String users = FileUsers.describe(Disks.resolved(contents()));
+                LOG.warn(
+                        "some files in {} remain readable, because they are still open{}; to lock them, close them, then start and stop the server or unmount the disk",
+                        contents(),
+                        users.isEmpty() ? "" : " in " + users);
+            }
         }
     }
 }

@@ -25,7 +25,7 @@ public final class FileUsers {
     }
 
     /** Describes some of them for a message, such as {@code bash (process 12)}; empty if there are none. */
-    static String describe(Path path) {
+    public static String describe(Path path) {
         List<String> users = find(path).stream()
                 .map(process -> name(process.pid()) + " (process " + process.pid() + ")")
                 .toList();

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DataDirectoryException;
@@ -12,16 +15,19 @@ import io.dbfs.daemon.process.User;
 import io.dbfs.proto.DirectoryKeys;
 import io.dbfs.proto.ReportDirectoryReply;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Encrypted directories on ext4 images. It needs root. */
 @Timeout(1200)
@@ -166,5 +172,62 @@ final class VaultIT {
                     .toString()
                     .contains("cannot be inside it"));
         }
+    }
+
+    private Vault createVault(byte[] wrappingKey) throws IOException {
+        Vault vault = Vault.create(directory.resolve("disk/data"), wrappingKey, DirectoryKeys.getDefaultInstance());
+        return vault.orClose(() -> vault.convert(() -> false));
+    }
+
+    /** Closes a vault, and returns what that logs. */
+    private static String logOfClosing(Vault vault) throws IOException {
+        Logger logger = (Logger) LoggerFactory.getLogger(Vault.class);
+        ListAppender<ILoggingEvent> events = new ListAppender<>();
+        events.start();
+        logger.addAppender(events);
+        try {
+            vault.close();
+        } finally {
+            logger.detachAppender(events);
+        }
+        return events.list.stream().map(ILoggingEvent::getFormattedMessage).collect(Collectors.joining("\n"));
+    }
+
+    @Test
+    void removingAKeyLogsNothing() throws IOException {
+        assertEquals("", logOfClosing(createVault(new byte[32])));
+    }
+
+    @Test
+    void removingAKeyWarnsOfAnOpenFile() throws IOException {
+        Vault vault = createVault(new byte[32]);
+        try (InputStream open = Files.newInputStream(vault.contents().resolve("NODE"))) {
+            String log = logOfClosing(vault);
+            assertEquals('1', open.read());
+            assertTrue(
+                    log.contains("still open")
+                            && log.contains(
+                                    "(process " + ProcessHandle.current().pid() + ")"),
+                    log);
+        }
+    }
+
+    @Test
+    void removingAKeyWarnsThatAnotherUserHasAddedIt() throws Exception {
+        byte[] wrappingKey = new byte[32];
+        Vault vault = createVault(wrappingKey);
+        Files.write(
+                directory.resolve("raw-key"),
+                Vault.unwrap(vault.keys(), List.of(wrappingKey)).orElseThrow());
+        run("""
+                python3 -c 'import fcntl, os, struct
+                ADD_KEY = 0xc0506617
+                key, disk = open("raw-key", "rb").read(), os.open("disk", os.O_RDONLY)
+                os.setuid(65534)
+                fcntl.ioctl(disk, ADD_KEY, struct.pack("I36xI36x", 2, len(key)) + key)'
+                """);
+        String log = logOfClosing(vault);
+        assertEquals("1", Files.readString(vault.contents().resolve("NODE")));
+        assertTrue(log.contains("another user"), log);
     }
 }

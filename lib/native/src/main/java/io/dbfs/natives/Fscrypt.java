@@ -18,6 +18,9 @@ public final class Fscrypt {
     private static final int ADD_KEY_BYTES = 80;
     private static final int RAW_SIZE_OFFSET = 40;
     private static final int KEY_STATUS_BYTES = 128;
+    private static final int STATUS_OFFSET = 64;
+    private static final int STATUS_PRESENT = 2;
+    private static final int STATUS_INCOMPLETELY_REMOVED = 3;
     private static final int REMOVE_KEY_BYTES = 64;
     private static final int BY_IDENTIFIER = 2;
     private static final int ID_OFFSET = 8;
@@ -74,8 +77,17 @@ public final class Fscrypt {
                         .array());
     }
 
-    /** Removes this user's claim to a key, if there is one. Files that are still open remain readable until they are closed. */
-    public static void removeKey(Path directory, byte[] id) throws NativeException {
+    /** The result of {@link #removeKey}. */
+    public enum Removal {
+        COMPLETE,
+        /** Files that are still open remain readable. */
+        FILES_BUSY,
+        /** Another user has also added the key, so all files remain readable. */
+        OTHER_USERS
+    }
+
+    /** Removes this user's claim to a key, if there is one. */
+    public static Removal removeKey(Path directory, byte[] id) throws NativeException {
         try {
             control(directory, REMOVE_KEY, specifier(REMOVE_KEY_BYTES, id).array());
         } catch (NativeException e) {
@@ -83,6 +95,14 @@ public final class Fscrypt {
                 throw e;
             }
         }
+        // Unlike the flags of the removal, the status also covers a key to which this user had no claim.
+        byte[] status = specifier(KEY_STATUS_BYTES, id).array();
+        control(directory, GET_KEY_STATUS, status);
+        return switch (ByteBuffer.wrap(status).order(ByteOrder.nativeOrder()).getInt(STATUS_OFFSET)) {
+            case STATUS_PRESENT -> Removal.OTHER_USERS;
+            case STATUS_INCOMPLETELY_REMOVED -> Removal.FILES_BUSY;
+            default -> Removal.COMPLETE;
+        };
     }
 
     private static ByteBuffer specifier(int size, byte[] id) {
