@@ -80,6 +80,13 @@ public final class Conversion {
     static String unsupported(Path data) throws IOException {
         Disks.Filesystem store = Disks.filesystem(data);
         String cause = "the " + store.type() + " filesystem of " + data + " cannot encrypt directories; ";
+        if (Disks.device(data) == Disks.device(Path.of("/"))) {
+            return cause
+                    + "it is the root filesystem, so put the data on another disk (--data DIR for dbfs init, join and up), formatted with: sudo mkfs.ext4 -O encrypt DEVICE"
+                    + (store.type().equals("ext4")
+                            ? "; some kernels also allow: sudo tune2fs -O encrypt " + store.source()
+                            : "");
+        }
         return switch (store.type()) {
             case "ext4" ->
                 cause + "enable that with: sudo tune2fs -O encrypt " + store.source()

@@ -57,10 +57,16 @@ public final class Enrollment {
      *
      * @param name the host's
      * @param acceptsSupernode whether this host takes the role supernode if the token offers it
+     * @param encryptionObstacle why this host cannot encrypt its new data directories
      * @throws CommandFailure if the supernode refuses or cannot be reached
      */
     static void enrollMissing(
-            JoinToken token, SecurityDirectory directory, String name, boolean acceptsSupernode, PrintWriter out)
+            JoinToken token,
+            SecurityDirectory directory,
+            String name,
+            boolean acceptsSupernode,
+            Optional<String> encryptionObstacle,
+            PrintWriter out)
             throws IOException {
         List<Role> missing = new ArrayList<>();
         for (Role role : token.roles().stream().sorted().toList()) {
@@ -70,7 +76,7 @@ public final class Enrollment {
         }
         try (TokenExchange exchange = new TokenExchange(token, TIMEOUT)) {
             for (Role role : missing) {
-                JoinSystemReply reply = exchange.join(role, name);
+                JoinSystemReply reply = exchange.join(role, name, encryptionObstacle);
                 // The offer is made only during an enrollment, so it is accepted before the certificate of the node is
                 // stored.
                 Optional<JoinSystemReply> supernode = acceptsSupernode

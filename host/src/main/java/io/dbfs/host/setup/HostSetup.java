@@ -4,13 +4,9 @@ import io.dbfs.admin.AdminClient;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.SharedDirectory;
-import io.dbfs.common.crypto.RecoveryKey;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.host.access.HostCertificate;
-import io.dbfs.host.encryption.EncryptionMark;
-import io.dbfs.host.encryption.RecoveryText;
-import io.dbfs.host.encryption.ServerStorage;
 import io.dbfs.host.local.NodeSettings;
 import io.dbfs.host.local.SupernodeSettings;
 import io.dbfs.host.persistent.HostMounts;
@@ -51,6 +47,7 @@ public final class HostSetup {
     private final @Nullable Path mountPoint;
     private final PrintWriter out;
     private final HostFiles files;
+    private final EncryptionSetup encryption;
     private final HostServices services;
     private final ServiceFile supernode;
     private final ServiceFile node;
@@ -71,6 +68,7 @@ public final class HostSetup {
         this.mountPoint = mountPoint;
         this.out = out;
         files = new HostFiles(out);
+        encryption = new EncryptionSetup(plan, out);
         services = new HostServices(plan.security(), plan.data().resolve("log"), out);
         supernode = new ServiceFile(Role.SUPERNODE.text(), plan.supernodeFile());
         node = new ServiceFile(Role.NODE.text(), plan.nodeFile());
@@ -87,9 +85,10 @@ public final class HostSetup {
                             + plan.nodeFile() + "; to change it, use dbfs cluster set)");
         }
         requireUsableData();
-        boolean beginsEncryption = encrypt && mark(Role.SUPERNODE).read().isEmpty();
+        boolean beginsEncryption = encrypt && !encryption.isOn();
         if (beginsEncryption) {
-            requireEncryptable();
+            encryption.requirePossible();
+            key.prepare(supernode);
         } else if (!encrypt && key.isGiven()) {
             throw CommandFailure.usage("--key-file and --key-command need --encrypt");
         }
@@ -105,15 +104,11 @@ public final class HostSetup {
                     "written  " + plan.security().path() + ": a certificate authority, and this host's certificates");
         }
         if (beginsEncryption) {
-            RecoveryKey recovery = RecoveryKey.create();
-            out.println();
-            RecoveryText.print(recovery, out);
-            out.println();
-            mark(Role.NODE).write(recovery.publicKey());
-            mark(Role.SUPERNODE).write(recovery.publicKey());
+            encryption.begin();
         }
         List<String> supernodes = List.of(plan.supernode());
         write(supernode, plan.supernodeText(false) + key.yaml());
+        encryption.warnOfExposedKey();
         write(
                 node,
                 plan.nodeText(
@@ -149,15 +144,15 @@ public final class HostSetup {
             requireUsableData();
         }
         SharedDirectory.create(plan.security().path());
-        Enrollment.enrollMissing(token, plan.security(), plan.name(), true, out);
+        Enrollment.enrollMissing(token, plan.security(), plan.name(), true, encryption.obstacle(token.roles()), out);
         boolean runsSupernode = token.roles().contains(Role.SUPERNODE)
                 || (stores && plan.security().has(Role.SUPERNODE));
         if (runsSupernode && Files.notExists(plan.supernodeFile())) {
-            mark(Role.SUPERNODE).requireSuitable(plan.data().resolve("supernode"));
+            encryption.requireSuitable(Role.SUPERNODE);
             key.prepare(supernode);
         }
         if (stores && Files.notExists(plan.nodeFile())) {
-            mark(Role.NODE).requireSuitable(plan.data().resolve("disk1"));
+            encryption.requireSuitable(Role.NODE);
         }
         List<String> supernodes = Enrollment.currentSupernodes(token, plan.security());
         // A supernode host must be able to administer the system when the other hosts are gone.
@@ -168,6 +163,7 @@ public final class HostSetup {
         files.write(plan.clientFile(), plan.clientText(known));
         if (runsSupernode) {
             write(supernode, plan.supernodeText(true) + key.yaml());
+            encryption.warnOfExposedKey();
             if (starts) {
                 services.start(supernode);
                 addSupernode(supernodes);
@@ -191,20 +187,6 @@ public final class HostSetup {
         if (token.roles().contains(Role.MOUNT)) {
             printMountHint();
         }
-    }
-
-    private EncryptionMark mark(Role role) {
-        return new EncryptionMark(plan.security().of(role));
-    }
-
-    private void requireEncryptable() throws IOException {
-        if (Files.exists(plan.supernodeFile()) || Files.exists(plan.clientFile())) {
-            throw CommandFailure.failed(
-                    "--encrypt: this host already belongs to a system; to encrypt that, run: dbfs encryption enable");
-        }
-        ServerStorage.requireSuitable(plan.data().resolve("supernode"));
-        ServerStorage.requireSuitable(plan.data().resolve("disk1"));
-        key.prepare(supernode);
     }
 
     private void requireUsableData() throws IOException {

@@ -28,6 +28,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -69,7 +70,7 @@ public final class SecurityMigration {
         List<String> supernodes;
         if (token != null) {
             JoinToken joining = Enrollment.read(token);
-            Enrollment.enrollMissing(joining, certificates, host, false, out);
+            Enrollment.enrollMissing(joining, certificates, host, false, Optional.empty(), out);
             supernodes = joining.servers();
         } else {
             supernodes = begin(services, certificates);

@@ -1,6 +1,8 @@
 package io.dbfs.host.encryption;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,5 +39,12 @@ final class ConversionTest {
         new Conversion(data, () -> false).run();
 
         assertEquals(MARKER_OF_RELEASE_0_3, Files.readString(data.resolve("IDENTITY")));
+    }
+
+    @Test
+    void theRemedyForTheRootFilesystemIsAnotherDisk() throws IOException {
+        String message = Conversion.unsupported(Path.of("/no-such-directory/disk1"));
+        assertTrue(message.contains("--data DIR"), message);
+        assertFalse(message.contains("unmount"), message);
     }
 }

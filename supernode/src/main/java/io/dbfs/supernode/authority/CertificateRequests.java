@@ -16,6 +16,7 @@ import io.dbfs.proto.ListCertificatesRequest;
 import io.dbfs.proto.RevokeCertificateRequest;
 import io.dbfs.proto.RevokeIdentityCommand;
 import io.dbfs.proto.SecurityCommand;
+import io.dbfs.proto.TokenRecord;
 import io.dbfs.supernode.authority.SystemAuthority.Issued;
 import java.security.PublicKey;
 import java.time.Duration;
@@ -63,7 +64,15 @@ public final class CertificateRequests {
         // Checked again by the state machine. Checked here too, so that requests without a valid token do not fill the
         // Raft log.
         return authority
-                .read(security -> security.requireToken(secretHash))
+                .read(security -> {
+                    TokenRecord token = security.requireToken(secretHash);
+                    if (request.getCannotEncrypt()
+                            && !security.encryption().getRecoveryKey().isEmpty()) {
+                        throw new FsException(
+                                Errno.EOPNOTSUPP, "the system is encrypted, and the host cannot encrypt its data");
+                    }
+                    return token;
+                })
                 .thenCompose(token -> authority
                         .certify(key, command)
                         .thenApply(issued -> new Joined(issued, token.getSupernodesUsed() < token.getSupernodeUses())));

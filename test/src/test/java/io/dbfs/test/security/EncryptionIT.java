@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,11 +74,14 @@ final class EncryptionIT {
         disks.create(a, "a", true);
         disks.create(b, "b", true);
         disks.create(c, "c", false);
-        String firstKey = saveKey(a.dbfs("init", "--encrypt"), "first-key");
+        String initialized = a.dbfs("init", "--encrypt");
+        assertFalse(initialized.contains("KEY_ON_DATA_DISK"), "the key is on another disk");
+        String firstKey = saveKey(initialized, "first-key");
         assertFalse(a.dbfs("init", "--encrypt").contains("DBFS2-"), "the key is printed once");
         String token = HostNetwork.token(a.dbfs("token", "create", "--role", "node", "--uses", "2"));
         b.dbfs("join", token);
         assertRefused(c, "sudo tune2fs -O encrypt /dev/loop", "join", token);
+        assertFalse(a.dbfs("cert", "list").contains("node/c"), "a refused host gets no certificate");
         c.run("umount " + EncryptedDisks.DATA + " && tune2fs -O encrypt " + disks.image("c"));
         disks.attach(c, "c");
         c.dbfs("join", token);
@@ -111,6 +115,34 @@ final class EncryptionIT {
                 disks.markers("(secret|last)", disks.image("a"), disks.image("b"), disks.image("c"), backup));
         restart(a, b, key);
         restoreOnNewHosts(List.of(a, b), backup, key);
+    }
+
+    @Test
+    void initAndJoinAnnounceAKeyOnTheDataDiskAndAStopLocksAllFiles() throws IOException {
+        List<NetworkHost> hosts = network.start(directory, "a", "b");
+        NetworkHost a = hosts.get(0);
+        NetworkHost b = hosts.get(1);
+        disks.create(a, "a", true);
+        disks.create(b, "b", true);
+        String key = EncryptedDisks.DATA + "/key";
+        String initialized = a.dbfs("init", "--encrypt", "--key-file", key);
+        String joined = b.dbfs("join", HostNetwork.token(initialized), "--key-file", key, "--no-start");
+
+        for (String output : List.of(initialized, joined)) {
+            assertTrue(output.contains(key + " is on the same disk") && output.contains("KEY_ON_DATA_DISK"), output);
+        }
+        Await.until("health agrees", PATIENCE, () -> a.tryDbfs("health").out().contains("KEY_ON_DATA_DISK"));
+
+        Pattern.compile("as process ([0-9]+)")
+                .matcher(initialized)
+                .results()
+                .forEach(process -> a.run("kill " + process.group(1)));
+        String logs = EncryptedDisks.DATA + "/log/*.log";
+        Await.until(
+                "both servers have stopped",
+                PATIENCE,
+                () -> a.run("grep -l 'shutdown: .* ended' " + logs).lines().count() == 2);
+        assertEquals("", a.run("grep -E 'remain readable|remains unlocked' " + logs + " || true"));
     }
 
     private void removeNode(NetworkHost administrator, NetworkHost removed) {

@@ -44,20 +44,33 @@ public final class TokenExchange implements AutoCloseable {
 
     /** Requests the certificate of a role, and throws {@link CommandFailure} if the supernode refuses or is unreachable. */
     public JoinSystemReply join(Role role, String name) {
+        return join(role, name, Optional.empty());
+    }
+
+    /**
+     * The same for a host that will store data.
+     *
+     * @param encryptionObstacle why it cannot encrypt that data; an encrypted system then issues no certificate
+     */
+    public JoinSystemReply join(Role role, String name, Optional<String> encryptionObstacle) {
         try {
-            return call(role, name);
+            return call(role, name, encryptionObstacle.isPresent());
         } catch (FsException e) {
+            if (e.errno() == Errno.EOPNOTSUPP && encryptionObstacle.isPresent()) {
+                throw CommandFailure.failed("the system is encrypted, but " + encryptionObstacle.get());
+            }
             throw failure(e);
         }
     }
 
-    private JoinSystemReply call(Role role, String name) {
+    private JoinSystemReply call(Role role, String name, boolean cannotEncrypt) {
         JoinSystemRequest request = JoinSystemRequest.newBuilder()
                 .setSecret(token.secret())
                 .setPublicKey(ByteString.copyFrom(keys.getPublic().getEncoded()))
                 .setRole(role.text())
                 .setName(name)
                 .setConsoleSession(consoleSession)
+                .setCannotEncrypt(cannotEncrypt)
                 .build();
         return new SystemGroups(token::servers, channels::control, RetryPolicy.of(timeout))
                 .supernode()
@@ -67,7 +80,7 @@ public final class TokenExchange implements AutoCloseable {
     /** Requests the role supernode that a reply has offered. Returns nothing if other hosts have taken it in the meantime. */
     public Optional<JoinSystemReply> acceptSupernode(String name) {
         try {
-            return Optional.of(call(Role.SUPERNODE, name));
+            return Optional.of(call(Role.SUPERNODE, name, false));
         } catch (FsException e) {
             if (e.errno() == Errno.EUSERS) {
                 return Optional.empty();
