@@ -25,6 +25,7 @@ import io.dbfs.machine.ReplicatedGroup.Leadership;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ContentsRecord;
+import io.dbfs.proto.EnabledNode;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.JoinRequest;
 import io.dbfs.proto.NodeRecord;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +71,7 @@ final class Reporter {
     private final SupernodeRequests supernodes;
     private final Acceptance acceptance;
     private final IntSupplier transfers;
+    private final Supplier<List<EnabledNode>> neighbors;
     private final CapabilityKeys capabilityKeys;
     private final ChunkTraffic traffic;
     private final ProcessProbe process;
@@ -104,6 +107,7 @@ final class Reporter {
         this.supernodes = supernodes;
         this.acceptance = acceptance;
         this.transfers = parts.guests().running();
+        this.neighbors = parts.guests().neighbors();
         this.capabilityKeys = capabilityKeys;
         this.traffic = traffic;
         this.process = new ProcessProbe(parts.wire().security(), InstantSource.system());
@@ -276,6 +280,7 @@ final class Reporter {
                 .setTransfers(transfers.getAsInt())
                 .setProcess(process.figures())
                 .setStorage(storage())
+                .addAllNeighbors(neighbors.get())
                 .setActivity(traffic.next());
         led.group().ifPresent(present -> addLeadership(present, report));
         return report.build();

@@ -208,7 +208,7 @@ public final class LocalSystem implements AutoCloseable {
             int node = index;
             starts.add(() -> NodeServer.start(
                     nodeConfig(node),
-                    new NodeGuests(files.definitions(), files::running, files::useSupernodes),
+                    new NodeGuests(files.definitions(), files::running, files::useSupernodes, List::of),
                     certificates.security(Role.NODE)));
         }
         starts.add(() -> SupernodeServer.start(

@@ -185,7 +185,11 @@ public final class Servers {
                 config.dataDirectory(),
                 () -> NodeServer.start(
                         config,
-                        new NodeGuests(files.definitions(), files::running, files::useSupernodes),
+                        new NodeGuests(
+                                files.definitions(),
+                                files::running,
+                                files::useSupernodes,
+                                NeighborNodes.of(file, config.self())),
                         security.open(Role.NODE)));
         server.describe(metrics.of(Role.NODE));
         files.describe(metrics.of(Role.GATEWAY));

@@ -10,6 +10,7 @@ import io.dbfs.fuse.mount.MountPointLock;
 import io.dbfs.fuse.mount.MountPoints;
 import io.dbfs.host.service.ServerUnit;
 import io.dbfs.host.service.Stopper;
+import io.dbfs.host.service.Systemd;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -115,12 +116,14 @@ public final class PersistentMountSetup {
     /** Under systemd the daemon must belong to the mount unit, so that it outlives the caller's login session. */
     private void mount() throws IOException {
         String path = mountPoint.toString();
-        Programs.Result result = HostFstab.hasSystemd()
-                ? Programs.runWithoutTimeout("systemctl", "start", path)
-                : Programs.runWithoutTimeout("mount", path);
-        if (result.exitCode() != 0) {
+        Optional<String> failure = HostFstab.hasSystemd()
+                ? Systemd.OF_HOST.start(path)
+                : Optional.of(Programs.runWithoutTimeout("mount", path))
+                        .filter(result -> result.exitCode() != 0)
+                        .map(Programs.Result::firstLine);
+        if (failure.isPresent()) {
             String hint = HostFstab.hasSystemd() ? " (see: journalctl -u " + path + ")" : "";
-            throw CommandFailure.failed(path + ": not mounted: " + result.firstLine() + hint);
+            throw CommandFailure.failed(path + ": not mounted: " + failure.get() + hint);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.dbfs.host.service;
 
 import io.dbfs.common.CommandFailure;
-import io.dbfs.daemon.process.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,20 +55,12 @@ public record ServerUnit(String name) {
      * @throws CommandFailure with the reason
      */
     public void enable() throws IOException {
-        control("enable");
+        Systemd.OF_HOST.enable(name);
     }
 
     /** Stops it for good, as {@link #enable}. */
     public void disable() throws IOException {
-        control("disable");
-    }
-
-    private void control(String action) throws IOException {
-        Programs.Result result = Programs.runWithoutTimeout("systemctl", action, "--now", name);
-        if (result.exitCode() != 0) {
-            throw CommandFailure.failed("systemctl " + action + " --now " + name + ": " + result.firstLine()
-                    + " (see: journalctl -u " + name + ")");
-        }
+        Systemd.OF_HOST.control("disable", "--now", name);
     }
 
     /** The unit's drop-in file, relative to systemd's unit directory, with the settings for its data directory. */
@@ -115,12 +106,8 @@ public record ServerUnit(String name) {
 
     /** Makes systemd read its units again, if it runs on this host. */
     public static void reloadAll() throws IOException {
-        if (Files.notExists(SYSTEMD)) {
-            return;
-        }
-        Programs.Result result = Programs.runWithoutTimeout("systemctl", "daemon-reload");
-        if (result.exitCode() != 0) {
-            throw CommandFailure.failed("systemctl daemon-reload: " + result.firstLine());
+        if (Files.exists(SYSTEMD)) {
+            Systemd.OF_HOST.control("daemon-reload");
         }
     }
 }

@@ -37,8 +37,8 @@ public record NewDisk(Path config, PrintWriter out) {
     private static final int PORT_STEP = 10;
     private static final int PORT_MAX = 65_534;
     /** Matches the keys that differ between the nodes of a host, with the further lines of their values. */
-    private static final Pattern OWN_KEYS =
-            Pattern.compile("(?m)^(name|address|listen|data|members|metrics) *:.*\n?(?:[ \t-].*\n?)*");
+    private static final Pattern OWN_KEYS = Pattern.compile(
+            "(?m)^[\"']?(name|address|listen|data|members|metrics|s3)[\"']? *:.*\\R?(?:(?:#.*\\R|\\R)*[ \t-].*\\R?)*");
 
     /**
      * Writes the configuration of the new node, which copies the settings of an existing one, and starts it.

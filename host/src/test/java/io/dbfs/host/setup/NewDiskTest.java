@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.dbfs.cluster.node.NodeDescription;
@@ -17,7 +18,9 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,5 +78,28 @@ final class NewDiskTest {
         assertThrows(CommandFailure.class, () -> add(used));
         assertThrows(CommandFailure.class, () -> add(directory.resolve("first/below")));
         assertFalse(Files.exists(directory.resolve("disk2.yaml")));
+    }
+
+    @Test
+    void noAddressThatTheFirstNodeListensOnIsCopied() throws IOException {
+        Files.writeString(directory.resolve("disk1.yaml"), """
+                security: %s/security
+                "listen": 127.0.0.1:7777
+                s3:
+                # For the backups.
+                  127.0.0.1:7900
+                s3_root: /buckets
+                """.formatted(directory), StandardOpenOption.APPEND);
+        add(directory.resolve("second"));
+
+        Path file = directory.resolve("disk2.yaml");
+        String text = Files.readString(file);
+        assertEquals(
+                List.of(),
+                Stream.of("s3:", ":7900\n", ":7777\n", ":9501\n")
+                        .filter(text::contains)
+                        .toList());
+        assertTrue(text.contains("s3_root: /buckets\n"), text);
+        assertEquals("b-disk2", NodeSettings.read(file).self().name());
     }
 }

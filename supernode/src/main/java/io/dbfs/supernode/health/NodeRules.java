@@ -2,11 +2,16 @@ package io.dbfs.supernode.health;
 
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.health.HealthCode;
+import io.dbfs.common.text.Quoting;
+import io.dbfs.proto.EnabledNode;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.StorageFigures;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Of single storage nodes. */
@@ -23,6 +28,27 @@ final class NodeRules {
                 .getClustersList()
                 .forEach(cluster -> cluster.getNodesList()
                         .forEach(node -> check(node, "node " + node.getName(), system.now(), found)));
+        notJoined(system, found);
+    }
+
+    private static void notJoined(HealthSnapshot system, Consumer<Finding> found) {
+        List<NodeStatus> nodes = system.status().getClustersList().stream()
+                .flatMap(cluster -> cluster.getNodesList().stream())
+                .toList();
+        // A node may have failed because its name or its address is taken, so both must match.
+        Set<List<String>> seen = new HashSet<>();
+        nodes.forEach(node -> seen.add(List.of(node.getName(), node.getAddress())));
+        for (NodeStatus node : nodes) {
+            for (EnabledNode neighbor : node.getNeighborsList()) {
+                if (node.getHealth() == Health.HEALTHY
+                        && seen.add(List.of(neighbor.getName(), neighbor.getAddress()))) {
+                    found.accept(new Finding(
+                            HealthCode.NODE_NOT_JOINED,
+                            Quoting.line("node " + neighbor.getName()),
+                            Quoting.line("the unit " + neighbor.getUnit() + " is enabled on " + node.getHost())));
+                }
+            }
+        }
     }
 
     private static void check(NodeStatus node, String subject, Instant now, Consumer<Finding> found) {

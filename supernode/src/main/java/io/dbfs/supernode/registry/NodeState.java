@@ -83,6 +83,7 @@ record NodeState(NodeReport report, long silentNanos, boolean reported, NodeStat
                 .setShrunkMillis(TimeUnit.NANOSECONDS.toMillis(shrunkNanos))
                 .setProcess(report.getProcess())
                 .setStorage(report.getStorage())
+                .addAllNeighbors(report.getNeighborsList())
                 .setActivity(report.getActivity())
                 .build();
     }

@@ -170,6 +170,9 @@ class HealthRulesTest {
     }
 
     private static void addNodeFaults(Map<HealthCode, Consumer<HealthRulesTest>> faults) {
+        faults.put(
+                HealthCode.NODE_NOT_JOINED,
+                system -> system.node().addNeighborsBuilder().setName("a-disk1").setAddress("c:7510"));
         faults.put(HealthCode.NODE_DEAD, system -> system.addNode().setHealth(Health.DEAD));
         faults.put(HealthCode.NODE_SILENT, system -> system.addNode().setHealth(Health.SUSPECT));
         faults.put(
@@ -393,6 +396,12 @@ class HealthRulesTest {
                 .getSupernodesBuilder(0)
                 .setAddress("127.0.0.1:7400");
         cluster().getNodesBuilderList().forEach(node -> node.setHost("here"));
+        assertEquals(Set.of(), find());
+    }
+
+    @Test
+    void anEnabledNodeThatIsAMemberIsNotReported() {
+        node().addNeighborsBuilder().setName("a-disk1").setAddress("a:7500");
         assertEquals(Set.of(), find());
     }
 

@@ -99,6 +99,11 @@ public enum HealthCode {
             Duration.ofMinutes(10),
             "a storage node was stopped and has not restarted",
             "restart it, or declare a maintenance window: dbfs node maintenance NAME --for TIME"),
+    NODE_NOT_JOINED(
+            Severity.SEVERITY_WARNING,
+            Duration.ofMinutes(1),
+            "a storage node is enabled in systemd, but is not a member of any cluster",
+            "on its host, find the cause with `journalctl -u UNIT` and start the unit; if the node is not needed, disable the unit"),
     NODE_MAINTENANCE_ENDS(
             Severity.SEVERITY_WARNING,
             Duration.ZERO,
