@@ -87,7 +87,11 @@ public final class VoterPolicy {
         List<Peer> removable = voters.stream()
                 .filter(peer -> !peer.raftAddress().equals(leader) && contains(nodes, peer.raftAddress()))
                 .toList();
-        return step(voters, desired, removable).or(() -> missing(nodes, members));
+        // Raft still has a quorum, so some of a dead majority are running.
+        // Without them, the leader could be the only voter.
+        boolean seemsLost =
+                voters.stream().filter(peer -> peer.standing() != Standing.DEAD).count() < majority(voters.size());
+        return step(voters, desired, seemsLost ? List.of() : removable).or(() -> missing(nodes, members));
     }
 
     private static Optional<Change> step(List<Peer> voters, List<Peer> desired, List<Peer> removable) {

@@ -179,6 +179,21 @@ class VoterPolicyTest {
         assertEquals(0, settle());
     }
 
+    /** Nodes that start slowly take part in Raft before they send heartbeats, so the leader could commit their removal. */
+    @Test
+    void aMajorityThatSeemsDeadDoesNotLeaveTheLeaderAsTheOnlyVoter() {
+        voters("a1", "b1", "c1");
+        nodes.put("b1", DEAD);
+        nodes.put("c1", DEAD);
+        assertEquals(0, settle());
+
+        voters("a1", "b1");
+        nodes.put("b1", DEAD);
+        assertEquals(0, settle());
+        learners("d1");
+        assertEquals(Optional.of(new Change.Put(new Member("d1:1", true))), VoterPolicy.next(peers(), members, "a1:1"));
+    }
+
     @Test
     void ofFiveVotersTwoDeadOnesGoSoThatAnotherDeathLeavesAMajority() {
         voters("a1", "b1", "c1", "d1", "e1");
