@@ -118,8 +118,7 @@ class Options:
             chosen = [test for test in chosen if not (self.no_systems and is_end_to_end(test))]
             marks = [f'@Tag("{tag}")' for tag in self.tag.split(",")]
             return [test for test in chosen if not self.tag or has_any(test, marks)], {}
-        names: set[str] = set()
-        methods: dict[str, str] = {}
+        methods: dict[str, list[str]] = {}
         for selection in self.only.split(","):
             pattern, _, method = selection.replace("/", ".").partition("#")
             if not pattern:
@@ -129,9 +128,10 @@ class Options:
                 similar = difflib.get_close_matches(pattern, [test.name.rpartition(".")[2] for test in classes], 1)
                 example = similar[0] if similar else "NamesModelTest"
                 raise UsageError(f"{pattern}: no such test class; expected a name such as {example}")
-            names |= found
-            methods |= {name: method.replace("*", ".*").replace("+", "|") for name in found if method}
-        return [test for test in classes if test.name in names], methods
+            for name in found:
+                methods.setdefault(name, []).append(method.replace("*", ".*").replace("+", "|"))
+        partial = {name: "|".join(patterns) for name, patterns in methods.items() if all(patterns)}
+        return [test for test in classes if test.name in methods], partial
 
 
 def has_any(test: TestClass, texts: list[str]) -> bool:

@@ -106,6 +106,14 @@ final class SuiteIT {
     }
 
     @Test
+    void selectionsOfTheSameClassAddUp() throws IOException {
+        checkout.addClass("ThreeTest", "@Test void a() {} @Test void b() {} @Test void c() {}");
+
+        assertEnd(0, checkout.run("$suite test --only 'ThreeTest#a,ThreeTest#b'"), "\n2 passed");
+        assertEnd(0, checkout.run("$suite test --only 'ThreeTest,ThreeTest#b'"), "\n3 passed");
+    }
+
+    @Test
     void anEmptySelectionFailsEvenWithATimeLimit() {
         assertEnd(1, checkout.run("$suite test --only 'GoodTest#no' --minutes 9"), "no test matches GoodTest#no;");
         assertEnd(1, checkout.run("$suite test --tag lnog --minutes 9"), "no test matches lnog;");
