@@ -1,6 +1,8 @@
 package io.dbfs.supernode.identity;
 
+import io.dbfs.common.InodeId;
 import io.dbfs.machine.FeatureLevel;
+import io.dbfs.machine.StateMachine;
 import io.dbfs.machine.runtime.Timeline;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.InodeMark;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class RollbackGuard {
     private static final Logger LOG = LoggerFactory.getLogger(RollbackGuard.class);
     /** Leaves room for the gap that follows a mark. */
-    private static final long LAST_INODE_MAX = 1L << 62;
+    private static final long LAST_INODE_MAX = InodeId.FIRST_IN_SNAPSHOTS - 2 * StateMachine.RESTORE_GAP;
 
     private final Namespace namespace;
     private long term = -1;
