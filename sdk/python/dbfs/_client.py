@@ -148,7 +148,8 @@ class Client:
     ) -> FileInfo:
         """Writes a file atomically and durably, from bytes or from the current position of a binary file object.
 
-        Without `mode`, a new file gets 0o644, and a replaced file keeps its mode, owner and ACL.
+        Without `mode`, a new file gets 0o644, and a replaced file keeps its mode, owner and ACL. The latter requires
+        a gateway of 0.4.0 or newer.
         """
         if isinstance(source, (str, os.PathLike)):
             raise TypeError(

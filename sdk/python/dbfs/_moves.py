@@ -23,6 +23,7 @@ def move_all(fs: Any, path1: Any, path2: Any, recursive: bool, maxdepth: int | N
     listed = isinstance(path1, list) or isinstance(path2, list)
     if listed:
         moves = _pair(fs, path1, path2, recursive and maxdepth is not None)
+        _require_reachable(moves)
     else:
         plan = _CopyPlan(fs)
         AbstractFileSystem.copy(plan, path1, path2, recursive=recursive, maxdepth=maxdepth, on_error="raise")
@@ -65,6 +66,16 @@ class _CopyPlan:
 
     def cp_file(self, source: str, target: str, **_: Any) -> None:
         self.moves.append((source, self._fs._strip_protocol(target)))
+
+
+def _require_reachable(moves: _Moves) -> None:
+    """Refuses a source that an earlier move of its directory takes to a place other than its own target."""
+    earlier: dict[str, str] = {}
+    for source, target in moves:
+        parent = next((one for one in _ancestors(source) if one in earlier), None)
+        if parent is not None and target != earlier[parent] + source.removeprefix(parent):
+            raise os_error(errno.EINVAL, source, f"it would move with {parent}; list it before that directory")
+        earlier[source] = target
 
 
 def _require_no_loss(moves: _Moves) -> None:

@@ -92,3 +92,12 @@ def test_a_move_that_would_lose_a_source_is_refused(fs: Any, top: str) -> None:
         with pytest.raises((OSError, ValueError)):
             fs.mv(sources, targets, recursive=True)
         assert describe(fs, top, "ino") == before
+
+
+def test_a_file_cannot_be_moved_elsewhere_after_its_directory(fs: Any, top: str) -> None:
+    sources = [f"{top}/from", f"{top}/from/key"]
+    with pytest.raises(OSError, match="list it before"):
+        fs.mv(sources, [f"{top}/x", f"{top}/y"])
+    fs.mv(sources, [f"{top}/x", f"{top}/x/key"])
+    fs.mv([f"{top}/x/key", f"{top}/x"], [f"{top}/y", f"{top}/z"])
+    assert fs.find(top) == [f"{top}/y", f"{top}/z/private/key"]

@@ -170,13 +170,21 @@ abstract class BucketFixture {
     }
 
     void setQuota(String key, long bytes) {
+        setQuota(key, bytes, 0);
+    }
+
+    void setQuota(String key, long bytes, long inodes) {
         QuotaSubject subject = QuotaSubject.newBuilder()
                 .setKind(QuotaSubject.Kind.DIRECTORY)
                 .setId(stat(key).inode().value())
                 .build();
         system.admin.call(
                 QuotasGrpc.getSetQuotaMethod(),
-                SetQuotaRequest.newBuilder().setSubject(subject).setBytes(bytes).build());
+                SetQuotaRequest.newBuilder()
+                        .setSubject(subject)
+                        .setBytes(bytes)
+                        .setInodes(inodes)
+                        .build());
     }
 
     /** Waits until the endpoint refuses a new object of this size. */

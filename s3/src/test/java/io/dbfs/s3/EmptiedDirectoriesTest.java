@@ -2,6 +2,7 @@ package io.dbfs.s3;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
@@ -19,9 +20,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.Tag;
 
 /** What happens to a directory when its last key is deleted. */
 final class EmptiedDirectoriesTest extends BucketFixture {
@@ -79,6 +83,17 @@ final class EmptiedDirectoriesTest extends BucketFixture {
     void theSupernodeChecksTheSettingsAgainWhenItRemovesADirectory() throws IOException {
         put("d/", "");
         chmod("d", 0750);
+        delete("d/");
+        assertRemovalIsRefused();
+    }
+
+    @Test
+    void aLateRemovalKeepsAMarker() throws IOException {
+        put("d/", "");
+        assertRemovalIsRefused();
+    }
+
+    private void assertRemovalIsRefused() throws IOException {
         NameOperation removal = NameOperation.newBuilder()
                 .setRemoveDirectory(RemoveDirectoryOperation.newBuilder()
                         .setParent(stat("").inode().value())
@@ -120,5 +135,56 @@ final class EmptiedDirectoriesTest extends BucketFixture {
         assertEquals(
                 Set.of("team"),
                 files.stat(S3System.ALICE, path("d"), false).tags().keySet());
+    }
+
+    @Test
+    void aMarkerSurvivesTheConcurrentDeletionOfTheLastKey() {
+        for (int round = 0; round < 20; round++) {
+            String directory = round + "/";
+            put(directory + "k", "");
+            chmod(directory, round % 2 == 0 ? 0755 : 0750);
+            CompletableFuture<Void> deletion = CompletableFuture.runAsync(() -> delete(directory + "k"));
+            put(directory, "");
+            deletion.join();
+            assertEquals(List.of(directory), keys(directory));
+        }
+    }
+
+    @Test
+    void aMarkerRemovesOnlyItsOwnTags() {
+        s3.putObject(request -> request.bucket(bucket).key("d/").tagging("first=1"), RequestBody.empty());
+        setXattr("d", "user.tag.team", new byte[] {'a'});
+        s3.putObject(request -> request.bucket(bucket).key("d/").tagging("second=2"), RequestBody.empty());
+        assertEquals(
+                Set.of("team", "second"),
+                files.stat(S3System.ALICE, path("d"), false).tags().keySet());
+        delete("d/");
+        assertEquals(
+                Set.of("team"),
+                files.stat(S3System.ALICE, path("d"), false).tags().keySet());
+
+        put("e/", "");
+        s3.putObjectTagging(request -> request.bucket(bucket)
+                .key("e/")
+                .tagging(tags -> tags.tagSet(Tag.builder().key("k").value("v").build())));
+        delete("e/");
+        assertEquals(List.of("d"), tree());
+    }
+
+    @Test
+    void anotherUserRemovesAnImplicitDirectoryUnlessItsGroupWasChanged() {
+        setAcl("", "access", 7, 7);
+        setAcl("", "default", 7, 7);
+        List<String> keys = List.of("out/deep/k", "folder/", "kept/k");
+        keys.forEach(
+                key -> system.bob.putObject(request -> request.bucket(bucket).key(key), RequestBody.empty()));
+        chgrp("kept", 77);
+        keys.forEach(this::delete);
+        assertEquals(List.of("kept"), tree());
+        put("out", "text");
+        String message = assertThrows(S3Exception.class, () -> put("kept", "text"))
+                .awsErrorDetails()
+                .errorMessage();
+        assertTrue(message.contains("kept is a hidden directory") && message.contains("dbfs rm -r"), message);
     }
 }

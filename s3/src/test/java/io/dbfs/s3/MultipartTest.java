@@ -282,4 +282,35 @@ final class MultipartTest extends BucketFixture {
                         .toList());
         assertNull(rest.eTag());
     }
+
+    @Test
+    void partsDoNotCountAsInodesOfTheirDestination() {
+        setQuota("", MIB, 2);
+        awaitQuotaRefuses(2 * MIB);
+        String first = begin("first");
+        String second = begin("second");
+        CompletedPart ofFirst = part(s3, "first", first, 1, LAST);
+        CompletedPart ofSecond = part(s3, "second", second, 1, LAST);
+        put("k", "text");
+        complete("first", first, ofFirst);
+        assertError("QuotaExceeded", () -> complete("second", second, ofSecond));
+    }
+
+    @Test
+    void aCopiedPartIsRestrictedByAllDirectoriesOfItsSource() {
+        put("own/team/k", "text");
+        chmod("own", 0700);
+        chmod("own/team", 0750);
+        String id = begin("copy");
+        String etag = s3.uploadPartCopy(request -> request.sourceBucket(bucket)
+                        .sourceKey("own/team/k")
+                        .destinationBucket(bucket)
+                        .destinationKey("copy")
+                        .uploadId(id)
+                        .partNumber(1))
+                .copyPartResult()
+                .eTag();
+        complete("copy", id, CompletedPart.builder().partNumber(1).eTag(etag).build());
+        assertEquals(0600, stat("copy").mode());
+    }
 }

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.common.Attributes;
 import io.dbfs.proto.GetInodesRequest;
 import io.dbfs.proto.NamesGrpc;
+import io.dbfs.proto.QuotaSubject;
+import io.dbfs.proto.QuotasGrpc;
+import io.dbfs.proto.SetQuotaRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -185,5 +188,57 @@ final class ObjectPermissionsTest extends BucketFixture {
         assertTrue(read.asS3cmd().send().contains("AllUsers"));
         s3.putObjectAcl(request -> request.bucket(bucket).key("k").acl("private"));
         assertFalse(read.asS3cmd().send().contains("AllUsers"));
+    }
+
+    @Test
+    void aCopyIsRestrictedByTheDirectoriesThatItLeaves() {
+        chmod("", 0755);
+        List.of("team/k", "team/sub/", "own/deep/k", "named/k").forEach(key -> put(key, ""));
+        chgrp("team", 77);
+        chmod("team", 02770);
+        chmod("own", 0744);
+        setAcl("named", "access", 1, 0);
+        List.of("team/k", "team/sub/", "own/deep/k", "named/k").forEach(key -> copy(key, "new/" + key));
+        copy("own/deep/k", "own/k");
+        assertEquals(
+                List.of("640 1000:77", "750 1000:77", "600 1000:100", "640 1000:100", "644 1000:100"),
+                Stream.of("new/team/k", "new/team/sub", "new/own/deep/k", "new/named/k", "own/k")
+                        .map(this::access)
+                        .toList());
+        assertEquals("", readAsBob("new/named/k"));
+    }
+
+    @Test
+    void aCopyBetweenDirectoriesWithOneDefaultAclStaysShared() {
+        setAcl("", "access", 5, 0);
+        setAcl("", "default", 5, 0);
+        put("from/", "");
+        put("from/k", "text");
+        copy("from/", "folder/");
+        copy("from/k", "to/k");
+        assertEquals(
+                List.of(access("from"), access("from/k"), "text"),
+                List.of(access("folder"), access("to/k"), readAsBob("to/k")));
+    }
+
+    @Test
+    void aReplacementChargesItsGroupOnlyTheGrowth() {
+        put("k", "x".repeat(MIB));
+        chgrp("k", 4711);
+        system.admin.call(
+                QuotasGrpc.getSetQuotaMethod(),
+                SetQuotaRequest.newBuilder()
+                        .setSubject(QuotaSubject.newBuilder()
+                                .setKind(QuotaSubject.Kind.GROUP)
+                                .setId(4711))
+                        .setBytes(MIB)
+                        .setInodes(1)
+                        .build());
+        // Once the endpoint enforces this later quota, it also knows that of the group.
+        setQuota("", 3 * MIB);
+        awaitQuotaRefuses(3 * MIB);
+        put("k", "y".repeat(MIB));
+        assertEquals(4711, stat("k").gid());
+        assertError("QuotaExceeded", () -> put("k", "z".repeat(2 * MIB)));
     }
 }

@@ -180,4 +180,18 @@ final class GatewayQuotasTest extends RestoreSystem {
             assertTrue(message.contains("the quota of /q would be exceeded"), message);
         }
     }
+
+    @Test
+    void aReplacementByRootChargesTheOwnerOnlyItsGrowth() {
+        store("/f", MIB);
+        limit(
+                QuotaSubject.newBuilder()
+                        .setKind(QuotaSubject.Kind.USER)
+                        .setId(1000)
+                        .build(),
+                MIB,
+                1);
+        assertEquals(1000, upload(as("0:0"), destination("/f"), random(MIB)).getUid());
+        assertOverQuota(() -> upload(as("0:0"), destination("/f"), random(2 * MIB)));
+    }
 }

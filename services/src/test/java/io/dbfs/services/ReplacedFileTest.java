@@ -49,6 +49,32 @@ final class ReplacedFileTest extends GatewaySystem {
         assertEquals(List.of(0644, 200), List.of(file.getMode(), file.getGid()));
     }
 
+    @Test
+    void aChangeOfTheGroupKeepsNamedUsersAndExclusions() {
+        InodeId file =
+                new InodeId(upload(as(ALICE), destination("/f"), new byte[1]).getInode());
+        newBackend()
+                .fileSystem()
+                .setXattr(Caller.ROOT, file, XattrRules.ACCESS_ACL.toByteArray(), BOB_READS, XattrMode.CREATE);
+        upload(as("1000:300"), destination("/f"), new byte[2]);
+        assertArrayEquals(new byte[2], read(BOB));
+        assertFails(Status.Code.PERMISSION_DENIED, "EACCES", () -> read("3000:300"));
+
+        upload(as(ALICE), destination("/f").setMode(0604), new byte[1]);
+        assertEquals(
+                0600, upload(as("1000:300"), destination("/f"), new byte[1]).getMode());
+    }
+
+    @Test
+    void rootKeepsSetIdBitsOnlyOnRequest() {
+        upload(as("0:0"), destination("/f").setMode(06755), new byte[1]);
+        assertEquals(
+                06755,
+                upload(as("0:0"), destination("/f").setKeepAttributes(true), new byte[1])
+                        .getMode());
+        assertEquals(0755, upload(as("0:0"), destination("/f"), new byte[1]).getMode());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theAclIsKept(boolean asCp) {

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -132,6 +133,12 @@ final class TransferInputTest extends GatewaySystem {
     }
 
     private static UploadSource source(String text) {
-        return offset -> bytes(text).substring((int) offset).newInput();
+        AtomicBoolean opened = new AtomicBoolean();
+        return offset -> {
+            if (opened.getAndSet(true)) {
+                throw new IOException("the source can be opened only once");
+            }
+            return bytes(text).substring((int) offset).newInput();
+        };
     }
 }

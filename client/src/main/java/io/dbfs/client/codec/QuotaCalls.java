@@ -60,7 +60,7 @@ public final class QuotaCalls {
                     new Standing(
                             usage.hasUsed() ? new Amount(quota.getBytes(), quota.getInodes()) : Amount.NONE,
                             amount(usage.getUsed()),
-                            usage.getUsed().getOrphans() > 0));
+                            usage.getUsed().getOrphans() > 0 || usage.getUsed().getOrphanBytes() > 0));
         }
         return new Headroom(
                 reply.getAboveList().stream()

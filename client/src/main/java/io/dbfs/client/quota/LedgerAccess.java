@@ -2,9 +2,11 @@ package io.dbfs.client.quota;
 
 import io.dbfs.client.model.Headroom.Amount;
 import io.dbfs.client.model.Headroom.Subject;
+import io.dbfs.common.Attributes;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.QuotaAccess;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Answers the quota queries of services from a mount's ledger. */
@@ -41,5 +43,26 @@ record LedgerAccess(QuotaLedger ledger) implements QuotaAccess {
     @Override
     public <T> T withCredit(long bytes, long inodes, Supplier<T> operations) {
         return ledger.withCredit(new Amount(bytes, inodes), operations);
+    }
+
+    @Override
+    public <T> T changeOwners(Attributes file, int uid, int gid, Optional<Attributes> replaced, Supplier<T> change) {
+        // A file that has other names is not freed by its replacement.
+        Optional<Attributes> freed = replaced.filter(old -> old.linkCount() == 1);
+        if (freed.isEmpty()) {
+            return change.get();
+        }
+        if (ledger.kinds().users() && uid != file.uid()) {
+            requireGrowth(Subject.user(uid), file, freed.filter(old -> old.uid() == uid));
+        }
+        if (ledger.kinds().groups() && gid != file.gid()) {
+            requireGrowth(Subject.group(gid), file, freed.filter(old -> old.gid() == gid));
+        }
+        return ledger.overdraw(change);
+    }
+
+    private void requireGrowth(Subject owner, Attributes file, Optional<Attributes> freed) {
+        Amount before = freed.map(old -> new Amount(old.allocatedBytes(), 1)).orElse(Amount.NONE);
+        ledger.require(List.of(owner), new Amount(file.allocatedBytes(), 1).beyond(before), false);
     }
 }

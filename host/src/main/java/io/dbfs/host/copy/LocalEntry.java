@@ -72,14 +72,16 @@ record LocalEntry(LocalFile directory, ByteString name, TreePath path) {
     private static void keepPermissions(LocalFile file, LocalStatus old, Optional<byte[]> acl) throws NativeException {
         // As with write(2), only root keeps the set-id bits.
         int mode = ProcessUser.id() == 0 ? old.mode() : old.mode() & ~SET_ID_BITS;
+        Optional<PosixAcl> kept = acl.map(ByteString::copyFrom).map(PosixAcl::parse);
         if (!setOwner(file, old.uid(), old.gid())) {
-            mode = ACCESS_BITS & (file.status().gid() == old.gid() ? mode : AccessRules.modeForAnotherGroup(mode));
+            mode &= ACCESS_BITS;
+            if (file.status().gid() != old.gid()) {
+                kept = kept.map(PosixAcl::forAnotherGroup);
+                mode = kept.map(PosixAcl::permissions).orElse(AccessRules.modeForAnotherGroup(mode));
+            }
         }
-        if (acl.isPresent()) {
-            file.setAcl(PosixAcl.parse(ByteString.copyFrom(acl.get()))
-                    .withMode(mode)
-                    .toBytes()
-                    .toByteArray());
+        if (kept.isPresent()) {
+            file.setAcl(kept.get().withMode(mode).toBytes().toByteArray());
         } else if (file.acl().isPresent()) {
             // The new file has inherited the default ACL of its directory.
             file.removeAcl();

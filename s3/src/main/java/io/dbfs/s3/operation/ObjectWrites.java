@@ -75,7 +75,7 @@ record ObjectWrites(S3Call call) {
             ByteRange all = new ByteRange(0, source.record().getSize());
             if (target.key().isDirectory()) {
                 requireDirectoryObject(target, all.length());
-                S3ObjectRecord stored = DirectoryObjects.put(target, metadata, Optional.of(source.permissions()));
+                S3ObjectRecord stored = DirectoryObjects.put(target, metadata, Optional.of(source));
                 try (StoredObject directory = StoredObject.open(target.bucket(), target.key())) {
                     sendCopied(directory.validators(), stored);
                 }

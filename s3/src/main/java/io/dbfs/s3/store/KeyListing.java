@@ -12,6 +12,7 @@ import io.dbfs.common.access.AccessRules;
 import io.dbfs.common.access.InodeAccess;
 import io.dbfs.common.access.PosixAcl;
 import io.dbfs.common.access.XattrRules;
+import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.common.fs.ObjectAccess.SortedEntry;
 import io.dbfs.common.fs.ObjectAccess.SortedPage;
 import io.dbfs.proto.S3ObjectRecord;
@@ -38,7 +39,8 @@ public final class KeyListing {
     /** A prefix that ends within a name is usually a test for one key. */
     private static final int PROBE_ENTRIES = 16;
     /** With its ACL at hand, the permissions of an entry need no further request. */
-    private static final List<String> XATTRS = List.of(ObjectRecords.XATTR, XattrRules.ACCESS_ACL.toStringUtf8());
+    private static final List<String> XATTRS =
+            List.of(ObjectRecords.XATTR, XattrRules.ACCESS_ACL.toStringUtf8(), ObjectAccess.EMPTIED_XATTR);
 
     private final UserTree tree;
     private final KeyQuery query;
@@ -72,8 +74,8 @@ public final class KeyListing {
         if (top.isPresent()) {
             bucket.tree().requireListable(top.get());
             if (query.limit() > 0) {
-                Supplier<S3ObjectRecord> stored = Suppliers.memoize(
-                        () -> ObjectRecords.read(bucket.tree(), top.get().inode()));
+                Supplier<S3ObjectRecord> stored = Suppliers.memoize(() ->
+                        ObjectRecords.ofDirectory(bucket.tree().xattrs(top.get().inode())));
                 listing.visitDirectory(top.get(), ByteString.copyFromUtf8(topKey), stored, 0);
             }
         }
@@ -161,11 +163,7 @@ public final class KeyListing {
                 pass(key, KeyOrder.after(key));
             }
         } else if (type == InodeType.DIRECTORY && allows(entry, Permissions.READ | Permissions.EXECUTE)) {
-            visitDirectory(
-                    entry.attributes(),
-                    key,
-                    () -> ObjectRecords.parse(entry.xattrValues().get(0)),
-                    depth + 1);
+            visitDirectory(entry.attributes(), key, () -> directoryRecord(entry), depth + 1);
         } else {
             if (type == InodeType.REGULAR && admit()) {
                 objects.add(new KeyPage.Item(text, entry.attributes(), recordOf(entry)));
@@ -180,12 +178,17 @@ public final class KeyListing {
         if (VacantTrees.hasFiles(directory)) {
             return false;
         }
-        S3ObjectRecord record = ObjectRecords.parse(entry.xattrValues().get(0));
+        S3ObjectRecord record = directoryRecord(entry);
         return record.getImplicit()
                 && (directory.sizeBytes() == 0
                         || record.getEmptied()
                         || parent.get().getEmptied())
                 && vacant.isVacant(directory);
+    }
+
+    private static S3ObjectRecord directoryRecord(SortedEntry entry) {
+        return ObjectRecords.ofDirectory(
+                entry.xattrValues().get(0), entry.xattrValues().get(2));
     }
 
     private void addPrefix(String common) {

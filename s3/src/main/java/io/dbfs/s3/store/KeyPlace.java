@@ -4,6 +4,7 @@ import com.google.common.base.Joiner;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
+import io.dbfs.common.fs.SnapshotNames;
 import io.dbfs.s3.protocol.S3Error;
 import io.dbfs.s3.protocol.S3Exception;
 import java.util.List;
@@ -27,13 +28,27 @@ record KeyPlace(ObjectKey key, List<Attributes> parents, Optional<Attributes> ne
         return next.filter(entry -> parents.size() == key.names().size() && entry.type() == wanted);
     }
 
+    /** Returns the limits of the parents below the bucket that not everyone may search. */
+    List<ObjectPermissions> restrictions(UserTree tree) {
+        // The root of a snapshot stands for the bucket.
+        int skipped = key.names().get(0).equals(Name.of(SnapshotNames.DIRECTORY)) ? 3 : 1;
+        return parents.stream()
+                .skip(skipped)
+                .map(parent -> ObjectPermissions.of(tree, parent).forContents())
+                .filter(limit -> !limit.isReadableByAll())
+                .toList();
+    }
+
     /** Fails unless the user may create or replace the object, and nothing else is in its way. */
     void requireWritable(UserTree tree) {
         if (next.isEmpty()) {
             tree.permissions().requireCreate(tree.user(), parent());
         } else if (object().isEmpty()) {
             String found = switch (next.get().type()) {
-                case DIRECTORY -> "a directory";
+                case DIRECTORY ->
+                    isHidden(tree, next.get())
+                            ? "a hidden directory without keys; remove it on a mount or with dbfs rm -r"
+                            : "a directory";
                 case REGULAR -> "a file";
                 default -> "a symbolic link or special file";
             };
@@ -46,12 +61,17 @@ record KeyPlace(ObjectKey key, List<Attributes> parents, Optional<Attributes> ne
         }
     }
 
+    private static boolean isHidden(UserTree tree, Attributes directory) {
+        return ObjectRecords.read(tree, directory.inode()).getImplicit()
+                && new VacantTrees(tree, KeyListing.PAGE_MAX).isVacant(directory);
+    }
+
     /** Creates the missing parents, and returns the last. Fails with EEXIST or ENOENT after a concurrent change. */
     Attributes makeParents(UserTree tree) {
         Attributes parent = parent();
         for (Name name : key.names().subList(parents.size() - 1, key.names().size() - 1)) {
             parent = tree.makeDirectory(parent, name, false);
-            tree.setXattr(parent.inode(), ObjectRecords.XATTR, ObjectRecords.IMPLICIT.toByteArray());
+            ObjectRecords.markCreated(tree, parent);
         }
         return parent;
     }

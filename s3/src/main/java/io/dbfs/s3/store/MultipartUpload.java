@@ -21,7 +21,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -76,7 +75,7 @@ public record MultipartUpload(Bucket bucket, String id, Attributes directory, S3
     }
 
     /**
-     * Stores a part durably, and replaces an earlier one with this number. It is charged to the directory quotas of the destination,
+     * Stores a part durably, and replaces an earlier one with this number. Its bytes are charged to the directory quotas of the destination,
      * which need no room for what it will replace.
      *
      * @param writer appends the bytes, and returns their ETag and checksum
@@ -92,8 +91,7 @@ public record MultipartUpload(Bucket bucket, String id, Attributes directory, S3
                 .map(Attributes::allocatedBytes)
                 .orElse(0L);
         if (charged.isPresent()) {
-            replacedBytes += chargedSizes(parts(number - 1, 1).stream().filter(part -> part.number() == number))
-                    .getSum();
+            replacedBytes += chargedBytes(parts(number - 1, 1).stream().filter(part -> part.number() == number));
         }
         return quotas.withCredit(replacedBytes, PARTS_MAX, () -> storePart(number, bytes, writer, charged));
     }
@@ -101,12 +99,12 @@ public record MultipartUpload(Bucket bucket, String id, Attributes directory, S3
     private Part storePart(
             int number, long bytes, Function<StagedObject, S3ObjectRecord> writer, Optional<InodeId> charged) {
         try (StagedObject part = ObjectStaging.createPart(target(WriteCondition.NONE), bytes, home())) {
+            charged.ifPresent(limited -> bucket.tree()
+                    .setXattr(part.inode(), ObjectAccess.CHARGED_XATTR, Longs.toByteArray(limited.value())));
             S3ObjectRecord described = writer.apply(part).toBuilder()
                     .setSize(bytes)
                     .setCharged(charged.isPresent())
                     .build();
-            charged.ifPresent(limited -> bucket.tree()
-                    .setXattr(part.inode(), ObjectAccess.CHARGED_XATTR, Longs.toByteArray(limited.value())));
             Validators stored = part.publishIn(directory.inode(), Name.of(partName(number)), described);
             return new Part(number, part.inode(), stored.modified(), described);
         } catch (FsException e) {
@@ -114,11 +112,11 @@ public record MultipartUpload(Bucket bucket, String id, Attributes directory, S3
         }
     }
 
-    private static LongSummaryStatistics chargedSizes(Stream<Part> parts) {
+    private static long chargedBytes(Stream<Part> parts) {
         return parts.map(Part::record)
                 .filter(S3ObjectRecord::getCharged)
                 .mapToLong(S3ObjectRecord::getSize)
-                .summaryStatistics();
+                .sum();
     }
 
     /** Names have one length, so that their order is that of the numbers. */
@@ -156,11 +154,11 @@ public record MultipartUpload(Bucket bucket, String id, Attributes directory, S3
      * @param progress is called between the steps
      */
     public void complete(List<Part> parts, S3ObjectRecord whole, WriteCondition condition, Runnable progress) {
-        LongSummaryStatistics freed = chargedSizes(parts.stream());
+        long freed = chargedBytes(parts.stream());
         Validators unused = bucket.tree()
                 .fileSystem()
                 .quotas()
-                .withCredit(freed.getSum(), freed.getCount(), () -> assemble(parts, whole, condition, progress));
+                .withCredit(freed, 0, () -> assemble(parts, whole, condition, progress));
         try {
             abort(progress);
         } catch (FsException e) {

@@ -81,10 +81,6 @@ public record ObjectMetadata(Map<String, String> headers, Map<String, String> ta
         return xattr.startsWith(TAG_XATTR);
     }
 
-    static boolean isMetadata(String xattr) {
-        return isTag(xattr) || headerOf(xattr).isPresent();
-    }
-
     Map<String, byte[]> toXattrs() {
         Map<String, byte[]> xattrs = new TreeMap<>();
         headers.forEach((name, value) -> xattrs.put(xattrOf(name), value.getBytes(StandardCharsets.ISO_8859_1)));

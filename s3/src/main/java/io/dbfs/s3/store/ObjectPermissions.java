@@ -10,6 +10,7 @@ import io.dbfs.common.access.PosixAcl;
 import io.dbfs.common.access.XattrRules;
 import io.dbfs.services.path.Permissions;
 import io.dbfs.services.path.ServiceUser;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -68,7 +69,27 @@ public record ObjectPermissions(int uid, int gid, int mode, Optional<PosixAcl> a
         return withMode(mode & OWNER);
     }
 
-    private ObjectPermissions withMode(int newMode) {
+    /** Returns the limit that a directory puts on the files below it, which only users with search permission can read. */
+    ObjectPermissions forContents() {
+        return new ObjectPermissions(
+                uid,
+                gid,
+                (ifSearchable(mode >> 6) << 6) | (ifSearchable(mode >> 3) << 3) | ifSearchable(mode),
+                acl.map(list -> list.map(ObjectPermissions::ifSearchable)));
+    }
+
+    private static int ifSearchable(int bits) {
+        return (bits & Permissions.EXECUTE) == 0 ? 0 : (bits & OTHERS) | Permissions.READ;
+    }
+
+    boolean isSameAs(ObjectPermissions other) {
+        return uid == other.uid
+                && gid == other.gid
+                && mode == other.mode
+                && aclBytes().equals(other.aclBytes());
+    }
+
+    ObjectPermissions withMode(int newMode) {
         return new ObjectPermissions(uid, gid, newMode, acl.map(list -> list.withMode(newMode)));
     }
 
@@ -80,8 +101,16 @@ public record ObjectPermissions(int uid, int gid, int mode, Optional<PosixAcl> a
         return isPrivate ? kept.ownerOnly() : kept;
     }
 
+    ObjectPermissions limitedByAll(List<ObjectPermissions> sources, ServiceUser user) {
+        ObjectPermissions limited = this;
+        for (ObjectPermissions source : sources) {
+            limited = limited.limitedBy(source, user);
+        }
+        return limited;
+    }
+
     /** Returns permissions that admit no reader whom either these or those of a copy's source exclude. */
-    ObjectPermissions limitedBy(ObjectPermissions source, ServiceUser user) {
+    private ObjectPermissions limitedBy(ObjectPermissions source, ServiceUser user) {
         if (source.isReadableByAll()) {
             return this;
         }
@@ -137,17 +166,23 @@ public record ObjectPermissions(int uid, int gid, int mode, Optional<PosixAcl> a
     }
 
     /** Gives them to a new file or directory. Only differences cost a commit. */
-    void applyTo(UserTree tree, Attributes inode) {
+    void applyTo(UserTree tree, Attributes inode, Optional<Attributes> replaced) {
         ObjectPermissions before = of(tree, inode);
         if (!aclBytes().equals(before.withMode(mode).aclBytes())) {
             String name = XattrRules.ACCESS_ACL.toStringUtf8();
-            aclBytes()
+            // The mode changes only together with the group.
+            withMode(before.mode)
+                    .aclBytes()
                     .ifPresentOrElse(
                             value -> tree.setXattr(inode.inode(), name, value.toByteArray()),
                             () -> tree.removeXattr(inode.inode(), name));
         }
         if (uid != before.uid || gid != before.gid || mode != before.mode) {
-            tree.change(inode, AttributeChange.NONE.withUid(uid).withGid(gid).withMode((inode.mode() & ~ALL) | mode));
+            AttributeChange change =
+                    AttributeChange.NONE.withUid(uid).withGid(gid).withMode((inode.mode() & ~ALL) | mode);
+            Attributes unused = tree.fileSystem()
+                    .quotas()
+                    .changeOwners(inode, uid, gid, replaced, () -> tree.change(inode, change));
         }
     }
 

@@ -8,6 +8,7 @@ import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.proto.S3ObjectRecord;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the extended attribute that holds an object's ETag and checksum. */
@@ -18,7 +19,7 @@ final class ObjectRecords {
     static final S3ObjectRecord IMPLICIT =
             S3ObjectRecord.newBuilder().setImplicit(true).build();
 
-    /** Marks a directory that stayed when its last key was deleted. */
+    /** Marks a directory that a mount has created, and that stayed when its last key was deleted. */
     static final S3ObjectRecord EMPTIED = IMPLICIT.toBuilder().setEmptied(true).build();
 
     /** Marks a directory that was put as an object. Its ETag is the MD5 of no bytes. */
@@ -39,6 +40,38 @@ final class ObjectRecords {
 
     static S3ObjectRecord read(UserTree tree, InodeId inode) {
         return parse(tree.xattrs(inode).get(XATTR));
+    }
+
+    /** Marks a new directory as implicit, unless it has just been put as an object. */
+    static void markCreated(UserTree tree, Attributes directory) {
+        tree.addXattr(
+                directory.inode(),
+                XATTR,
+                IMPLICIT.toBuilder()
+                        .setCreatorUid(directory.uid())
+                        .setCreatorGid(directory.gid())
+                        .build()
+                        .toByteArray());
+    }
+
+    /** Marks a directory whose last key was deleted. It never overwrites the record, which may just have become a marker. */
+    static void markEmptied(UserTree tree, InodeId directory) {
+        Map<String, byte[]> xattrs = tree.xattrs(directory);
+        if (!xattrs.containsKey(XATTR)) {
+            tree.addXattr(directory, XATTR, EMPTIED.toByteArray());
+        } else if (!ofDirectory(xattrs).getEmptied()) {
+            tree.setXattr(directory, ObjectAccess.EMPTIED_XATTR, new byte[] {1});
+        }
+    }
+
+    static S3ObjectRecord ofDirectory(Map<String, byte[]> xattrs) {
+        return ofDirectory(xattrs.get(XATTR), xattrs.get(ObjectAccess.EMPTIED_XATTR));
+    }
+
+    /** Parses the record of a directory together with the attribute that {@link #markEmptied} sets. */
+    static S3ObjectRecord ofDirectory(byte @Nullable [] value, byte @Nullable [] emptied) {
+        S3ObjectRecord record = parse(value);
+        return record.getImplicit() && emptied != null && emptied.length > 0 ? EMPTIED : record;
     }
 
     /**

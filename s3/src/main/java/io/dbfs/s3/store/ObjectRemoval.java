@@ -7,7 +7,6 @@ import io.dbfs.common.Name;
 import io.dbfs.proto.S3ObjectRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -47,14 +46,15 @@ public record ObjectRemoval(Bucket bucket) {
         tree.permissions().requireRemovable(tree.user(), place.parent(), object);
         List<Attributes> path = new ArrayList<>(place.parents());
         if (place.key().isDirectory()) {
-            if (ObjectRecords.read(tree, object.inode()).equals(ObjectRecords.MARKER)) {
-                tree.replaceXattrs(
-                        object.inode(),
-                        ObjectMetadata::isMetadata,
-                        Map.of(ObjectRecords.XATTR, ObjectRecords.IMPLICIT.toByteArray()));
+            S3ObjectRecord record = ObjectRecords.read(tree, object.inode());
+            if (record.equals(ObjectRecords.MARKER)) {
+                DirectoryObjects.unmark(tree, object.inode());
             } else if (object.sizeBytes() == 0) {
                 // Unlike pruning, this reports a directory that is immutable.
-                tree.setXattr(object.inode(), ObjectRecords.XATTR, ObjectRecords.IMPLICIT.toByteArray());
+                tree.setXattr(
+                        object.inode(),
+                        ObjectRecords.XATTR,
+                        (record.getImplicit() ? record : ObjectRecords.EMPTIED).toByteArray());
             }
             path.add(object);
         } else {
@@ -93,8 +93,8 @@ public record ObjectRemoval(Bucket bucket) {
             if (!probe.isVacant(directory) && !probe.isExhausted()) {
                 return false;
             }
-            if (!(directory.sizeBytes() == 0 && removeIfPlain(parent, name, directory)) && !record.getEmptied()) {
-                tree.setXattr(inode, ObjectRecords.XATTR, ObjectRecords.EMPTIED.toByteArray());
+            if (!(directory.sizeBytes() == 0 && removeIfPlain(parent, name, directory))) {
+                ObjectRecords.markEmptied(tree, inode);
             }
             return true;
         } catch (FsException e) {

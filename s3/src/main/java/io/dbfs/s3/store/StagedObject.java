@@ -40,7 +40,7 @@ public final class StagedObject implements AutoCloseable {
     private final UserTree tree;
     private final FileSystem fileSystem;
     private final FileAccess file;
-    /** The permissions of the copied objects that not everyone may read. */
+    /** The permissions of the copied objects, and of their directories, that not everyone may read. */
     private final List<ObjectPermissions> sources = new ArrayList<>();
     /** Its name among the transfers, from which a rename can replace an object in one step. */
     private @Nullable Name waiting;
@@ -97,9 +97,7 @@ public final class StagedObject implements AutoCloseable {
             progress.run();
         }
         source.requireUnchanged();
-        Optional.of(source.permissions())
-                .filter(copied -> !copied.isReadableByAll())
-                .ifPresent(sources::add);
+        sources.addAll(source.restrictionsAt(target));
         sizeBytes += range.length();
     }
 
@@ -154,20 +152,18 @@ public final class StagedObject implements AutoCloseable {
         if (replaced.isPresent()) {
             wanted = wanted.replacing(ObjectPermissions.of(tree, replaced.get()), tree.user(), target.ownerOnly());
         }
-        for (ObjectPermissions source : sources) {
-            wanted = wanted.limitedBy(source, tree.user());
-        }
-        wanted.applyTo(tree, current);
+        wanted.limitedByAll(sources, tree.user()).applyTo(tree, current, replaced);
     }
 
     /** As {@link #publish}, under a name in the directory of a multipart upload. Fails with ENOENT if that is gone. */
     @CanIgnoreReturnValue
     Validators publishIn(InodeId upload, Name name, S3ObjectRecord record) {
-        for (ObjectPermissions source : sources) {
+        if (!sources.isEmpty()) {
             // The part carries the permissions of its source to the completion, which another endpoint may run.
             ObjectPermissions.of(tree, file.attributes())
-                    .replacing(source, tree.user(), false)
-                    .applyTo(tree, file.attributes());
+                    .replacing(sources.get(0), tree.user(), false)
+                    .limitedByAll(sources.subList(1, sources.size()), tree.user())
+                    .applyTo(tree, file.attributes(), Optional.empty());
         }
         Validators sealed =
                 seal(record.toBuilder().setRestricted(!sources.isEmpty()).build());

@@ -10,6 +10,7 @@ import io.dbfs.s3.protocol.Validators;
 import io.dbfs.services.file.FileAccess;
 import io.dbfs.services.path.Permissions;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** An open object. It stays readable if it is replaced or deleted. Used by one thread at a time. */
 public final class StoredObject implements AutoCloseable {
     private final UserTree tree;
+    private final KeyPlace place;
     /** Null for a directory. */
     private final @Nullable FileAccess file;
 
@@ -28,7 +30,8 @@ public final class StoredObject implements AutoCloseable {
     private final ObjectMetadata metadata;
     private final boolean wasUploaded;
 
-    private StoredObject(UserTree tree, FileAccess file) {
+    private StoredObject(UserTree tree, KeyPlace place, FileAccess file) {
+        this.place = place;
         this.tree = tree;
         this.file = file;
         this.version = file.version();
@@ -40,7 +43,8 @@ public final class StoredObject implements AutoCloseable {
         this.metadata = ObjectMetadata.of(xattrs);
     }
 
-    private StoredObject(UserTree tree, Attributes directory, Map<String, byte[]> xattrs) {
+    private StoredObject(UserTree tree, KeyPlace place, Attributes directory, Map<String, byte[]> xattrs) {
+        this.place = place;
         this.tree = tree;
         this.file = null;
         this.version = 0;
@@ -60,11 +64,14 @@ public final class StoredObject implements AutoCloseable {
     }
 
     static Optional<StoredObject> find(Bucket bucket, ObjectKey key) {
-        return Races.retrying(() -> bucket.locate(key).object().flatMap(found -> open(bucket.tree(), found)));
+        return Races.retrying(() -> {
+            KeyPlace place = bucket.locate(key);
+            return place.object().flatMap(found -> open(bucket.tree(), place, found));
+        });
     }
 
     /** Returns nothing for a directory that is not an object. */
-    static Optional<StoredObject> open(UserTree tree, Attributes found) {
+    static Optional<StoredObject> open(UserTree tree, KeyPlace place, Attributes found) {
         tree.permissions().require(tree.user(), found, Permissions.READ);
         if (UserTree.isDirectory(found)) {
             Map<String, byte[]> xattrs = tree.xattrs(found.inode());
@@ -74,12 +81,12 @@ public final class StoredObject implements AutoCloseable {
                     .entries()
                     .isEmpty();
             return DirectoryObjects.isObject(ObjectRecords.parse(xattrs.get(ObjectRecords.XATTR)), isEmpty)
-                    ? Optional.of(new StoredObject(tree, found, xattrs))
+                    ? Optional.of(new StoredObject(tree, place, found, xattrs))
                     : Optional.empty();
         }
         FileAccess file = FileAccess.toRead(tree.fileSystem(), tree.user().caller(), found.inode());
         try {
-            return Optional.of(new StoredObject(tree, file));
+            return Optional.of(new StoredObject(tree, place, file));
         } catch (RuntimeException e) {
             file.close();
             throw e;
@@ -108,6 +115,20 @@ public final class StoredObject implements AutoCloseable {
 
     public ObjectPermissions permissions() {
         return ObjectPermissions.of(tree, attributes);
+    }
+
+    /** Returns the permissions that limit a copy: the object's own, and those of its directories unless the target is below the same. */
+    List<ObjectPermissions> restrictionsAt(ObjectTarget target) {
+        List<ObjectPermissions> limits = new ArrayList<>(place.restrictions(tree));
+        if (!limits.isEmpty()) {
+            Races.retrying(() -> target.bucket().locate(target.key()).restrictions(tree))
+                    .forEach(kept -> limits.removeIf(kept::isSameAs));
+        }
+        ObjectPermissions own = permissions();
+        if (!own.isReadableByAll()) {
+            limits.add(0, own);
+        }
+        return limits;
     }
 
     /** Removes the permissions of everyone but the owner. */
@@ -172,6 +193,9 @@ public final class StoredObject implements AutoCloseable {
     /** Replaces all tags. */
     public void setTags(Map<String, String> tags) {
         tree.requireAttributesWritable(attributes);
+        if (file == null) {
+            DirectoryObjects.recordTags(tree, attributes.inode(), tags.keySet());
+        }
         tree.replaceXattrs(attributes.inode(), ObjectMetadata::isTag, new ObjectMetadata(Map.of(), tags).toXattrs());
     }
 

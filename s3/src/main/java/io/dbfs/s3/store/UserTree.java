@@ -12,6 +12,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
 import io.dbfs.common.access.AccessRules;
+import io.dbfs.common.access.PosixAcl;
 import io.dbfs.common.access.XattrRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.XattrMode;
@@ -78,6 +79,14 @@ public record UserTree(GatewayFiles gateway, ServiceUser user) {
         }
     }
 
+    /** Returns the mode that a new subdirectory gets unless it is private. */
+    int inheritedMode(Attributes parent) {
+        byte[] defaults = xattrs(parent.inode()).get(XattrRules.DEFAULT_ACL.toStringUtf8());
+        return defaults == null
+                ? DIRECTORY_MODE & ~UMASK
+                : PosixAcl.parse(ByteString.copyFrom(defaults)).permissions();
+    }
+
     /** Removes a directory if it is empty, and returns whether it is gone. */
     boolean removeIfEmpty(Attributes parent, Name name, Attributes directory) {
         permissions().requireRemovable(user, parent, directory);
@@ -107,8 +116,9 @@ public record UserTree(GatewayFiles gateway, ServiceUser user) {
         return fileSystem().getAttributes(Caller.ROOT, inode, Optional.empty());
     }
 
-    void change(Attributes inode, AttributeChange change) {
-        fileSystem().setAttributes(user.caller(), inode.inode(), Optional.empty(), change);
+    @CanIgnoreReturnValue
+    Attributes change(Attributes inode, AttributeChange change) {
+        return fileSystem().setAttributes(user.caller(), inode.inode(), Optional.empty(), change);
     }
 
     Map<String, byte[]> xattrs(InodeId inode) {
@@ -123,6 +133,17 @@ public record UserTree(GatewayFiles gateway, ServiceUser user) {
                         name.getBytes(StandardCharsets.UTF_8),
                         value,
                         XattrMode.CREATE_OR_REPLACE);
+    }
+
+    /** Sets an extended attribute unless it exists, atomically. */
+    void addXattr(InodeId inode, String name, byte[] value) {
+        try {
+            fileSystem().setXattr(user.caller(), inode, name.getBytes(StandardCharsets.UTF_8), value, XattrMode.CREATE);
+        } catch (FsException e) {
+            if (e.errno() != Errno.EEXIST) {
+                throw e;
+            }
+        }
     }
 
     /** Removes an extended attribute, and returns whether it existed. */

@@ -30,7 +30,7 @@ public record WriteCondition(boolean mustBeNew, Optional<String> etags) {
         }
         if (etags.isPresent()) {
             try (StoredObject current = place.object()
-                    .flatMap(found -> StoredObject.open(tree, found))
+                    .flatMap(found -> StoredObject.open(tree, place, found))
                     .orElseThrow(StoredObject::missing)) {
                 if (!current.validators().matches(etags.get())) {
                     throw Validators.failure();

@@ -272,7 +272,7 @@ public final class Uploads {
                     place,
                     () -> fileSystem.makeSymlink(user.caller(), directory, place.requireName(), target.toByteArray())));
             if (destination.preserved().isPresent()) {
-                link = destination.preserved().get().applyTo(files, user, link);
+                link = destination.preserved().get().applyTo(files, user, link, Optional.empty());
             }
             if (destination.mtimeNanos().isPresent()) {
                 TimeChange mtime = TimeChange.to(destination.mtimeNanos().getAsLong());
@@ -289,9 +289,11 @@ public final class Uploads {
             destination
                     .preserved()
                     .get()
-                    .applyTo(files, user, fileSystem.getAttributes(Caller.ROOT, inode, Optional.empty()));
+                    .applyTo(
+                            files, user, fileSystem.getAttributes(Caller.ROOT, inode, Optional.empty()), place.entry());
         } else if (destination.keepsAttributes() || destination.mode().isEmpty()) {
-            ReplacedPermissions.at(files, place).ifPresent(replaced -> replaced.applyTo(files, user, inode));
+            ReplacedPermissions.at(files, place)
+                    .ifPresent(replaced -> replaced.applyTo(files, user, inode, destination.keepsAttributes()));
         }
     }
 

@@ -201,8 +201,9 @@ public final class AccessRules {
         }
     }
 
-    /** Returns the mode for a replacement that cannot keep the group of the old file. Its group gets no more than others had. */
+    /** Returns the mode for a replacement that cannot keep the group of the old file. The group and others keep what both had. */
     public static int modeForAnotherGroup(int mode) {
-        return (mode & ~0070) | (mode & ((mode & 0007) << 3));
+        int common = mode & (mode >> 3) & 0007;
+        return (mode & ~0077) | (common << 3) | common;
     }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 
 /**
  * A POSIX access control list (acl(5)). The xattr has the format of {@code linux/posix_acl_xattr.h}; validation follows
@@ -124,6 +125,27 @@ public final class PosixAcl {
                 .map(entry -> entry.tag() == GROUP_OBJ
                         ? new Entry(GROUP_OBJ, entry.permissions() & permissions(OTHER), NO_ID)
                         : entry)
+                .toList());
+    }
+
+    /** The list for a replacement that cannot keep the inode's group. Named users and groups keep their permissions, and no user gains any. */
+    public PosixAcl forAnotherGroup() {
+        int others = permissions(OTHER) & permissions(GROUP_OBJ) & permissions(groupClass());
+        // A member of the new group may be excluded by a named group.
+        int group = effective(GROUP).values().stream().reduce(others, (first, second) -> first & second);
+        return new PosixAcl(entries.stream()
+                .map(entry -> switch (entry.tag()) {
+                    case GROUP_OBJ -> new Entry(GROUP_OBJ, group, NO_ID);
+                    case OTHER -> new Entry(OTHER, others, NO_ID);
+                    default -> entry;
+                })
+                .toList());
+    }
+
+    /** Applies a function to the permissions of each entry. */
+    public PosixAcl map(IntUnaryOperator change) {
+        return new PosixAcl(entries.stream()
+                .map(entry -> new Entry(entry.tag(), change.applyAsInt(entry.permissions()), entry.id()))
                 .toList());
     }
 

@@ -16,6 +16,9 @@ public interface ObjectAccess {
     /** The extended attribute in which S3 endpoints describe a file or directory. */
     String RECORD_XATTR = "trusted.dbfs.s3";
 
+    /** On an implicit directory: it stayed when its last key was deleted. */
+    String EMPTIED_XATTR = "trusted.dbfs.s3.emptied";
+
     /** On a part of a multipart upload: the directory that it is charged to, as an inode number of eight big-endian bytes. */
     String CHARGED_XATTR = "trusted.dbfs.s3.charged";
 
@@ -56,7 +59,7 @@ public interface ObjectAccess {
 
     /**
      * Removes an empty directory. Fails with ENOTEMPTY also if it has settings that it would not get back if the caller created it again,
-     * or if the supernode is too old to tell. The check is atomic once the upgrade to release 0.4 is finalized.
+     * if it was put as an object, or if the supernode is too old to tell. The check is atomic once the upgrade to release 0.4 is finalized.
      */
     void removePlainDirectory(Caller caller, InodeId parent, Name name, InodeId directory);
 

@@ -1,7 +1,9 @@
 package io.dbfs.common.fs;
 
+import io.dbfs.common.Attributes;
 import io.dbfs.common.InodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Quota queries for services that build files outside of their destination. The defaults describe a filesystem without quotas. */
@@ -34,5 +36,10 @@ public interface QuotaAccess {
     /** Runs operations on the calling thread that may exceed directory quotas by an amount that the caller will free. */
     default <T> T withCredit(long bytes, long inodes, Supplier<T> operations) {
         return operations.get();
+    }
+
+    /** Runs a change of a file's owner and group. Their quotas need room only for its growth over a file of theirs that it will replace. */
+    default <T> T changeOwners(Attributes file, int uid, int gid, Optional<Attributes> replaced, Supplier<T> change) {
+        return change.get();
     }
 }

@@ -71,6 +71,9 @@ final class UsageBatch {
         UsageTotals tree = record.getDirectory()
                 ? UsageTables.add(record.getOwn(), 1, UsageTables.totals(state, QuotaTable.directory(inode)))
                 : record.getOwn();
+        if (record.getPart()) {
+            tree = tree.toBuilder().clearFiles().clearOrphans().build();
+        }
         if (record.getParent() != 0) {
             collect(belowDirectories, record.getParent(), sign, tree);
         }

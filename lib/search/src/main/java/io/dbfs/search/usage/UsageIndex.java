@@ -29,9 +29,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -82,6 +84,7 @@ public final class UsageIndex implements InodeIndex {
     public void index(Collection<Long> inodes) {
         List<Inode> files = new ArrayList<>();
         Map<Long, OrphanRecord> orphans = new HashMap<>();
+        Set<Long> parts = new HashSet<>();
         Transaction changes = begin();
         UsageBatch batch = new UsageBatch(changes);
         Map<Long, Boolean> written = new HashMap<>();
@@ -99,8 +102,10 @@ public final class UsageIndex implements InodeIndex {
                     Optional<OrphanRecord> orphan =
                             inode.get().getLinkCount() == 0 ? reader.orphan(new InodeId(id)) : Optional.empty();
                     orphan.ifPresent(record -> orphans.put(id, record));
+                    Optional<Long> destination = destinationOfPart(reader, inode.get());
+                    destination.ifPresent(directory -> parts.add(id));
                     long parent = orphan.map(record -> survivor(reader, record.getDirectory()))
-                            .or(() -> destinationOfPart(reader, inode.get()))
+                            .or(() -> destination)
                             .orElse(inode.get().getParent());
                     if (!writeDirectories(reader, parent, batch, written)) {
                         parent = fallbackParent(inode.get(), batch);
@@ -116,10 +121,13 @@ public final class UsageIndex implements InodeIndex {
             batch.put(
                     file.getId(),
                     record(
-                            file,
-                            Optional.ofNullable(orphans.get(file.getId())),
-                            Optional.ofNullable(sizes.get(file.getId())),
-                            batch));
+                                    file,
+                                    Optional.ofNullable(orphans.get(file.getId())),
+                                    Optional.ofNullable(sizes.get(file.getId())),
+                                    batch)
+                            .toBuilder()
+                            .setPart(parts.contains(file.getId()))
+                            .build());
         }
         batch.finish();
         commit(changes);
@@ -136,16 +144,17 @@ public final class UsageIndex implements InodeIndex {
         return batch.get(file.getId()).map(UsageRecord::getParent).orElse(0L);
     }
 
-    /** Returns the directory that a part of a multipart upload is charged to. The attribute has no effect on other files. */
+    /** Returns the directory that a part of a multipart upload is charged to. The attribute has no effect on other named files. */
     private static Optional<Long> destinationOfPart(NamesReader reader, Inode file) {
-        if (!file.getHasXattrs() || file.getParent() == 0) {
+        if (!file.getHasXattrs() || (file.getLinkCount() > 0 && file.getParent() == 0)) {
             return Optional.empty();
         }
         return reader.xattr(new InodeId(file.getId()), ByteString.copyFromUtf8(ObjectAccess.CHARGED_XATTR))
                 .filter(value -> value.size() == Long.BYTES
-                        && reader.inode(new InodeId(file.getParent()))
-                                .filter(upload -> upload.getParent() == InodeId.TRANSFERS.value())
-                                .isPresent())
+                        && (file.getLinkCount() == 0
+                                || reader.inode(new InodeId(file.getParent()))
+                                        .filter(upload -> upload.getParent() == InodeId.TRANSFERS.value())
+                                        .isPresent()))
                 .map(value -> value.asReadOnlyByteBuffer().getLong())
                 .filter(id -> id != 0
                         && reader.inode(new InodeId(id))

@@ -289,8 +289,10 @@ public final class FilesClient implements AutoCloseable {
      */
     public Optional<FileInfo> resumeVerified(UploadSource source, String transferId, TransferProgress progress)
             throws IOException {
-        Uploader uploader = new Uploader(gateways, source, transfer(transferId), "", progress);
-        return uploader.takeOverAndVerify() ? Optional.of(uploader.run()) : Optional.empty();
+        try (ResumedSource resumed = new ResumedSource(source)) {
+            Uploader uploader = new Uploader(gateways, resumed, transfer(transferId), "", progress);
+            return uploader.takeOverAndVerify(resumed) ? Optional.of(uploader.run()) : Optional.empty();
+        }
     }
 
     /** Begins an upload whose parts {@link #sendPart} sends, also from another program. */

@@ -1,7 +1,5 @@
 package io.dbfs.services.client;
 
-import com.google.protobuf.ByteString;
-import io.dbfs.common.security.Sha256;
 import io.dbfs.files.Destination;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.ResumeTransferRequest;
@@ -15,8 +13,6 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.security.MessageDigest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,7 +109,7 @@ final class Uploader {
     }
 
     /** Takes the transfer over, so that its bytes no longer change, and returns whether they are a prefix of the source. */
-    boolean takeOverAndVerify() throws IOException {
+    boolean takeOverAndVerify(ResumedSource resumed) throws IOException {
         while (true) {
             String gateway = gateways.address();
             try {
@@ -127,7 +123,7 @@ final class Uploader {
                                 .setId(transfer.getId())
                                 .build());
                 return stored.getSize() == transfer.getCommittedBytes()
-                        && stored.getSha256().equals(digestOfSource(stored.getSize()));
+                        && stored.getSha256().equals(resumed.digest(stored.getSize()));
             } catch (StatusRuntimeException e) {
                 if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
                     // An old gateway still checks an announced digest before the file appears.
@@ -145,17 +141,6 @@ final class Uploader {
                 .withDescription("the source differs from the data of transfer " + transferId
                         + ", or the gateway is too old to verify it; cancel the transfer and upload the file again")
                 .asRuntimeException(trailers);
-    }
-
-    private ByteString digestOfSource(long bytes) throws IOException {
-        MessageDigest digest = Sha256.newDigest();
-        byte[] buffer = new byte[gateways.messageBytes()];
-        try (InputStream input = source.open(0)) {
-            for (long left = bytes; left > 0; left -= buffer.length) {
-                digest.update(buffer, 0, input.readNBytes(buffer, 0, (int) Math.min(left, buffer.length)));
-            }
-        }
-        return ByteString.copyFrom(digest.digest());
     }
 
     private void resume(String gateway) {
