@@ -76,6 +76,26 @@ final class TransferInputTest extends GatewaySystem {
     }
 
     @Test
+    void aSourceThatHasOnlyTheRemainingBytesResumesUnlessVerificationIsRequired() throws IOException {
+        UploadSource rest = offset -> {
+            if (offset < 5) {
+                throw new IOException("these bytes were discarded");
+            }
+            return source("first part").open(offset);
+        };
+        try (FilesClient client =
+                new FilesClient(List.of("127.0.0.1:" + gateway.port()), ALICE, Duration.ofMinutes(1))) {
+            String id = client.beginTransfer(destination("/f").build()).getId();
+            client.sendPart(id, 0, bytes("first").toByteArray(), false);
+
+            assertThrows(IOException.class, () -> client.resumeVerified(rest, id, sent -> {}));
+            client.resume(rest, id, sent -> {});
+
+            assertArrayEquals(bytes("first part").toByteArray(), download(as(ALICE), from("/f")));
+        }
+    }
+
+    @Test
     void unknownTransfersAreRefused() {
         for (String id : List.of("", "unknown", "a.1", "x".repeat(300))) {
             TransferRequest request = TransferRequest.newBuilder().setId(id).build();

@@ -273,13 +273,18 @@ public final class FilesClient implements AutoCloseable {
     }
 
     /**
-     * Continues a transfer that an earlier program began, after reading the source from its start to verify the received bytes.
+     * Continues a transfer that an earlier program began, after reading the source from its start to verify the received bytes. A source
+     * that cannot be opened at its start is not verified; {@link #resumeVerified} fails for it.
      *
      * @throws StatusRuntimeException EBUSY while the other program is still sending; EBADMSG if the verification fails, in which case
      *     the transfer remains incomplete
      */
     public FileInfo resume(UploadSource source, String transferId, TransferProgress progress) throws IOException {
-        return resumeVerified(source, transferId, progress).orElseThrow(() -> Uploader.unverified(transferId));
+        try (ResumedSource resumed = new ResumedSource(source)) {
+            Uploader uploader = new Uploader(gateways, resumed, transfer(transferId), "", progress);
+            uploader.verifyIfPossible(resumed);
+            return uploader.run();
+        }
     }
 
     /**

@@ -14,6 +14,7 @@ final class ResumedSource implements UploadSource, AutoCloseable {
     private final UploadSource source;
     private @Nullable InputStream verified;
     private long position;
+    private boolean lacksStart;
 
     ResumedSource(UploadSource source) {
         this.source = source;
@@ -21,7 +22,9 @@ final class ResumedSource implements UploadSource, AutoCloseable {
 
     /** Returns the SHA-256 digest of the first bytes, or of all if there are fewer. */
     ByteString digest(long bytes) throws IOException {
+        lacksStart = true;
         InputStream input = open(0);
+        lacksStart = false;
         verified = input;
         position = bytes;
         MessageDigest digest = Sha256.newDigest();
@@ -30,6 +33,11 @@ final class ResumedSource implements UploadSource, AutoCloseable {
             digest.update(buffer, 0, input.readNBytes(buffer, 0, (int) Math.min(left, buffer.length)));
         }
         return ByteString.copyFrom(digest.digest());
+    }
+
+    /** Whether {@link #digest} has failed because the source cannot be opened at its start. */
+    boolean lacksStart() {
+        return lacksStart;
     }
 
     @Override

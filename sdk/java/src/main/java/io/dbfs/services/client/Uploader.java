@@ -134,7 +134,24 @@ final class Uploader {
         }
     }
 
-    static StatusRuntimeException unverified(String transferId) {
+    /** Fails with EBADMSG if the verification does. A program that has kept only the remaining bytes continues without it. */
+    void verifyIfPossible(ResumedSource resumed) throws IOException {
+        try {
+            if (!takeOverAndVerify(resumed)) {
+                throw unverified(transfer.getId());
+            }
+        } catch (IOException e) {
+            if (!resumed.lacksStart()) {
+                throw e;
+            }
+            LOG.warn(
+                    "transfer {} is not verified, because its source cannot be opened at the start",
+                    transfer.getId(),
+                    e);
+        }
+    }
+
+    private static StatusRuntimeException unverified(String transferId) {
         Metadata trailers = new Metadata();
         trailers.put(Overload.REASON, "EBADMSG");
         return Status.DATA_LOSS
