@@ -215,7 +215,8 @@ public final class FileStore {
     /** Sets the mode and owner as {@code cp -p} does. */
     public FileEntry preserve(ServiceUser user, FilePath path, CopiedAttributes source) {
         try (References references = new References(fileSystem)) {
-            return describe(user, path, source.applyTo(this, user, paths.find(user, path, true, references), Optional.empty()));
+            return describe(
+                    user, path, source.applyTo(this, user, paths.find(user, path, true, references), Optional.empty()));
         }
     }
 
