@@ -7,7 +7,7 @@ start_processes "$SCRATCH/system"
 live=$SCRATCH/system/mount
 past=$SCRATCH/past
 mkdir "$past" "$live/links" "$live/data" "$SCRATCH/unpacked"
-trap '! mountpoint -q "$past" || "$DBFS" umount "$past"; stop_processes' EXIT
+trap '! grep -q " $past " /proc/self/mounts || "$DBFS" umount --force "$past"; stop_processes' EXIT
 export RESTIC_REPOSITORY=$SCRATCH/restic RESTIC_PASSWORD=test RESTIC_CACHE_DIR=$SCRATCH/cache
 restic init
 
@@ -58,3 +58,9 @@ snapshot create second
 "$DBFS" umount "$past"
 mount_snapshot second
 back_up "$taken" 1
+
+is_stale() { ! ls "$past" 2>/dev/null; }
+
+snapshot delete second
+await 60 is_stale
+"$DBFS" umount "$past"

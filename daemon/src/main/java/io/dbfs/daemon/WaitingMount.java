@@ -130,7 +130,9 @@ public final class WaitingMount implements AutoCloseable {
         if (serving.getCount() == 0) {
             return "mounted from " + supernodes;
         }
-        return "mounted, and waiting for the supernode at " + supernodes + (obstacle.isEmpty() ? "" : ": " + obstacle);
+        return "mounted, and waiting for "
+                + plan.snapshot().map(name -> "snapshot " + name + " from ").orElse("") + "the supernode at "
+                + supernodes + (obstacle.isEmpty() ? "" : ": " + obstacle);
     }
 
     private Mounted mount(MountTraits traits) {

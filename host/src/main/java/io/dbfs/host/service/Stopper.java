@@ -7,6 +7,7 @@ import io.dbfs.daemon.process.Run;
 import io.dbfs.daemon.process.RunDirectory;
 import io.dbfs.daemon.process.RunningProcess;
 import io.dbfs.daemon.process.User;
+import io.dbfs.fuse.MountTable;
 import io.dbfs.fuse.mount.MountPoints;
 import io.dbfs.fuse.mount.Mounts;
 import java.io.IOException;
@@ -121,7 +122,8 @@ public final class Stopper {
      * @throws CommandFailure unless the mount's changes are durable within 20 s
      */
     public static void requireSynced(Path located, Consumer<String> warnings) {
-        if (trySync(located)) {
+        // A snapshot has nothing to sync, and its root cannot be opened once it is deleted.
+        if (MountTable.read().snapshotAt(located).isPresent() || trySync(located)) {
             return;
         }
         // A loss fails one sync, however long ago it was. Staying mounted would not undo it.
