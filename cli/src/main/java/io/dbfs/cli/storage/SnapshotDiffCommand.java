@@ -85,7 +85,9 @@ public final class SnapshotDiffCommand extends BaseCommand implements PathOperan
     }
 
     private void flush() {
-        batch.sort(Comparator.comparing(SnapshotDifference::getPath, ByteString.unsignedLexicographicalComparator()));
+        batch.sort(Comparator.comparing(SnapshotDifference::getPath, ByteString.unsignedLexicographicalComparator())
+                .thenComparing(difference -> difference.getKind() != SnapshotDifference.Kind.DELETED)
+                .thenComparing(SnapshotDifference::getKind));
         output.print(
                 output.isJson() ? batch.stream().map(SnapshotDiffCommand::json).toList() : List.of(),
                 (unused, out) -> batch.forEach(difference -> out.println(text(difference))));

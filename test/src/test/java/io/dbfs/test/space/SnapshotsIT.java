@@ -223,6 +223,15 @@ final class SnapshotsIT {
     }
 
     @Test
+    void theDeletionOfAReplacedNameIsListedBeforeItsCreation() {
+        Shell.run(mount, "mkdir next d && touch d/f");
+        dbfs("snapshot", "create", "one");
+        Shell.run(mount, "rm -r d && touch next/f && mv next d");
+
+        assertEquals("- /d/\nR /next/ -> /d/\n- /d/f\n+ /d/f\n", dbfs("snapshot", "diff", "one", "/d"));
+    }
+
+    @Test
     void theCommandsShowWhatChangedAndWhatADeletionWouldFree() {
         Shell.run(
                 mount,
