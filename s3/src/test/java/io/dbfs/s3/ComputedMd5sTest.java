@@ -16,6 +16,9 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +26,10 @@ final class ComputedMd5sTest extends BucketFixture {
     private StoredObject create(String key, int bytes) {
         writeFile(key, "");
         files.write(S3System.ALICE, path(key), 0, ByteString.copyFrom(random(bytes)));
+        return open(key);
+    }
+
+    private StoredObject open(String key) {
         Buckets buckets = new Buckets(new UserTree(system.mount, S3System.ALICE), new FilePath(List.of()));
         return StoredObject.open(buckets.get(bucket), ObjectKey.parse(key));
     }
@@ -43,6 +50,40 @@ final class ComputedMd5sTest extends BucketFixture {
             assertEquals(Optional.empty(), md5s.cached(object));
             assertEquals(expected(MIB), md5s.compute(object));
         }
+    }
+
+    @Test
+    void aRequestDoesNotWaitBeyondItsTimeForAnotherThatReadsTheSameFile() throws Exception {
+        CompletableFuture<Void> reading = new CompletableFuture<>();
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        AtomicLong clock = new AtomicLong();
+        ComputedMd5s md5s = new ComputedMd5s(MIB, () -> {
+            long minutes = clock.incrementAndGet();
+            // The first request checks its time after it has read the first piece.
+            if (minutes == 2) {
+                reading.complete(null);
+                resumed.join();
+            }
+            return TimeUnit.MINUTES.toNanos(minutes);
+        });
+        try (StoredObject object = create("k", MIB);
+                StoredObject same = open("k")) {
+            FutureTask<S3Error> first = startFailing(md5s, object);
+            try {
+                reading.get(1, TimeUnit.MINUTES);
+                assertEquals(S3Error.SLOW_DOWN, startFailing(md5s, same).get(1, TimeUnit.MINUTES));
+            } finally {
+                resumed.complete(null);
+            }
+            assertEquals(S3Error.SLOW_DOWN, first.get(1, TimeUnit.MINUTES));
+        }
+    }
+
+    private static FutureTask<S3Error> startFailing(ComputedMd5s md5s, StoredObject object) {
+        FutureTask<S3Error> request = new FutureTask<>(() ->
+                assertThrows(S3Exception.class, () -> md5s.compute(object)).error());
+        new Thread(request).start();
+        return request;
     }
 
     @Test

@@ -9,6 +9,9 @@ import io.dbfs.s3.protocol.S3Exception;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -72,8 +75,9 @@ public final class ComputedMd5s {
             return known;
         }
         String etag = object.record().getEtag();
+        long deadlineNanos = nanoTime.getAsLong() + REQUEST_TIME_MAX.toNanos();
         try {
-            String md5 = unfinished.get(etag, absent -> new Computation()).finish(object, nanoTime.getAsLong());
+            String md5 = unfinished.get(etag, absent -> new Computation()).finish(object, deadlineNanos);
             cacheOf(object).put(etag, md5);
             unfinished.invalidate(etag);
             return Optional.of(md5);
@@ -89,24 +93,48 @@ public final class ComputedMd5s {
     /** Shared by all requests for the same contents, so that each byte is read once. */
     private final class Computation {
         private final ContentHasher hasher = new ContentHasher(Optional.empty());
+        private final Lock lock = new ReentrantLock();
         private long hashedBytes;
         private @Nullable String md5;
 
-        synchronized String finish(StoredObject object, long beganNanos) {
-            if (md5 == null) {
-                ByteRange rest = new ByteRange(hashedBytes, object.record().getSize() - hashedBytes);
-                byte[] buffer = new byte[(int) Math.min(BUFFER_BYTES, rest.length())];
-                object.read(rest, ByteBuffer.wrap(buffer), piece -> {
-                    hasher.update(buffer, piece.remaining());
-                    hashedBytes += piece.remaining();
-                    if (hashedBytes < rest.end() && nanoTime.getAsLong() - beganNanos > REQUEST_TIME_MAX.toNanos()) {
-                        throw new S3Exception(
-                                S3Error.SLOW_DOWN, "the MD5 of the file is not complete yet; repeat the request");
-                    }
-                });
-                md5 = hasher.finish().getEtag();
+        String finish(StoredObject object, long deadlineNanos) {
+            if (!tryLock(deadlineNanos)) {
+                throw incomplete();
             }
-            return md5;
+            try {
+                if (md5 == null) {
+                    md5 = hashRest(object, deadlineNanos);
+                }
+                return md5;
+            } finally {
+                lock.unlock();
+            }
         }
+
+        private boolean tryLock(long deadlineNanos) {
+            try {
+                return lock.tryLock() || lock.tryLock(deadlineNanos - nanoTime.getAsLong(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return false;
+            }
+        }
+
+        private String hashRest(StoredObject object, long deadlineNanos) {
+            ByteRange rest = new ByteRange(hashedBytes, object.record().getSize() - hashedBytes);
+            byte[] buffer = new byte[(int) Math.min(BUFFER_BYTES, rest.length())];
+            object.read(rest, ByteBuffer.wrap(buffer), piece -> {
+                hasher.update(buffer, piece.remaining());
+                hashedBytes += piece.remaining();
+                if (hashedBytes < rest.end() && nanoTime.getAsLong() - deadlineNanos > 0) {
+                    throw incomplete();
+                }
+            });
+            return hasher.finish().getEtag();
+        }
+    }
+
+    private static S3Exception incomplete() {
+        return new S3Exception(S3Error.SLOW_DOWN, "the MD5 of the file is not complete yet; repeat the request");
     }
 }
