@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 
 /** The filesystem of one mount. Delegates each call of the port to the component that implements it. */
 public final class DbfsFileSystem implements FileSystem {
@@ -58,11 +59,11 @@ public final class DbfsFileSystem implements FileSystem {
 
     /** As above, over channels that are closed with the filesystem. */
     public static DbfsFileSystem connect(MountConfig config, Channels channels) {
-        return connect(config, channels, HeapBudget.ofProcess());
+        return connect(config, channels, HeapBudget.ofProcess(), System::nanoTime);
     }
 
-    static DbfsFileSystem connect(MountConfig config, Channels channels, HeapBudget budget) {
-        return connect(config, channels, budget, KeptStore.NONE, Optional.empty());
+    static DbfsFileSystem connect(MountConfig config, Channels channels, HeapBudget budget, LongSupplier leaseClock) {
+        return connect(config, channels, budget, KeptStore.NONE, Optional.empty(), leaseClock);
     }
 
     /**
@@ -73,12 +74,17 @@ public final class DbfsFileSystem implements FileSystem {
      */
     public static DbfsFileSystem connect(
             MountConfig config, Channels channels, KeptStore store, Optional<Restarts> restarts) {
-        return connect(config, channels, HeapBudget.ofProcess(), store, restarts);
+        return connect(config, channels, HeapBudget.ofProcess(), store, restarts, System::nanoTime);
     }
 
     private static DbfsFileSystem connect(
-            MountConfig config, Channels channels, HeapBudget budget, KeptStore store, Optional<Restarts> restarts) {
-        MountConnection connection = MountConnection.open(config, channels, store, restarts);
+            MountConfig config,
+            Channels channels,
+            HeapBudget budget,
+            KeptStore store,
+            Optional<Restarts> restarts,
+            LongSupplier leaseClock) {
+        MountConnection connection = MountConnection.open(config, channels, store, restarts, leaseClock);
         MountServices services = connection.services(config, budget);
         MountParts parts = new MountParts(services, config);
         parts.inheriting = store.newest(RecordKind.SESSION).isPresent();

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,7 +63,12 @@ final class MountConnection implements AutoCloseable {
     }
 
     /** Opens the session of a mount. On failure, closes the channels. */
-    static MountConnection open(MountConfig config, Channels channels, KeptStore store, Optional<Restarts> restarts) {
+    static MountConnection open(
+            MountConfig config,
+            Channels channels,
+            KeptStore store,
+            Optional<Restarts> restarts,
+            LongSupplier leaseClock) {
         Connection connection;
         try {
             connection = Connection.open(
@@ -70,7 +76,8 @@ final class MountConnection implements AutoCloseable {
                     config.supernodes(),
                     new MountIdentity(config.host(), config.mountPoint(), config.version(), restarts),
                     RetryPolicy.of(config.operationTimeout()),
-                    store);
+                    store,
+                    leaseClock);
         } catch (FsException e) {
             channels.close();
             throw e;

@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Caller;
-import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -250,16 +250,21 @@ final class CoherenceTest {
         assertEquals(0600, cut.stat("file").mode());
         there.close(fd);
         silence.end();
-        Await.until(
-                "the streams are reopened",
-                () -> cut.fileSystem.parts().validity.names().isAlive()
-                        && cut.fileSystem
-                                .parts()
-                                .validity
-                                .contents(new ClusterId(1))
-                                .isAlive());
+        cut.awaitLiveStreams();
         assertEquals(3, cut.stat("file").sizeBytes());
         assertEquals(Map.of(), cut.calls(() -> cut.stat("file")));
+    }
+
+    @Test
+    void aMountKeepsItsCacheWhenItsProcessIsPaused() {
+        here.put("file", bytes("x"));
+        here.get("file");
+        // A reply that is under way during a pause hides that pause.
+        for (int pause = 0; pause < 3; pause++) {
+            here.leaseClock.advance(Duration.ofSeconds(10));
+            here.awaitLiveStreams();
+            assertEquals(Map.of(), here.calls(() -> here.stat("file")));
+        }
     }
 
     private static boolean exists(TestMount mount, String name) {

@@ -69,7 +69,7 @@ final class MortalMount implements AutoCloseable {
                 system.config(Duration.ofHours(1), Duration.ofHours(1), Duration.ofSeconds(20), 16 << 20, shipDelay);
         DbfsFileSystem fileSystem =
                 DbfsFileSystem.connect(config, channels, store, Optional.of(new Restarts(0, 0, Optional.empty())));
-        return new TestMount(fileSystem, new RpcCounter(), new BackgroundCalls(), channels.wire());
+        return new TestMount(fileSystem, new LeaseClock(), new RpcCounter(), new BackgroundCalls(), channels.wire());
     }
 
     TestMount daemon() {

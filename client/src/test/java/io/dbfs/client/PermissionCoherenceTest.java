@@ -171,6 +171,8 @@ final class PermissionCoherenceTest {
         TestMount holder = system.leasingMount();
         InodeId top = holder.inode("top");
         lease(holder);
+        // The grant does not wait for a reader that stalls, whose invalidation could then arrive during the search.
+        reader.awaitInvalidations();
         reader.fileSystem.owners().places(Set.of(top));
         assertEquals(
                 Map.of(),

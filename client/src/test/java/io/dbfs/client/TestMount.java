@@ -1,5 +1,7 @@
 package io.dbfs.client;
 
+import io.dbfs.client.coherence.CacheValidity;
+import io.dbfs.client.coherence.InvalidationTable;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
@@ -11,6 +13,7 @@ import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.rpc.RpcCounter;
+import io.dbfs.rpc.invalidation.WatchTimes;
 import io.dbfs.rpc.wire.WirePool;
 import io.dbfs.testing.Await;
 import java.nio.ByteBuffer;
@@ -21,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.function.Executable;
 
@@ -32,6 +36,7 @@ public final class TestMount {
     static final int SYNC = 04010000;
 
     public final DbfsFileSystem fileSystem;
+    final LeaseClock leaseClock;
     private final RpcCounter counter;
     private final BackgroundCalls background;
     private final WirePool chunks;
@@ -41,12 +46,18 @@ public final class TestMount {
     public record Fd(InodeId inode, HandleId handle) {}
 
     /** {@code chunks}: the mount's channels for chunk data. */
-    TestMount(DbfsFileSystem fileSystem, RpcCounter counter, BackgroundCalls background, WirePool chunks) {
-        this(fileSystem, counter, background, chunks, InodeId.ROOT);
+    TestMount(
+            DbfsFileSystem fileSystem,
+            LeaseClock leaseClock,
+            RpcCounter counter,
+            BackgroundCalls background,
+            WirePool chunks) {
+        this(fileSystem, leaseClock, counter, background, chunks, InodeId.ROOT);
     }
 
     private TestMount(
             DbfsFileSystem fileSystem,
+            LeaseClock leaseClock,
             RpcCounter counter,
             BackgroundCalls background,
             WirePool chunks,
@@ -54,6 +65,7 @@ public final class TestMount {
         this.chunks = chunks;
         this.background = background;
         this.fileSystem = fileSystem;
+        this.leaseClock = leaseClock;
         this.counter = counter;
         this.directory = directory;
     }
@@ -69,7 +81,7 @@ public final class TestMount {
                     .attributes()
                     .inode();
         }
-        return new TestMount(fileSystem, counter, background, chunks, other);
+        return new TestMount(fileSystem, leaseClock, counter, background, chunks, other);
     }
 
     /** Uses a file, and waits until the invalidation streams of supernode and cluster are alive. */
@@ -77,14 +89,31 @@ public final class TestMount {
         put("awaiting-streams", new byte[1]);
         close(open("awaiting-streams", 0));
         unlink("awaiting-streams");
-        Await.until(
-                "the invalidation streams are alive",
-                () -> fileSystem.parts().validity.names().isAlive()
-                        && fileSystem
-                                .parts()
-                                .validity
-                                .contents(new ClusterId(1))
-                                .isAlive());
+        awaitLiveStreams();
+    }
+
+    /** Waits until the invalidation streams of supernode and cluster are alive. */
+    void awaitLiveStreams() {
+        Await.until("the invalidation streams are alive", () -> streams().allMatch(InvalidationTable::isAlive));
+    }
+
+    /** Waits for the supernode's invalidations of all earlier changes. They precede its reply to the next ping. */
+    void awaitInvalidations() {
+        InvalidationTable names = fileSystem.parts().validity.names();
+        long earlierLeasesEnd = leaseClock.getAsLong() + WatchTimes.LEASE.toNanos();
+        Await.until("a later ping is answered", () -> {
+            long earlierLeaseLeft = earlierLeasesEnd - leaseClock.getAsLong();
+            return names.leaseNanos() > Math.max(0, earlierLeaseLeft);
+        });
+    }
+
+    private Stream<InvalidationTable> streams() {
+        CacheValidity validity = fileSystem.parts().validity;
+        return Stream.of(validity.names(), validity.contents(new ClusterId(1)));
+    }
+
+    private boolean openStreamsAreAlive() {
+        return streams().allMatch(stream -> stream.watcher() == 0 || stream.isAlive());
     }
 
     Fd create(String name) {
@@ -234,7 +263,7 @@ public final class TestMount {
 
     /**
      * Counts the calls that {@code action} makes, by method without package, and "chunks" for chunks written or read. Excludes
-     * calls for the session, reports, streams and {@link BackgroundCalls}.
+     * calls for the session, reports, streams and {@link BackgroundCalls}. The cache leases do not expire meanwhile.
      */
     public Map<String, Long> calls(Runnable action) {
         return calls(action, this::foreground);
@@ -248,7 +277,7 @@ public final class TestMount {
     private Map<String, Long> calls(Runnable action, Supplier<Map<String, Long>> counts) {
         Map<String, Long> before = counts.get();
         long chunksBefore = chunks.chunkExchanges();
-        action.run();
+        leaseClock.runWithLeases(this::openStreamsAreAlive, action);
         Map<String, Long> calls = new LinkedHashMap<>();
         counts.get().forEach((method, count) -> {
             long made = count - before.getOrDefault(method, 0L);

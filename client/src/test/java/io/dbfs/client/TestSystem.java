@@ -355,9 +355,10 @@ public final class TestSystem implements AutoCloseable {
                 identity,
                 Stream.concat(Stream.of(counter, background), Stream.of(interceptors))
                         .toArray(ClientInterceptor[]::new));
-        DbfsFileSystem fileSystem = DbfsFileSystem.connect(config, channels, budget);
+        LeaseClock leaseClock = new LeaseClock();
+        DbfsFileSystem fileSystem = DbfsFileSystem.connect(config, channels, budget, leaseClock);
         mounts.add(fileSystem);
-        return new TestMount(fileSystem, counter, background, channels.wire());
+        return new TestMount(fileSystem, leaseClock, counter, background, channels.wire());
     }
 
     MountConfig config(

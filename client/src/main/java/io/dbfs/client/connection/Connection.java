@@ -36,8 +36,12 @@ public final class Connection implements AutoCloseable {
     private record Home(GroupCalls calls, ContentsClient contents) {}
 
     private Connection(
-            Channels channels, List<String> supernodes, MountIdentity identity, RetryPolicy policy, KeptStore store) {
-
+            Channels channels,
+            List<String> supernodes,
+            MountIdentity identity,
+            RetryPolicy policy,
+            KeptStore store,
+            LongSupplier leaseClock) {
         this.host = identity.host();
         this.addresses = new SupernodeAddresses(supernodes);
         this.groups = new SystemGroups(addresses, channels::calls, policy, ThreadOperation::current);
@@ -52,7 +56,7 @@ public final class Connection implements AutoCloseable {
                 new ProcessProbe(channels.security(), InstantSource.system()),
                 store);
         this.operations = new OperationRecords(store);
-        this.watches = new Watches(supernode, session::id, System::nanoTime);
+        this.watches = new Watches(supernode, session::id, leaseClock);
         this.names = new GrpcNamesClient(
                 supernode, stamps(OperationRecords.SUPERNODE, watches.names()), watches.names()::watcher, capabilities);
     }
@@ -66,13 +70,22 @@ public final class Connection implements AutoCloseable {
      */
     public static Connection open(
             Channels channels, List<String> supernodes, MountIdentity identity, RetryPolicy policy) {
-        return open(channels, supernodes, identity, policy, KeptStore.NONE);
+        return open(channels, supernodes, identity, policy, KeptStore.NONE, System::nanoTime);
     }
 
-    /** As above, but continues the session that is in the store, if there is one. After a failure, the store can be used again. */
+    /**
+     * As above, but continues the session that is in the store, if there is one. After a failure, the store can be used again.
+     *
+     * @param leaseClock the monotonic clock of the cache leases, in nanoseconds
+     */
     public static Connection open(
-            Channels channels, List<String> supernodes, MountIdentity identity, RetryPolicy policy, KeptStore store) {
-        return new Connection(channels, supernodes, identity, policy, store);
+            Channels channels,
+            List<String> supernodes,
+            MountIdentity identity,
+            RetryPolicy policy,
+            KeptStore store,
+            LongSupplier leaseClock) {
+        return new Connection(channels, supernodes, identity, policy, store, leaseClock);
     }
 
     /** Registers how often requests were sent again. */

@@ -8,6 +8,7 @@ import io.dbfs.client.model.Invalidations;
 import io.dbfs.common.FsException;
 import io.dbfs.rpc.invalidation.WatchTimes;
 import io.dbfs.rpc.leader.GroupCalls;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -16,6 +17,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,10 +26,13 @@ import org.slf4j.LoggerFactory;
 /** Keeps the invalidation stream from one group's leader open, and reconnects until it is closed. Thread-safe. */
 final class WatchStream implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
-    /** Another leader is looked for when the current one has not replied to a ping for this long. */
-    private static final long SILENCE_NANOS = 2 * WatchTimes.LEASE.toNanos();
+    /**
+     * Another leader is looked for after this many ping intervals without a reply. They are counted instead of timed, because a pause of
+     * this process says nothing about the leader, and a new stream invalidates the whole cache.
+     */
+    private static final long SILENT_BEATS_MAX = 2 * WatchTimes.LEASE.dividedBy(WatchTimes.PING);
     /** Limit of one search for the leader. */
-    private static final long LOCATE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration LOCATE_TIMEOUT = Duration.ofSeconds(1);
 
     private static final long BEGIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -103,7 +108,7 @@ final class WatchStream implements AutoCloseable {
 
     private void connect() {
         try {
-            String leader = group.leader(nanoTime.getAsLong() + LOCATE_NANOS);
+            String leader = group.leader(group.deadlineNanos(LOCATE_TIMEOUT));
             if (!leader.isEmpty() && !closed) {
                 LeaderStream opened = new LeaderStream(leader);
                 connected = opened;
@@ -138,7 +143,7 @@ final class WatchStream implements AutoCloseable {
         private final long id = session.getAsLong();
         private final ChangeReader reader = new ChangeReader(id, table, listener, nanoTime);
         private final InvalidationStream stream = new InvalidationStream(this);
-        private volatile long repliedNanos = nanoTime.getAsLong();
+        private final AtomicInteger silentBeats = new AtomicInteger();
 
         LeaderStream(String leader) {
             this.leader = leader;
@@ -154,7 +159,7 @@ final class WatchStream implements AutoCloseable {
                 // The server skips the session that makes a change, so the stream must use the current one.
                 cancel("the session was replaced");
                 lost("the session was replaced", leader);
-            } else if (nanoTime.getAsLong() - repliedNanos > SILENCE_NANOS) {
+            } else if (silentBeats.incrementAndGet() > SILENT_BEATS_MAX) {
                 cancel("no reply from " + leader);
                 lost("no reply", "");
             } else {
@@ -174,7 +179,7 @@ final class WatchStream implements AutoCloseable {
 
         @Override
         public void received(Invalidations invalidations) {
-            repliedNanos = nanoTime.getAsLong();
+            silentBeats.set(0);
             reader.apply(invalidations, this::ping);
             begun.complete(null);
         }
