@@ -77,7 +77,7 @@ public final class DbfsFileSystem implements FileSystem {
         return connect(config, channels, HeapBudget.ofProcess(), store, restarts, System::nanoTime);
     }
 
-    private static DbfsFileSystem connect(
+    static DbfsFileSystem connect(
             MountConfig config,
             Channels channels,
             HeapBudget budget,

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** The clock of a mount's cache leases. It follows real time unless a test stops or advances it. Thread-safe. */
 final class LeaseClock implements LongSupplier {
@@ -22,17 +23,19 @@ final class LeaseClock implements LongSupplier {
     }
 
     /** Runs the action while the leases are valid. They cannot expire meanwhile, even if this JVM stalls. */
-    void runWithLeases(BooleanSupplier leasesValid, Runnable action) {
+    <T> T withLeases(BooleanSupplier leasesValid, Supplier<T> action) {
+        T result;
         try {
             Await.until("the cache leases are valid", () -> {
                 stopAtPresent();
                 return leasesValid.getAsBoolean();
             });
-            action.run();
+            result = action.get();
         } finally {
             resume();
         }
         Await.until("the cache leases are renewed", leasesValid);
+        return result;
     }
 
     private synchronized void stopAtPresent() {

@@ -3,6 +3,7 @@ package io.dbfs.client;
 import io.dbfs.client.model.Restarts;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.kept.Intent;
 import io.dbfs.common.kept.KeptRecord;
@@ -32,11 +33,13 @@ final class MortalMount implements AutoCloseable {
     private final Duration shipDelay;
     final InstantTimeouts outage = new InstantTimeouts();
     final SilentNode silent = new SilentNode();
+    private final RpcCounter counter = new RpcCounter();
+    private final BackgroundCalls background = new BackgroundCalls();
     private LostReplies refusals = new LostReplies();
     private MemoryImage memory = new MemoryImage(MEMORY_BYTES);
     private KeptStore store = KeptStore.open(memory);
     private Network network = new Network();
-    private Channels channels = new Channels(network, outage, refusals, silent);
+    private Channels channels = new Channels(network, outage, refusals, silent, counter, background);
     private volatile TestMount daemon;
 
     /** Closing the channels is not enough, because they connect again. */
@@ -67,9 +70,11 @@ final class MortalMount implements AutoCloseable {
     private TestMount connect() {
         MountConfig config =
                 system.config(Duration.ofHours(1), Duration.ofHours(1), Duration.ofSeconds(20), 16 << 20, shipDelay);
+        LeaseClock leaseClock = new LeaseClock();
+        Optional<Restarts> restarts = Optional.of(new Restarts(0, 0, Optional.empty()));
         DbfsFileSystem fileSystem =
-                DbfsFileSystem.connect(config, channels, store, Optional.of(new Restarts(0, 0, Optional.empty())));
-        return new TestMount(fileSystem, new LeaseClock(), new RpcCounter(), new BackgroundCalls(), channels.wire());
+                DbfsFileSystem.connect(config, channels, HeapBudget.ofProcess(), store, restarts, leaseClock);
+        return new TestMount(fileSystem, leaseClock, counter, background, channels.wire());
     }
 
     TestMount daemon() {
@@ -139,7 +144,7 @@ final class MortalMount implements AutoCloseable {
 
     private void takeOver() {
         network = new Network();
-        channels = new Channels(network, outage, refusals, silent);
+        channels = new Channels(network, outage, refusals, silent, counter, background);
         daemon = connect();
         daemon.fileSystem.takeOver();
         store.settle();

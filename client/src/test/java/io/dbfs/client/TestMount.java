@@ -275,9 +275,13 @@ public final class TestMount {
     }
 
     private Map<String, Long> calls(Runnable action, Supplier<Map<String, Long>> counts) {
+        return leaseClock.withLeases(this::openStreamsAreAlive, () -> count(action, counts));
+    }
+
+    private Map<String, Long> count(Runnable action, Supplier<Map<String, Long>> counts) {
         Map<String, Long> before = counts.get();
         long chunksBefore = chunks.chunkExchanges();
-        leaseClock.runWithLeases(this::openStreamsAreAlive, action);
+        action.run();
         Map<String, Long> calls = new LinkedHashMap<>();
         counts.get().forEach((method, count) -> {
             long made = count - before.getOrDefault(method, 0L);
