@@ -203,6 +203,7 @@
                 <include>io/dbfs/machine/memory/*.class</include>
                 <include>**/FixedHostStatistics.class</include>
                 <include>**/RpcCounter*.class</include>
+                <include>**/TestQuotas.class</include>
               </includes>
               <excludes><exclude>**/*Test.class</exclude><exclude>**/*Test$*.class</exclude></excludes>
             </configuration>

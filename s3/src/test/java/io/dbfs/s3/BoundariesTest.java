@@ -143,7 +143,7 @@ final class BoundariesTest extends BucketFixture {
         RequestBody body = RequestBody.fromBytes(random(600_000));
         s3.putObject(request -> request.bucket(bucket).key("k"), body);
         setQuota("", MIB);
-        awaitQuotaRefuses(600_000);
+        assertQuotaRefuses(600_000);
         s3.putObject(request -> request.bucket(bucket).key("k"), body);
         assertEquals(List.of("k"), tree());
     }

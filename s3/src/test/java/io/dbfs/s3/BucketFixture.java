@@ -10,10 +10,8 @@ import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.fs.FileSystem;
+import io.dbfs.names.state.QuotaTable;
 import io.dbfs.proto.NamesGrpc;
-import io.dbfs.proto.QuotaSubject;
-import io.dbfs.proto.QuotasGrpc;
-import io.dbfs.proto.SetQuotaRequest;
 import io.dbfs.proto.SetStorageClassRequest;
 import io.dbfs.proto.StorageClass;
 import io.dbfs.services.file.Destination;
@@ -24,7 +22,7 @@ import io.dbfs.services.file.Upload;
 import io.dbfs.services.file.Uploads;
 import io.dbfs.services.path.FilePath;
 import io.dbfs.services.path.ServiceUser;
-import io.dbfs.testing.Await;
+import io.dbfs.supernode.TestQuotas;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -183,39 +181,18 @@ abstract class BucketFixture {
     }
 
     void setQuota(String key, long bytes, long inodes) {
-        setQuota(QuotaSubject.Kind.DIRECTORY, stat(key).inode().value(), bytes, inodes);
+        TestQuotas.set(system.admin, QuotaTable.directory(stat(key).inode().value()), bytes, inodes);
     }
 
-    /** Returns when the endpoint enforces the quota. */
-    void setGroupQuota(int gid, int bytes, long inodes) {
-        setQuota(QuotaSubject.Kind.GROUP, gid, bytes, inodes);
-        // Once the endpoint enforces this later quota, it also knows that of the group.
-        setQuota("", 3L * bytes);
-        awaitQuotaRefuses(3 * bytes + 1);
+    void setGroupQuota(int gid, long bytes, long inodes) {
+        TestQuotas.set(system.admin, QuotaTable.group(gid), bytes, inodes);
     }
 
-    private void setQuota(QuotaSubject.Kind kind, long id, long bytes, long inodes) {
-        system.admin.call(
-                QuotasGrpc.getSetQuotaMethod(),
-                SetQuotaRequest.newBuilder()
-                        .setSubject(QuotaSubject.newBuilder().setKind(kind).setId(id))
-                        .setBytes(bytes)
-                        .setInodes(inodes)
-                        .build());
-    }
-
-    /** Waits until the endpoint refuses a new object of this size. */
-    void awaitQuotaRefuses(int bytes) {
-        Await.until("the quota is enforced", () -> {
-            try {
-                s3.putObject(request -> request.bucket(bucket).key("more"), RequestBody.fromBytes(random(bytes)));
-                delete("more");
-                return false;
-            } catch (S3Exception e) {
-                assertEquals("QuotaExceeded", e.awsErrorDetails().errorCode());
-                return true;
-            }
-        });
+    void assertQuotaRefuses(int bytes) {
+        assertError(
+                "QuotaExceeded",
+                () -> s3.putObject(
+                        request -> request.bucket(bucket).key("more"), RequestBody.fromBytes(random(bytes))));
     }
 
     void copy(String from, String to) {

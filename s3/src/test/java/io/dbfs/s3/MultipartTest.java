@@ -218,14 +218,14 @@ final class MultipartTest extends BucketFixture {
     @Test
     void partsAreChargedToTheQuotaOfTheirDestination() {
         setQuota("", MIB);
-        awaitQuotaRefuses(2 * MIB);
+        assertQuotaRefuses(2 * MIB);
         byte[] bytes = random(600_000);
         String first = begin("d/k");
         String second = begin("other");
         CompletedPart unused = part(s3, "other", second, 1, bytes);
         assertError("QuotaExceeded", () -> part(s3, "other", second, 2, bytes));
         assertError("QuotaExceeded", () -> part(s3, "d/k", first, 1, bytes));
-        awaitQuotaRefuses(bytes.length);
+        assertQuotaRefuses(bytes.length);
 
         s3.abortMultipartUpload(request -> request.bucket(bucket).key("other").uploadId(second));
         CompletedPart part = part(s3, "d/k", first, 1, bytes);
@@ -284,7 +284,7 @@ final class MultipartTest extends BucketFixture {
     @Test
     void partsDoNotCountAsInodesOfTheirDestination() {
         setQuota("", MIB, 2);
-        awaitQuotaRefuses(2 * MIB);
+        assertQuotaRefuses(2 * MIB);
         String first = begin("first");
         String second = begin("second");
         CompletedPart ofFirst = part(s3, "first", first, 1, LAST);

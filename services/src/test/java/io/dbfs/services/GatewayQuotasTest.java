@@ -6,22 +6,23 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.common.refusal.Refusals;
 import io.dbfs.files.BeginTransferRequest;
 import io.dbfs.files.Destination;
 import io.dbfs.files.ExistingTarget;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.Transfer;
 import io.dbfs.files.UploadHeader;
-import io.dbfs.proto.ListQuotasRequest;
+import io.dbfs.names.state.QuotaTable;
 import io.dbfs.proto.QuotaSubject;
-import io.dbfs.proto.QuotasGrpc;
-import io.dbfs.proto.SetQuotaRequest;
 import io.dbfs.rpc.Overload;
-import io.dbfs.testing.Await;
+import io.dbfs.rpc.leader.RetryPolicy;
+import io.dbfs.rpc.leader.SystemGroups;
+import io.dbfs.supernode.TestQuotas;
+import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -35,28 +36,14 @@ final class GatewayQuotasTest extends RestoreSystem {
     private static final int MIB = 1 << 20;
 
     private void limit(QuotaSubject subject, long bytes, long inodes) {
-        QuotasGrpc.QuotasBlockingStub quotas = QuotasGrpc.newBlockingStub(supernodeChannel());
-        Refusals.check(Refusals.in(quotas.setQuota(SetQuotaRequest.newBuilder()
-                .setSubject(subject)
-                .setBytes(bytes)
-                .setInodes(inodes)
-                .build())));
-        ListQuotasRequest request =
-                ListQuotasRequest.newBuilder().setSubject(subject).build();
-        Await.until(
-                "the usage is counted",
-                () -> quotas.listQuotas(request).getQuotas(0).hasUsed());
-        Await.until("the gateway knows of quotas", () -> files().quotas().exist());
+        Channel channel = supernodeChannel();
+        SystemGroups groups = new SystemGroups(
+                () -> List.of(supernode), address -> channel, RetryPolicy.of(Duration.ofSeconds(DEADLINE_SECONDS)));
+        TestQuotas.set(groups.supernode(), subject, bytes, inodes);
     }
 
     private void limit(String directory, long bytes, long inodes) {
-        limit(
-                QuotaSubject.newBuilder()
-                        .setKind(QuotaSubject.Kind.DIRECTORY)
-                        .setId(at(directory).inode().value())
-                        .build(),
-                bytes,
-                inodes);
+        limit(QuotaTable.directory(at(directory).inode().value()), bytes, inodes);
     }
 
     private void store(String path, int bytes) {
@@ -130,13 +117,7 @@ final class GatewayQuotasTest extends RestoreSystem {
 
     @Test
     void aTransferThatFillsItsOwnersQuotaMovesToAnotherGateway() throws IOException {
-        limit(
-                QuotaSubject.newBuilder()
-                        .setKind(QuotaSubject.Kind.USER)
-                        .setId(1000)
-                        .build(),
-                3 * MIB,
-                0);
+        limit(QuotaTable.user(1000), 3 * MIB, 0);
         assertOverQuota(() -> begin(destination("/f").setSize(3 * MIB + 1)));
         byte[] all = random(3 * MIB);
         Transfer transfer = begin(destination("/f").setSize(all.length));
@@ -184,13 +165,7 @@ final class GatewayQuotasTest extends RestoreSystem {
     @Test
     void aReplacementByRootChargesTheOwnerOnlyItsGrowth() {
         store("/f", MIB);
-        limit(
-                QuotaSubject.newBuilder()
-                        .setKind(QuotaSubject.Kind.USER)
-                        .setId(1000)
-                        .build(),
-                MIB,
-                1);
+        limit(QuotaTable.user(1000), MIB, 1);
         assertEquals(1000, upload(as("0:0"), destination("/f"), random(MIB)).getUid());
         assertOverQuota(() -> upload(as("0:0"), destination("/f"), random(2 * MIB)));
     }
