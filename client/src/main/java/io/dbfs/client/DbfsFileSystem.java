@@ -59,11 +59,7 @@ public final class DbfsFileSystem implements FileSystem {
 
     /** As above, over channels that are closed with the filesystem. */
     public static DbfsFileSystem connect(MountConfig config, Channels channels) {
-        return connect(config, channels, HeapBudget.ofProcess(), System::nanoTime);
-    }
-
-    static DbfsFileSystem connect(MountConfig config, Channels channels, HeapBudget budget, LongSupplier leaseClock) {
-        return connect(config, channels, budget, KeptStore.NONE, Optional.empty(), leaseClock);
+        return connect(config, channels, KeptStore.NONE, Optional.empty());
     }
 
     /**

@@ -28,6 +28,11 @@ record MountQuotas(Connection connection, NamesClient names, Flusher flusher) im
     }
 
     @Override
+    public long renewals() {
+        return connection.session().renewals();
+    }
+
+    @Override
     public void flushNames() {
         names.syncOf(InodeId.ROOT).run();
     }

@@ -66,6 +66,8 @@ final class Takeover {
         commit(batches, inodes);
         releaseEndedLocks.run();
         identities(parts.unsynced.inherited()).values().forEach(parts.unsynced::add);
+        // The previous daemon may have died before it released the files that it had deleted.
+        parts.quotas.closedOrphan();
         parts.inheriting = false;
         LOG.info("took over {} handles and {} uncommitted write batches", handles.size(), batches.size());
     }

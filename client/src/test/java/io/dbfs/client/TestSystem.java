@@ -7,6 +7,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.AccessTimes;
+import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
@@ -356,7 +357,8 @@ public final class TestSystem implements AutoCloseable {
                 Stream.concat(Stream.of(counter, background), Stream.of(interceptors))
                         .toArray(ClientInterceptor[]::new));
         LeaseClock leaseClock = new LeaseClock();
-        DbfsFileSystem fileSystem = DbfsFileSystem.connect(config, channels, budget, leaseClock);
+        DbfsFileSystem fileSystem =
+                DbfsFileSystem.connect(config, channels, budget, KeptStore.NONE, Optional.empty(), leaseClock);
         mounts.add(fileSystem);
         return new TestMount(fileSystem, leaseClock, counter, background, channels.wire());
     }

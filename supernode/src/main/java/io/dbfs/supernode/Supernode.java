@@ -1,6 +1,7 @@
 package io.dbfs.supernode;
 
 import io.dbfs.common.Caller;
+import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.concurrent.RunningClock;
 import io.dbfs.common.metrics.Metrics;
@@ -65,9 +66,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -129,7 +131,7 @@ final class Supernode implements AutoCloseable {
             boolean joins,
             ContentsDropper dropper,
             MemberQuery memberQuery,
-            Function<Supplier<List<String>>, Usage> countUsage,
+            BiFunction<Supplier<List<String>>, Predicate<InodeId>, Usage> countUsage,
             OwnFigures figures,
             Patience patience,
             Caller rootOwner,
@@ -155,7 +157,8 @@ final class Supernode implements AutoCloseable {
         leases = new SessionLeases(patience.session(), new RunningClock(nanoTime));
         profiles = new MountProfiles(nanoTime);
         peers = new SupernodePeers(() -> others(self.get()), memberQuery, InstantSource.system());
-        usage = countUsage.apply(this::addresses);
+        orphans = new OrphanHolders(namespace);
+        usage = countUsage.apply(this::addresses, orphans::isOpen);
         quotas = new QuotaMonitor(namespace, usage);
         system = new SystemStatus(
                 namespace, registry, leases, status::list, peers, quotas::summary, security, InstantSource.system());
@@ -163,7 +166,6 @@ final class Supernode implements AutoCloseable {
         activity = new SystemActivity(system, leases);
         history = new ActivityHistory(InstantSource.system());
         keeper = new SessionKeeper(namespace, leases);
-        orphans = new OrphanHolders(namespace);
         releases = new ReleaseWorker(namespace, registry, dropper);
         missedDeletions = new MissedDeletions(namespace, releases, dropper);
         owners = new SessionOwners(namespace);

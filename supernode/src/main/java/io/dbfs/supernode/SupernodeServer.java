@@ -314,7 +314,8 @@ public final class SupernodeServer implements AutoCloseable {
                 joins,
                 new GrpcContentsDropper(channels),
                 new GrpcMemberQuery(channels),
-                addresses -> resources.add(Usage.create(group, addresses, channels, usageIndex)),
+                (addresses, openOrphans) ->
+                        resources.add(Usage.create(group, addresses, channels, usageIndex, openOrphans)),
                 new OwnFigures(new ProcessProbe(wire.security(), InstantSource.system()), disk, auditLog, backups),
                 patience,
                 rootOwner,

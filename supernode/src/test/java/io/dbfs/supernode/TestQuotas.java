@@ -1,5 +1,6 @@
 package io.dbfs.supernode;
 
+import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.GetStatusRequest;
 import io.dbfs.proto.ListQuotasRequest;
 import io.dbfs.proto.QuotaSubject;
@@ -13,7 +14,7 @@ import io.dbfs.testing.Await;
 public final class TestQuotas {
     private TestQuotas() {}
 
-    /** Returns when every mount and gateway enforces the quota, and its usage includes all earlier changes. A limit of 0 is none. */
+    /** Needs at least one mount or gateway. Returns when each of them enforces the quota, and its usage includes all earlier changes. A limit of 0 is none. */
     public static void set(GroupCalls supernode, QuotaSubject subject, long bytes, long inodes) {
         SetQuotaRequest limits = SetQuotaRequest.newBuilder()
                 .setSubject(subject)
@@ -31,13 +32,11 @@ public final class TestQuotas {
                         .call(QuotasGrpc.getListQuotasMethod(), usage)
                         .getQuotas(0)
                         .hasUsed());
-        Await.until(
-                "all mounts have confirmed the quota",
-                () ->
-                        supernode
-                                .call(RegistryGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance())
-                                .getMountsList()
-                                .stream()
-                                .allMatch(mount -> mount.getQuotaRevision() >= revision));
+        Await.until("all mounts have confirmed the quota", () -> {
+            GetStatusReply status =
+                    supernode.call(RegistryGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance());
+            return status.getMountsCount() > 0
+                    && status.getMountsList().stream().allMatch(mount -> mount.getQuotaRevision() >= revision);
+        });
     }
 }

@@ -29,6 +29,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -57,6 +58,7 @@ public final class Session implements AutoCloseable {
     private final ExportedTree tree;
     private final long lockHolder;
     private final SessionRecords records;
+    private final AtomicLong renewals = new AtomicLong();
     private volatile long id;
     private volatile QuotaKinds quotas = QuotaKinds.NONE;
     private final ProcessProbe process;
@@ -144,6 +146,11 @@ public final class Session implements AutoCloseable {
         return tree;
     }
 
+    /** Returns how often this daemon has renewed the lease and released its closed orphans. */
+    public long renewals() {
+        return renewals.get();
+    }
+
     /** Releases an unlinked inode after its last close here. */
     public void releaseOrphan(InodeId inode) {
         if (!releases.offer(inode)) {
@@ -162,6 +169,7 @@ public final class Session implements AutoCloseable {
                 }
             }
             releaseQueued();
+            renewals.incrementAndGet();
         } catch (FsException e) {
             if (e.errno() == Errno.EINTR) {
                 // Nothing interrupts this thread but the end of the mount.

@@ -47,10 +47,16 @@ public final class QuotaLedger {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final long OUTAGE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** The longest wait for the usage index to catch up, or for deleted files to be released. */
+    /** How long a refusal waits for the usage index to catch up, or for deleted files to be released. */
     private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** A slow count adds only this much to the wait, so that time remains for the index to catch up after an outage. */
+    private static final long ROUND_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
     private static final long SETTLE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** Deleted files are released with the renewals of sessions. Unlike a duration, this number does not run out during an outage. */
+    private static final int RELEASE_RENEWALS = 5;
 
     /** After a wait for deleted files was in vain, they are taken to be open, and deletions cause no wait for this long. */
     private static final long STILL_OPEN_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -66,6 +72,9 @@ public final class QuotaLedger {
 
         /** Sends a request with the timeout of the current operation. */
         Headroom ask(RemoteCall<Headroom> request);
+
+        /** Returns how often the mount has renewed its session. */
+        long renewals();
 
         /** Sends the buffered changes of the namespace to the supernode. */
         void flushNames();
@@ -99,7 +108,10 @@ public final class QuotaLedger {
     private final Map<Thread, Amount> credits = new ConcurrentHashMap<>();
 
     private volatile long pausedUntilNanos;
-    private volatile long deletedNanos;
+
+    /** Until the mount has made this many renewals, files that it has deleted may still be charged. */
+    private volatile long releasedByRenewal;
+
     private volatile long stillOpenUntilNanos;
 
     public QuotaLedger(Mount mount, LongSupplier nanoTime) {
@@ -108,7 +120,6 @@ public final class QuotaLedger {
         revisionNanos = nanoTime.getAsLong();
         pausedUntilNanos = revisionNanos;
         stillOpenUntilNanos = revisionNanos;
-        deletedNanos = revisionNanos - SETTLE_NANOS;
     }
 
     QuotaKinds kinds() {
@@ -167,15 +178,14 @@ public final class QuotaLedger {
 
     /** This mount may have deleted a file. */
     void deleted() {
-        long now = nanoTime.getAsLong();
-        if (now - stillOpenUntilNanos >= 0) {
-            deletedNanos = now;
+        if (nanoTime.getAsLong() - stillOpenUntilNanos >= 0) {
+            released();
         }
     }
 
     /** This mount has closed a deleted file. */
     void released() {
-        deletedNanos = nanoTime.getAsLong();
+        releasedByRenewal = mount.renewals() + RELEASE_RENEWALS;
     }
 
     /** Charges some growth to quotas if it fits into their estimates, and otherwise charges nothing. */
@@ -197,15 +207,19 @@ public final class QuotaLedger {
     void require(List<Subject> subjects, Amount growth, boolean charges) {
         refresh(subjects);
         Optional<Subject> full = chargeIfAllowed(subjects, growth, charges);
-        long beganNanos = nanoTime.getAsLong();
+        long roundBeganNanos = nanoTime.getAsLong();
+        long waitedNanos = 0;
+        long firstRenewal = mount.renewals();
         while (full.isPresent()) {
             Headroom reply = settle(subjects, Optional.empty());
             full = chargeIfAllowed(subjects, growth, charges);
             long now = nanoTime.getAsLong();
+            waitedNanos += Math.min(now - roundBeganNanos, ROUND_NANOS_MAX);
+            roundBeganNanos = now;
             boolean hasOrphans = reply.quotas().values().stream().anyMatch(Standing::hasOrphans);
-            boolean mayImprove = !reply.fresh() || (hasOrphans && now - deletedNanos < SETTLE_NANOS);
-            if (full.isPresent() && (!mayImprove || now - beganNanos >= SETTLE_NANOS)) {
-                if (hasOrphans && deletedNanos - (beganNanos - SETTLE_NANOS) > 0) {
+            boolean mayImprove = !reply.fresh() || (hasOrphans && mount.renewals() < releasedByRenewal);
+            if (full.isPresent() && (!mayImprove || waitedNanos >= SETTLE_NANOS)) {
+                if (hasOrphans && firstRenewal < releasedByRenewal) {
                     stillOpenUntilNanos = now + STILL_OPEN_NANOS;
                 }
                 throw new FsException(

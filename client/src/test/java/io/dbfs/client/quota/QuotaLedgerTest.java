@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A ledger whose only quota is filled by a deleted file that stays open. Each exact count takes four simulated seconds. */
+/** A ledger whose only quota is filled by a deleted file that stays open. Each exact count takes four simulated seconds and two renewals. */
 final class QuotaLedgerTest implements QuotaLedger.Mount {
     private static final Subject USER = Subject.user(1000);
 
@@ -25,6 +25,8 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
     private int exactCounts;
     private long usedBytes = 100;
     private int timeouts;
+    private long renewals;
+    private int outages;
     private final QuotaLedger ledger = new QuotaLedger(this, () -> nowNanos);
 
     @Test
@@ -38,6 +40,19 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
 
         ledger.released();
         assertTrue(countsBeforeRefusal() > 1);
+    }
+
+    @Test
+    void aDeletedFileIsWaitedForAfterAnOutageThatDelayedItsRelease() {
+        ledger.deleted();
+        nowNanos += Duration.ofMinutes(1).toNanos();
+        assertTrue(countsBeforeRefusal() > 1);
+    }
+
+    @Test
+    void anOutageDuringACountDoesNotUseUpTheWaitForAnExactOne() {
+        outages = 1;
+        assertEquals(2, countsBeforeRefusal());
     }
 
     @Test
@@ -75,7 +90,16 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
     @Override
     public Headroom ask(RemoteCall<Headroom> request) {
         Standing full = new Standing(Amount.ofBytes(100), Amount.ofBytes(usedBytes), true);
-        return new Headroom(List.of(), Map.of(USER, full), true, Amount.NONE, Map.of());
+        boolean fresh = exactCounts == 0 || outages-- <= 0;
+        if (!fresh) {
+            nowNanos += Duration.ofMinutes(1).toNanos();
+        }
+        return new Headroom(List.of(), Map.of(USER, full), fresh, Amount.NONE, Map.of());
+    }
+
+    @Override
+    public long renewals() {
+        return renewals;
     }
 
     @Override
@@ -86,6 +110,7 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
     @Override
     public void flushContents() {
         exactCounts++;
+        renewals += 2;
         nowNanos += Duration.ofSeconds(4).toNanos();
     }
 }

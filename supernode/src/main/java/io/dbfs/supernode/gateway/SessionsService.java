@@ -114,7 +114,7 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
                 .setQuotas(names.quotas().settings())
                 .setSystemId(names.namespace().getSystemId());
         profiles.renewed(session, request.getProfile()).ifPresent(reply::setProfile);
-        return reply.addAllOrphans(orphans.heldBy(names, session, ORPHANS_MAX).stream()
+        return reply.addAllOrphans(orphans.askToRelease(names, session, ORPHANS_MAX).stream()
                         .map(InodeId::value)
                         .toList())
                 .addAllSupernodes(Membership.addresses(names))

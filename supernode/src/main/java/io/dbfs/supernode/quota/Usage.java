@@ -2,6 +2,7 @@ package io.dbfs.supernode.quota;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.metrics.Metrics;
@@ -27,6 +28,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The usage as this process has counted it. Thread-safe. */
@@ -49,7 +51,11 @@ public final class Usage implements AutoCloseable {
 
     /** Returns the usage of a namespace, which is not counted before {@link #start}. */
     public static Usage create(
-            ReplicatedGroup names, Supplier<List<String>> supernodes, Channels channels, UsageStorage.Place place) {
+            ReplicatedGroup names,
+            Supplier<List<String>> supernodes,
+            Channels channels,
+            UsageStorage.Place place,
+            Predicate<InodeId> openOrphans) {
         // Mounts wait for the leader's figures, but only if there are quotas.
         BooleanSupplier urgent = () -> {
             if (!names.leadership().leads()) {
@@ -66,7 +72,7 @@ public final class Usage implements AutoCloseable {
                         names,
                         supernodes,
                         channels,
-                        new UsageStorage(names, place),
+                        new UsageStorage(names, place, openOrphans),
                         urgent,
                         TimeSource.SYSTEM),
                 channels);

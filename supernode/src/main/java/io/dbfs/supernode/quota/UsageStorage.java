@@ -1,6 +1,6 @@
 package io.dbfs.supernode.quota;
 
-import io.dbfs.common.TimeSource;
+import io.dbfs.common.InodeId;
 import io.dbfs.common.file.FileTrees;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.ReplicatedGroup;
@@ -11,11 +11,13 @@ import io.dbfs.search.feed.IndexKeeper;
 import io.dbfs.search.usage.UsageIndex;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The place of the usage index. */
-public record UsageStorage(ReplicatedGroup names, Place place) implements IndexKeeper.Storage<UsageIndex> {
+public record UsageStorage(ReplicatedGroup names, Place place, Predicate<InodeId> openOrphans)
+        implements IndexKeeper.Storage<UsageIndex> {
     private static final RocksOptions LIMITS = new RocksOptions(8 << 20, 2 << 20, 128);
     private static final Logger LOG = LoggerFactory.getLogger(UsageStorage.class);
 
@@ -45,7 +47,7 @@ public record UsageStorage(ReplicatedGroup names, Place place) implements IndexK
 
     @Override
     public UsageIndex open(ClusterContents contents) throws IOException {
-        return new UsageIndex(names, contents::read, place.open(), TimeSource.SYSTEM::epochNanos);
+        return new UsageIndex(names, contents::read, place.open(), openOrphans);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.dbfs.proto.NameOutcome;
 import io.dbfs.supernode.replica.Namespace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ public final class OrphanHolders {
     private static final int EXAMINED_MAX = 10_000;
 
     private final Namespace namespace;
+    private final OpenOrphans open = new OpenOrphans();
 
     @GuardedBy("this")
     private final OrphanReleases releases = new OrphanReleases();
@@ -42,6 +44,18 @@ public final class OrphanHolders {
     /** At most {@code limit} orphans that a session may have open. */
     public synchronized List<InodeId> heldBy(NamesReader names, SessionId session, int limit) {
         return isTracking() ? releases.heldBy(names, session, limit) : names.orphansWaitingFor(session, limit);
+    }
+
+    /** Like {@link #heldBy}, for the reply to a renewal of the session's lease. */
+    public synchronized List<InodeId> askToRelease(NamesReader names, SessionId session, int limit) {
+        List<InodeId> held = heldBy(names, session, limit);
+        open.asked(session, held);
+        return held;
+    }
+
+    /** Whether a session is known to have an orphan open. Only the leader knows. */
+    public boolean isOpen(InodeId orphan) {
+        return open.contains(orphan);
     }
 
     /** A session's ReleaseOrphans: it does not have these inodes open. Completes when those that nobody has open are deleted. */
@@ -62,11 +76,14 @@ public final class OrphanHolders {
     }
 
     private synchronized List<InodeId> release(NamesReader names, SessionId session, List<InodeId> inodes) {
+        open.released(session, inodes);
         return releases.release(names, session, inodes);
     }
 
     /** Deletes orphans whose sessions have ended; called about once a second, whether this process leads or not. */
     public void tick() {
+        open.retain(
+                namespace.leads() ? namespace.readHere(names -> names.sessions().keySet()) : Set.of());
         if (!namespace.leads() || !isTracking()) {
             clear();
             return;

@@ -8,6 +8,7 @@ import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.AwaitJournalsRequest;
 import io.dbfs.proto.ChangeLogGrpc;
 import io.dbfs.proto.ChangePosition;
+import io.dbfs.proto.DescribeLogReply;
 import io.dbfs.proto.DescribeLogRequest;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.LeasesGrpc;
@@ -21,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -30,16 +30,18 @@ import org.slf4j.LoggerFactory;
 
 /** Waits until an index has everything that was acknowledged before. Thread-safe. */
 public final class Freshness {
-    private static final long TIMEOUT_SECONDS = 5;
+    private static final long CALL_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long RETRY_MILLIS = 100;
 
-    /** A group that has no leader for this long is not asked again for a while. */
+    /** How long {@link #awaitAvailable} looks for the leader of a group. */
     private static final long LEADER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long UNAVAILABLE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** The time that a group which is down gets to show that it has recovered. */
+    private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private static final Logger LOG = LoggerFactory.getLogger(Freshness.class);
 
-    private final Map<Integer, Long> unavailableUntilNanos = new ConcurrentHashMap<>();
+    private final GroupOutages outages = new GroupOutages();
     private final GroupLogs groups;
     private final Channels channels;
     private final LongSupplier nanoTime;
@@ -86,7 +88,7 @@ public final class Freshness {
             throw new FsException(
                     Errno.ETIMEDOUT, "the " + index.name() + " did not start indexing " + name(group) + " in time");
         }
-        long last = lastChange(group, position.get(), deadlineNanos);
+        long last = lastChange(group, position, deadlineNanos, CALL_NANOS);
         if (!index.await(group, last, deadlineNanos)) {
             throw new FsException(
                     Errno.ETIMEDOUT,
@@ -96,7 +98,8 @@ public final class Freshness {
     }
 
     /**
-     * Waits for what the groups that answer have acknowledged, without asking mounts to flush. Returns whether the index has caught up.
+     * Waits for what the groups have acknowledged, without asking mounts to flush. Returns whether the index has caught up. Groups that
+     * are down are left out, but a group that may only be electing a leader makes the result false.
      *
      * @param deadlineNanos by the clock of this object
      * @param awaitsRescan whether to wait for the rescan after a failover too, which does not affect the result
@@ -105,22 +108,16 @@ public final class Freshness {
             throws InterruptedException {
         Map<Integer, Long> wanted = new HashMap<>();
         Failovers failovers = index.failovers();
+        boolean electing = false;
         for (int group : groups.groups()) {
-            Optional<ChangePosition> position = index.reached().flatMap(reached -> reached.of(group));
-            long now = nanoTime.getAsLong();
-            if (failovers.standbys().contains(group) || now - unavailableUntilNanos.getOrDefault(group, now) < 0) {
-                continue;
+            if (!failovers.standbys().contains(group)) {
+                Optional<Long> last = probe(index, group);
+                last.ifPresent(change -> wanted.put(group, change));
+                electing |= last.isEmpty() && !outages.isDown(group, nanoTime.getAsLong());
             }
-            try {
-                wanted.put(
-                        group,
-                        position.isPresent()
-                                ? lastChange(group, position.get(), now + LEADER_NANOS)
-                                : begins(group, now + LEADER_NANOS));
-            } catch (FsException unavailable) {
-                LOG.debug("the {} does not wait: {}", index.name(), unavailable.getMessage());
-                unavailableUntilNanos.put(group, nanoTime.getAsLong() + UNAVAILABLE_NANOS);
-            }
+        }
+        if (electing) {
+            return false;
         }
         for (Map.Entry<Integer, Long> group : wanted.entrySet()) {
             if (!index.await(group.getKey(), group.getValue(), deadlineNanos)) {
@@ -133,15 +130,21 @@ public final class Freshness {
         return true;
     }
 
-    /** Returns the index to wait for in a log that is not followed yet, if one of its replicas answers. */
-    private long begins(int group, long deadlineNanos) throws InterruptedException {
-        return askLeader(
-                        group,
-                        ChangeLogGrpc.getDescribeLogMethod(),
-                        DescribeLogRequest.getDefaultInstance(),
-                        deadlineNanos)
-                .getNewest()
-                .getIndex();
+    /** Returns the last change of a group, or empty if no leader answers soon. */
+    private Optional<Long> probe(IndexFeed index, int group) throws InterruptedException {
+        Optional<ChangePosition> position = index.reached().flatMap(reached -> reached.of(group));
+        long now = nanoTime.getAsLong();
+        try {
+            long last = outages.isDown(group, now)
+                    ? lastChange(group, position, now + PROBE_NANOS, PROBE_NANOS)
+                    : lastChange(group, position, now + LEADER_NANOS, CALL_NANOS);
+            outages.answered(group);
+            return Optional.of(last);
+        } catch (FsException unavailable) {
+            LOG.debug("the {} may lack recent changes: {}", index.name(), unavailable.getMessage());
+            outages.failed(group, now, nanoTime.getAsLong());
+            return Optional.empty();
+        }
     }
 
     /** Has mounts ship what they have done under directory leases. */
@@ -150,24 +153,29 @@ public final class Freshness {
                 GroupLogs.NAMES,
                 LeasesGrpc.getAwaitJournalsMethod(),
                 AwaitJournalsRequest.getDefaultInstance(),
-                deadlineNanos);
+                deadlineNanos,
+                CALL_NANOS);
     }
 
-    /** Of the group's leader, which knows everything that was acknowledged. */
-    private long lastChange(int group, ChangePosition since, long deadlineNanos) throws InterruptedException {
-        return askLeader(
-                        group,
-                        ChangeLogGrpc.getDescribeLogMethod(),
-                        DescribeLogRequest.newBuilder().setSince(since).build(),
-                        deadlineNanos)
-                .getLastChange();
+    /**
+     * Asks the group's leader, which knows everything that was acknowledged.
+     *
+     * @param since empty if the log is not followed yet
+     */
+    private long lastChange(int group, Optional<ChangePosition> since, long deadlineNanos, long callNanos)
+            throws InterruptedException {
+        DescribeLogRequest.Builder request = DescribeLogRequest.newBuilder();
+        since.ifPresent(request::setSince);
+        DescribeLogReply log =
+                askLeader(group, ChangeLogGrpc.getDescribeLogMethod(), request.build(), deadlineNanos, callNanos);
+        return since.isPresent() ? log.getLastChange() : log.getNewest().getIndex();
     }
 
-    private <Q, A> A askLeader(int group, MethodDescriptor<Q, A> method, Q request, long deadlineNanos)
+    private <Q, A> A askLeader(int group, MethodDescriptor<Q, A> method, Q request, long deadlineNanos, long callNanos)
             throws InterruptedException {
         while (nanoTime.getAsLong() - deadlineNanos < 0) {
             // All replicas are asked at once, so that a suspended follower causes no delay.
-            CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(callNanos, TimeUnit.NANOSECONDS);
             List<ListenableFuture<A>> calls = groups.replicas(group).stream()
                     .map(replica ->
                             ClientCalls.futureUnaryCall(channels.calls(replica).newCall(method, options), request))

@@ -34,43 +34,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The usage of every directory tree, user and group, in a local store. It is derived data: writes cost no additional commit, and a
  * rebuild repairs anything. {@link #read} is thread-safe.
  */
 public final class UsageIndex implements InodeIndex {
-    /**
-     * A deleted file stays until every mount has confirmed that it does not have it open, which takes seconds. It is not charged for
-     * this long unless it is written, so that freed space can be used at once.
-     */
-    private static final long ORPHAN_GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
-
     private static final int ORPHANS_CHECKED_MAX = 50_000;
 
     private final ReplicatedGroup names;
     private final Function<List<Inode>, Map<Long, FileAttributes>> contents;
     private final KvStore store;
-    private final LongSupplier epochNanos;
+    private final Predicate<InodeId> openOrphans;
     private long checkedOrphan;
 
     /**
      * Takes ownership of the store.
      *
      * @param contents returns the attributes of regular files, without those whose cluster does not answer
+     * @param openOrphans whether a deleted file is known to be open. A deleted file stays until every mount has confirmed that it is
+     *     closed. Meanwhile it is charged only if it is open or was written, so that freed space can be used at once.
      */
     public UsageIndex(
             ReplicatedGroup names,
             Function<List<Inode>, Map<Long, FileAttributes>> contents,
             KvStore store,
-            LongSupplier epochNanos) {
+            Predicate<InodeId> openOrphans) {
         this.names = names;
         this.contents = contents;
         this.store = store;
-        this.epochNanos = epochNanos;
+        this.openOrphans = openOrphans;
     }
 
     /** Answers a question from one consistent state of the index. */
@@ -228,20 +223,17 @@ public final class UsageIndex implements InodeIndex {
                     .setAllocatedBytes(QuotaTable.usedBytes(last))
                     .build();
         });
+        record.setOpen(inode.getLinkCount() == 0 && openOrphans.test(new InodeId(inode.getId())));
         if (inode.getLinkCount() > 0) {
             own.setFiles(1).setSizeBytes(file.getSize()).setAllocatedBytes(file.getAllocatedBytes());
         } else if (orphan.filter(found -> found.getHolder() != 0).isPresent()
                 || file.getCtimeNanos() > inode.getCtimeNanos()
-                || isHeld(inode)) {
+                || record.getOpen()) {
             own.setOrphans(1).setOrphanBytes(file.getAllocatedBytes());
         }
         return record.setOwn(own)
                 .setUnsizedIn(reported.isPresent() ? 0 : inode.getHomeCluster())
                 .build();
-    }
-
-    private boolean isHeld(Inode orphan) {
-        return Math.abs(epochNanos.getAsLong() - orphan.getCtimeNanos()) > ORPHAN_GRACE_NANOS;
     }
 
     @Override
@@ -267,7 +259,7 @@ public final class UsageIndex implements InodeIndex {
         return files;
     }
 
-    /** Returns the next orphans that are gone, or whose grace period has ended. */
+    /** Returns the next orphans that are gone, or have been found to be open or closed since they were indexed. */
     @Override
     public List<Long> outdated() {
         List<Long> orphans = new ArrayList<>();
@@ -283,15 +275,12 @@ public final class UsageIndex implements InodeIndex {
         try (StateView view = names.view(KvStore.NEWEST)) {
             NamesReader reader = new NamesReader(view);
             return orphans.stream()
-                    .filter(id -> reader.inode(new InodeId(id))
-                            .map(inode -> isHeld(inode)
-                                    && UsageTables.RECORDS
-                                                    .get(store.live(), id)
-                                                    .orElseThrow()
-                                                    .getOwn()
-                                                    .getOrphans()
-                                            == 0)
-                            .orElse(true))
+                    .filter(id -> reader.inode(new InodeId(id)).isEmpty()
+                            || openOrphans.test(new InodeId(id))
+                                    != UsageTables.RECORDS
+                                            .get(store.live(), id)
+                                            .orElseThrow()
+                                            .getOpen())
                     .toList();
         }
     }

@@ -46,7 +46,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -67,8 +66,8 @@ final class UsageIndexTest {
     private final List<Long> pending = new ArrayList<>(List.of(1L));
     private final MemoryKvStore store = new MemoryKvStore();
     private boolean clusterAnswers = true;
-    private long nowNanos = TimeUnit.SECONDS.toNanos(1);
-    private final UsageIndex index = new UsageIndex(names, this::stat, store, () -> nowNanos);
+    private final Set<InodeId> open = new HashSet<>();
+    private final UsageIndex index = new UsageIndex(names, this::stat, store, open::contains);
 
     @BeforeEach
     void createRoot() {
@@ -142,9 +141,10 @@ final class UsageIndexTest {
         assertEquals(List.of(), index.outdated());
         assertEquals(0, usedBytes());
 
-        nowNanos += TimeUnit.MINUTES.toNanos(1);
+        open.add(new InodeId(file));
         index.index(index.outdated());
         assertEquals(100, usedBytes());
+        assertEquals(List.of(), index.outdated());
 
         releaseOrphans();
         index.index(index.outdated());
@@ -161,7 +161,7 @@ final class UsageIndexTest {
                 .setRemoveDirectory(
                         RemoveDirectoryOperation.newBuilder().setParent(1).setName(ByteString.copyFromUtf8("d"))));
         sizes.put(file, 100L);
-        nowNanos += TimeUnit.MINUTES.toNanos(1);
+        open.add(new InodeId(file));
         index.index(List.of(directory, file));
         assertEquals(100, usedBytes());
     }
