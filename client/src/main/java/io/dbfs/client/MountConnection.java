@@ -104,7 +104,14 @@ final class MountConnection implements AutoCloseable {
     /** Starts the background tasks of the mount. */
     void start(MountConfig config, MountParts parts) {
         OperationsInFlight operations = parts.operations;
-        connection.session().keep(threads.sessionTimer(), parts::tryRelease, operations::report, operations::profile);
+        connection
+                .session()
+                .keep(
+                        threads.sessionTimer(),
+                        parts::tryRelease,
+                        () -> parts.inheriting,
+                        operations::report,
+                        operations::profile);
         if (!config.attributeValidity().isZero() || !config.entryValidity().isZero()) {
             RemoteInvalidations changes = parts.remoteInvalidations;
             connection

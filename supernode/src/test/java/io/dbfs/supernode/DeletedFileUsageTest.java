@@ -40,7 +40,7 @@ final class DeletedFileUsageTest {
     @Test
     void onlyAFileThatASessionKeepsOpenIsCharged() {
         long responsive = client.openSession();
-        long silent = client.openSession();
+        long takingOver = client.openSession();
         long open = client.createInCluster(responsive, 1, "open").getInode().getId();
         long closed = client.createInCluster(responsive, 2, "closed").getInode().getId();
         Refusals.check(client.unlink("open").getRefusal());
@@ -48,23 +48,25 @@ final class DeletedFileUsageTest {
         release(responsive, closed);
 
         Await.until("a deleted file is charged", () -> {
-            assertEquals(List.of(open), renew(responsive));
+            assertEquals(List.of(), renew(takingOver, true));
+            assertEquals(List.of(open), renew(responsive, false));
             return chargedOrphans() > 0;
         });
         assertEquals(1, chargedOrphans());
 
-        assertTrue(renew(silent).containsAll(List.of(open, closed)));
+        assertTrue(renew(takingOver, false).containsAll(List.of(open, closed)));
         release(responsive, open);
         Await.until("the closed file is free", () -> chargedOrphans() == 0);
-        assertEquals(2, client.status().getOrphans(), "both files still wait for the silent session");
+        assertEquals(2, client.status().getOrphans(), "both files still wait for the other session");
     }
 
     /** Returns the orphans that the session is asked to release. */
-    private List<Long> renew(long session) {
+    private List<Long> renew(long session, boolean takingOver) {
         KeepAliveReply reply = client.ask(
                 channel -> SessionsGrpc.newBlockingStub(channel)
                         .keepAlive(KeepAliveRequest.newBuilder()
                                 .setSession(session)
+                                .setTakingOver(takingOver)
                                 .build()),
                 KeepAliveReply::getRefusal);
         Refusals.check(reply.getRefusal());

@@ -68,6 +68,7 @@ public final class QuotaCalls {
                         .toList(),
                 quotas,
                 reply.getFresh(),
+                reply.getPartial(),
                 amount(reply.getMoved()),
                 paths);
     }

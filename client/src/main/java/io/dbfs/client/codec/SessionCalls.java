@@ -75,13 +75,19 @@ public final class SessionCalls {
      * @param operations those of the mount
      */
     public static RemoteCall<SessionRenewal> keepAlive(
-            long session, MountIdentity mount, ProcessProbe process, OperationsReport operations, long quotaRevision) {
+            long session,
+            MountIdentity mount,
+            ProcessProbe process,
+            OperationsReport operations,
+            long quotaRevision,
+            boolean takingOver) {
         KeepAliveRequest.Builder request = KeepAliveRequest.newBuilder()
                 .setSession(session)
                 .setHost(mount.host())
                 .setMountPoint(mount.mountPoint())
                 .setVersion(mount.version())
                 .setQuotaRevision(quotaRevision)
+                .setTakingOver(takingOver)
                 .setProcess(process.figures())
                 .addAllSlow(
                         operations.slow().stream().map(SessionCalls::toProto).toList())

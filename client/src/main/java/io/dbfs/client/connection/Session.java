@@ -30,6 +30,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -63,6 +64,7 @@ public final class Session implements AutoCloseable {
     private volatile QuotaKinds quotas = QuotaKinds.NONE;
     private final ProcessProbe process;
     private volatile OrphanHolder holder = inode -> false;
+    private volatile BooleanSupplier takingOver = () -> true;
     private volatile Supplier<OperationsReport> operations = () -> OperationsReport.NONE;
     private volatile Consumer<Optional<ProfileOrder>> profiles = order -> {};
     private volatile boolean closed;
@@ -113,15 +115,18 @@ public final class Session implements AutoCloseable {
     /**
      * Starts renewing the lease, and releases orphans that are not open here.
      *
+     * @param inheriting whether the open files of a previous daemon are still unknown
      * @param reports returns what to report of the mount's operations; does not block
      * @param profiler is given the profile that is wanted, if one is, at each renewal
      */
     public void keep(
             ScheduledExecutorService timer,
             OrphanHolder openInodes,
+            BooleanSupplier inheriting,
             Supplier<OperationsReport> reports,
             Consumer<Optional<ProfileOrder>> profiler) {
         holder = openInodes;
+        takingOver = inheriting;
         operations = reports;
         profiles = profiler;
         long beat = Math.max(1, Math.min(leaseMillis / 3, BEAT_MILLIS_MAX));
@@ -146,7 +151,7 @@ public final class Session implements AutoCloseable {
         return tree;
     }
 
-    /** Returns how often this daemon has renewed the lease and released its closed orphans. */
+    /** Returns how many times this daemon has renewed the lease and released its closed orphans. */
     public long renewals() {
         return renewals.get();
     }
@@ -186,8 +191,8 @@ public final class Session implements AutoCloseable {
     /** Returns unlinked inodes that this session should release when they are not open. */
     private List<InodeId> renewLease() {
         try {
-            SessionRenewal renewal =
-                    supernode.call(SessionCalls.keepAlive(id, identity, process, operations.get(), quotas.revision()));
+            SessionRenewal renewal = supernode.call(SessionCalls.keepAlive(
+                    id, identity, process, operations.get(), quotas.revision(), takingOver.getAsBoolean()));
             quotas = renewal.quotas();
             system.adopt(renewal.systemId());
             addresses.learn(renewal.supernodes());

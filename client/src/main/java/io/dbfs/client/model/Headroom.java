@@ -8,12 +8,18 @@ import java.util.Map;
  * What the supernode knows about some quotas.
  *
  * @param above the quotas of the directory that was asked for and of those above it
- * @param fresh whether the usage includes everything that the servers had acknowledged before the request
+ * @param fresh whether the usage includes everything that the reachable servers had acknowledged before the request
+ * @param partial whether a cluster that was left out is expected to answer soon
  * @param moved the usage below the directory that is about to be moved
  * @param paths the quoted paths of those directories that the supernode has named
  */
 public record Headroom(
-        List<Subject> above, Map<Subject, Standing> quotas, boolean fresh, Amount moved, Map<Subject, String> paths) {
+        List<Subject> above,
+        Map<Subject, Standing> quotas,
+        boolean fresh,
+        boolean partial,
+        Amount moved,
+        Map<Subject, String> paths) {
     /** Returns the name of a subject for messages. */
     public String describe(Subject subject) {
         return paths.getOrDefault(subject, subject.toString());

@@ -73,7 +73,7 @@ public final class QuotaLedger {
         /** Sends a request with the timeout of the current operation. */
         Headroom ask(RemoteCall<Headroom> request);
 
-        /** Returns how often the mount has renewed its session. */
+        /** Returns how many times the mount has renewed its session. */
         long renewals();
 
         /** Sends the buffered changes of the namespace to the supernode. */
@@ -84,6 +84,24 @@ public final class QuotaLedger {
     }
 
     private record Place(List<Subject> quotas, long revision, long fetchedNanos) {}
+
+    /** The time that one call spends on repeated counts. */
+    private final class Wait {
+        private long roundBeganNanos = nanoTime.getAsLong();
+        private long waitedNanos;
+
+        /** Pauses before another count, or returns false if the time is used up. */
+        boolean pause() {
+            long now = nanoTime.getAsLong();
+            waitedNanos += Math.min(now - roundBeganNanos, ROUND_NANOS_MAX);
+            roundBeganNanos = now;
+            if (waitedNanos >= SETTLE_NANOS) {
+                return false;
+            }
+            LockSupport.parkNanos(SETTLE_PAUSE_NANOS);
+            return true;
+        }
+    }
 
     private final Mount mount;
     private final LongSupplier nanoTime;
@@ -207,27 +225,21 @@ public final class QuotaLedger {
     void require(List<Subject> subjects, Amount growth, boolean charges) {
         refresh(subjects);
         Optional<Subject> full = chargeIfAllowed(subjects, growth, charges);
-        long roundBeganNanos = nanoTime.getAsLong();
-        long waitedNanos = 0;
+        Wait wait = new Wait();
         long firstRenewal = mount.renewals();
         while (full.isPresent()) {
             Headroom reply = settle(subjects, Optional.empty());
             full = chargeIfAllowed(subjects, growth, charges);
-            long now = nanoTime.getAsLong();
-            waitedNanos += Math.min(now - roundBeganNanos, ROUND_NANOS_MAX);
-            roundBeganNanos = now;
             boolean hasOrphans = reply.quotas().values().stream().anyMatch(Standing::hasOrphans);
-            boolean mayImprove = !reply.fresh() || (hasOrphans && mount.renewals() < releasedByRenewal);
-            if (full.isPresent() && (!mayImprove || waitedNanos >= SETTLE_NANOS)) {
+            boolean mayImprove =
+                    !reply.fresh() || reply.partial() || (hasOrphans && mount.renewals() < releasedByRenewal);
+            if (full.isPresent() && (!mayImprove || !wait.pause())) {
                 if (hasOrphans && firstRenewal < releasedByRenewal) {
-                    stillOpenUntilNanos = now + STILL_OPEN_NANOS;
+                    stillOpenUntilNanos = nanoTime.getAsLong() + STILL_OPEN_NANOS;
                 }
                 throw new FsException(
                         Errno.EDQUOT,
                         "the quota of " + reply.describe(full.get()) + " would be exceeded; see: dbfs quota list");
-            }
-            if (full.isPresent()) {
-                LockSupport.parkNanos(SETTLE_PAUSE_NANOS);
             }
         }
     }
@@ -256,7 +268,12 @@ public final class QuotaLedger {
 
     /** Returns the usage below a directory, including this mount's changes. */
     Amount below(InodeId directory, List<Subject> subjects) {
-        return settle(subjects, Optional.of(directory)).moved();
+        Wait wait = new Wait();
+        Headroom reply;
+        do {
+            reply = settle(subjects, Optional.of(directory));
+        } while (reply.partial() && wait.pause());
+        return reply.moved();
     }
 
     /** Returns the latest figures of some quotas. */

@@ -11,6 +11,7 @@ import io.dbfs.client.model.Headroom.Subject;
 import io.dbfs.client.model.QuotaKinds;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
 import io.dbfs.rpc.leader.RemoteCall;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
     private int timeouts;
     private long renewals;
     private int outages;
+    private int partialCounts;
     private final QuotaLedger ledger = new QuotaLedger(this, () -> nowNanos);
 
     @Test
@@ -53,6 +55,27 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
     void anOutageDuringACountDoesNotUseUpTheWaitForAnExactOne() {
         outages = 1;
         assertEquals(2, countsBeforeRefusal());
+    }
+
+    @Test
+    void aPartialCountIsRepeatedBeforeARefusalOrAMove() {
+        partialCounts = 2;
+        assertEquals(3, countsBeforeRefusal());
+
+        exactCounts = 0;
+        partialCounts = 1;
+        assertEquals(Amount.NONE, ledger.below(InodeId.ROOT, List.of(USER)));
+        assertEquals(2, exactCounts);
+    }
+
+    @Test
+    void aPartialCountThatShowsRoomIsEnough() {
+        assertEquals(1, countsBeforeRefusal());
+        usedBytes = 0;
+        partialCounts = 100;
+
+        ledger.require(List.of(USER), Amount.ofBytes(60), true);
+        assertEquals(2, exactCounts);
     }
 
     @Test
@@ -94,7 +117,8 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
         if (!fresh) {
             nowNanos += Duration.ofMinutes(1).toNanos();
         }
-        return new Headroom(List.of(), Map.of(USER, full), fresh, Amount.NONE, Map.of());
+        return new Headroom(
+                List.of(), Map.of(USER, full), fresh, exactCounts > 0 && partialCounts-- > 0, Amount.NONE, Map.of());
     }
 
     @Override

@@ -31,6 +31,7 @@ import io.dbfs.supernode.session.SessionKeeper;
 import io.dbfs.supernode.session.SessionLeases;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /** Serves sessions over gRPC. No method blocks. */
@@ -114,9 +115,8 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
                 .setQuotas(names.quotas().settings())
                 .setSystemId(names.namespace().getSystemId());
         profiles.renewed(session, request.getProfile()).ifPresent(reply::setProfile);
-        return reply.addAllOrphans(orphans.askToRelease(names, session, ORPHANS_MAX).stream()
-                        .map(InodeId::value)
-                        .toList())
+        List<InodeId> held = request.getTakingOver() ? List.of() : orphans.askToRelease(names, session, ORPHANS_MAX);
+        return reply.addAllOrphans(held.stream().map(InodeId::value).toList())
                 .addAllSupernodes(Membership.addresses(names))
                 .build();
     }

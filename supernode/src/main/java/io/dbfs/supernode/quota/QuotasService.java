@@ -17,6 +17,7 @@ import io.dbfs.proto.QuotaSubject;
 import io.dbfs.proto.QuotasGrpc;
 import io.dbfs.proto.SetQuotaReply;
 import io.dbfs.proto.SetQuotaRequest;
+import io.dbfs.search.feed.Freshness.Progress;
 import io.dbfs.supernode.export.ExportScope;
 import io.dbfs.supernode.replica.Namespace;
 import io.grpc.stub.StreamObserver;
@@ -60,15 +61,16 @@ public final class QuotasService extends QuotasGrpc.QuotasImplBase {
     @Override
     public void getHeadroom(GetHeadroomRequest request, StreamObserver<GetHeadroomReply> client) {
         Optional<ExportScope.Holder> limited = ExportScope.holder();
-        CompletableFuture<Boolean> caughtUp = request.getFresh() && namespace.leads()
-                ? usage.catchUp(/* awaitsRescan= */ false)
-                : CompletableFuture.completedFuture(false);
+        CompletableFuture<Progress> caughtUp = request.getFresh() && namespace.leads()
+                ? usage.catchUpExactly()
+                : CompletableFuture.completedFuture(Progress.BEHIND);
         namespace
                 .replies()
                 .send(
                         "get headroom",
-                        caughtUp.thenCompose(fresh -> answer(queries -> queries.headroom(request, limited)
-                                .setFresh(fresh)
+                        caughtUp.thenCompose(progress -> answer(queries -> queries.headroom(request, limited)
+                                .setFresh(progress != Progress.BEHIND)
+                                .setPartial(progress == Progress.PARTIAL)
                                 .build())),
                         GetHeadroomReply.getDefaultInstance(),
                         client);
@@ -103,7 +105,7 @@ public final class QuotasService extends QuotasGrpc.QuotasImplBase {
         }
         return namespace
                 .awaitJournals()
-                .thenCompose(flushed -> usage.catchUp(/* awaitsRescan= */ true))
+                .thenCompose(flushed -> usage.catchUp())
                 .thenCompose(caughtUp -> answer(queries -> {
                     if (usage.isRecounting()) {
                         return question.apply(new UsageQueries(queries.names(), Optional.empty()));

@@ -15,10 +15,13 @@ import io.dbfs.proto.QuotaSettings;
 import io.dbfs.proto.QuotaUsage;
 import io.dbfs.rpc.Channels;
 import io.dbfs.search.feed.Freshness;
+import io.dbfs.search.feed.Freshness.Progress;
 import io.dbfs.search.feed.IndexFeed;
 import io.dbfs.search.feed.IndexKeeper;
 import io.dbfs.search.usage.UsageIndex;
 import io.dbfs.search.usage.UsageReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +39,7 @@ public final class Usage implements AutoCloseable {
     private static final int WAITING_THREADS = 32;
     private static final int QUEUE = 1000;
 
-    /** Shorter than the time after which a client sends its request again. */
+    /** How long one request waits for the index. The client then asks again. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final IndexKeeper<UsageIndex> keeper;
@@ -110,28 +113,49 @@ public final class Usage implements AutoCloseable {
         }
     }
 
-    /** Completes with whether the index has caught up with the changes so far. It gives up after some seconds. */
-    CompletableFuture<Boolean> catchUp(boolean awaitsRescan) {
+    /** Completes with whether the index has caught up with the clusters that answer. It gives up after some seconds. */
+    CompletableFuture<Boolean> catchUp() {
+        return await(freshness::awaitAvailable, false);
+    }
+
+    /** Like {@link #catchUp}, for a mount that is about to refuse a call. */
+    CompletableFuture<Progress> catchUpExactly() {
+        return await(freshness::awaitExact, Progress.BEHIND);
+    }
+
+    private interface Wait<R> {
+        R until(IndexFeed feed, long deadlineNanos) throws InterruptedException, IOException;
+    }
+
+    /** @param withoutIndex the result if the index is incomplete, or is closed meanwhile */
+    private <R> CompletableFuture<R> await(Wait<R> wait, R withoutIndex) {
         Optional<IndexKeeper.Opened<UsageIndex>> opened = complete();
         if (opened.isEmpty()) {
-            return CompletableFuture.completedFuture(false);
+            return CompletableFuture.completedFuture(withoutIndex);
         }
         long deadlineNanos = keeper.time().monotonicNanos() + FRESH_NANOS;
         try {
             return CompletableFuture.supplyAsync(
-                    () -> await(opened.get().feed(), deadlineNanos, awaitsRescan), waiting);
+                    () -> run(wait, opened.get(), deadlineNanos).orElse(withoutIndex), waiting);
         } catch (RejectedExecutionException busy) {
             return CompletableFuture.failedFuture(
                     new FsException(Errno.EAGAIN, "too many requests wait for the usage index"));
         }
     }
 
-    private boolean await(IndexFeed feed, long deadlineNanos, boolean awaitsRescan) {
+    private <R> Optional<R> run(Wait<R> wait, IndexKeeper.Opened<UsageIndex> opened, long deadlineNanos) {
         try {
-            return freshness.awaitAvailable(feed, deadlineNanos, awaitsRescan);
+            return Optional.of(wait.until(opened.feed(), deadlineNanos));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return false;
+            return Optional.empty();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        } catch (IllegalStateException failure) {
+            if (complete().equals(Optional.of(opened))) {
+                throw failure;
+            }
+            return Optional.empty();
         }
     }
 

@@ -5,6 +5,8 @@ import com.google.common.collect.Multiset;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,7 @@ import java.util.Set;
  * nothing: an outage or an unreachable mount also delays its release. Thread-safe.
  */
 final class OpenOrphans {
-    /** About 20 s. A reply or a release may be lost, and a daemon releases nothing until it has taken over its mount. */
+    /** About 20 s. A single renewal proves little, because its reply or the release may be lost. */
     static final int RENEWALS = 10;
 
     /** For each session, the number of consecutive renewals that have asked it to release an orphan. */
@@ -30,13 +32,31 @@ final class OpenOrphans {
         return open.contains(inode);
     }
 
-    /** Records that a renewal has asked a session to release these distinct orphans. */
-    synchronized void asked(SessionId session, List<InodeId> orphans) {
+    /** Returns how many orphans a session is known to have open. */
+    synchronized int count(SessionId session) {
+        return Collections.frequency(requests.getOrDefault(session, Map.of()).values(), RENEWALS);
+    }
+
+    /**
+     * Chooses the orphans that a renewal asks a session to release, and records that request. Those that are known to be open come last,
+     * so that they cannot keep the others from being released.
+     *
+     * @param held the distinct orphans that the session has not released
+     */
+    synchronized List<InodeId> ask(SessionId session, List<InodeId> held, int limit) {
         Map<InodeId, Integer> earlier = requests.getOrDefault(session, Map.of());
         forget(session);
         Map<InodeId, Integer> counts = new HashMap<>();
-        for (InodeId orphan : orphans) {
-            int count = Math.min(RENEWALS, earlier.getOrDefault(orphan, 0) + 1);
+        List<InodeId> asked = new ArrayList<>();
+        List<InodeId> known = new ArrayList<>();
+        for (InodeId orphan : held) {
+            int count = earlier.getOrDefault(orphan, 0);
+            if (count == RENEWALS) {
+                known.add(orphan);
+            } else if (asked.size() < limit) {
+                asked.add(orphan);
+                count++;
+            }
             counts.put(orphan, count);
             if (count == RENEWALS) {
                 open.add(orphan);
@@ -45,6 +65,10 @@ final class OpenOrphans {
         if (!counts.isEmpty()) {
             requests.put(session, counts);
         }
+        // Each of them must be listed eventually, because its release may have been lost.
+        Collections.shuffle(known);
+        asked.addAll(known.subList(0, Math.min(known.size(), limit - asked.size())));
+        return asked;
     }
 
     synchronized void released(SessionId session, List<InodeId> orphans) {

@@ -46,11 +46,9 @@ public final class OrphanHolders {
         return isTracking() ? releases.heldBy(names, session, limit) : names.orphansWaitingFor(session, limit);
     }
 
-    /** Like {@link #heldBy}, for the reply to a renewal of the session's lease. */
+    /** Returns at most {@code limit} orphans for the reply to a renewal of the session's lease. */
     public synchronized List<InodeId> askToRelease(NamesReader names, SessionId session, int limit) {
-        List<InodeId> held = heldBy(names, session, limit);
-        open.asked(session, held);
-        return held;
+        return open.ask(session, heldBy(names, session, limit + open.count(session)), limit);
     }
 
     /** Whether a session is known to have an orphan open. Only the leader knows. */

@@ -1,5 +1,6 @@
 package io.dbfs.supernode.session;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,14 +43,24 @@ final class OpenOrphansTest {
     @Test
     void aFileThatWasLinkedAndDeletedAgainIsCountedFromTheStart() {
         ask(FIRST, OpenOrphans.RENEWALS);
-        open.asked(FIRST, List.of());
+        assertEquals(List.of(), open.ask(FIRST, List.of(), 1));
         ask(FIRST, 1);
         assertFalse(open.contains(FILE));
     }
 
+    @Test
+    void openFilesDoNotDisplaceLaterOrphansFromAFullReply() {
+        InodeId later = new InodeId(6);
+        ask(FIRST, OpenOrphans.RENEWALS);
+        assertEquals(1, open.count(FIRST));
+
+        assertEquals(List.of(later), open.ask(FIRST, List.of(FILE, later), 1));
+        assertTrue(open.contains(FILE));
+    }
+
     private void ask(SessionId session, int renewals) {
         for (int renewal = 0; renewal < renewals; renewal++) {
-            open.asked(session, List.of(FILE));
+            assertEquals(List.of(FILE), open.ask(session, List.of(FILE), 1));
         }
     }
 }

@@ -18,12 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks clusters for sizes and times of files. A cluster that does not answer is left alone for a while. Used by one thread. */
+/**
+ * Asks clusters for sizes and times of files. A cluster that does not answer is left alone for a while. Used by one thread, except
+ * for {@link #expectAnswer}.
+ */
 public final class ClusterContents {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterContents.class);
     /** Of one request. */
@@ -36,7 +40,7 @@ public final class ClusterContents {
     private final Channels channels;
     private final LongSupplier nanoTime;
     /** When to ask a cluster again that did not answer. */
-    private final Map<Integer, Long> silentUntil = new HashMap<>();
+    private final Map<Integer, Long> silentUntil = new ConcurrentHashMap<>();
 
     /** host:port of each cluster's leader, as the last answer suggests. */
     private final Map<Integer, String> leaders = new HashMap<>();
@@ -51,6 +55,11 @@ public final class ClusterContents {
     boolean isAvailable(int cluster) {
         Long until = silentUntil.get(cluster);
         return until == null || nanoTime.getAsLong() - until >= 0;
+    }
+
+    /** Ends the pause after a failure. */
+    void expectAnswer(int cluster) {
+        silentUntil.remove(cluster);
     }
 
     /** Attributes of regular files by inode; without those of clusters that do not answer. At most {@link #FILES_MAX}. Blocks. */

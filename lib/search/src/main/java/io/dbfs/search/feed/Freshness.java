@@ -33,13 +33,23 @@ public final class Freshness {
     private static final long CALL_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long RETRY_MILLIS = 100;
 
-    /** How long {@link #awaitAvailable} looks for the leader of a group. */
+    /** How long {@link #probe} looks for the leader of a group. */
     private static final long LEADER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The time that a group which is down gets to show that it has recovered. */
     private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final Logger LOG = LoggerFactory.getLogger(Freshness.class);
+
+    /** How far an index has caught up with the groups. */
+    public enum Progress {
+        /** It lacks changes that a group has reported. */
+        BEHIND,
+        /** It will soon know more: a group may be electing a leader, or is being asked for file sizes. */
+        PARTIAL,
+        /** It has all changes, except for those of groups that are down. */
+        COMPLETE
+    }
 
     private final GroupOutages outages = new GroupOutages();
     private final GroupLogs groups;
@@ -98,53 +108,81 @@ public final class Freshness {
     }
 
     /**
-     * Waits for what the groups have acknowledged, without asking mounts to flush. Returns whether the index has caught up. Groups that
-     * are down are left out, but a group that may only be electing a leader makes the result false.
+     * Waits for what the groups that answer have acknowledged, without asking mounts to flush, and for the rescan after a failover.
+     * Returns whether the index has caught up with these groups. A group that has just failed is not asked.
      *
      * @param deadlineNanos by the clock of this object
-     * @param awaitsRescan whether to wait for the rescan after a failover too, which does not affect the result
      */
-    public boolean awaitAvailable(IndexFeed index, long deadlineNanos, boolean awaitsRescan)
-            throws InterruptedException {
-        Map<Integer, Long> wanted = new HashMap<>();
-        Failovers failovers = index.failovers();
-        boolean electing = false;
-        for (int group : groups.groups()) {
-            if (!failovers.standbys().contains(group)) {
-                Optional<Long> last = probe(index, group);
-                last.ifPresent(change -> wanted.put(group, change));
-                electing |= last.isEmpty() && !outages.isDown(group, nanoTime.getAsLong());
-            }
-        }
-        if (electing) {
+    public boolean awaitAvailable(IndexFeed index, long deadlineNanos) throws InterruptedException {
+        List<Integer> asked = serving(index).stream()
+                .filter(group -> !outages.hasJustFailed(group, nanoTime.getAsLong()))
+                .toList();
+        if (!awaitChanges(index, probe(index, asked), deadlineNanos)) {
             return false;
         }
-        for (Map.Entry<Integer, Long> group : wanted.entrySet()) {
+        boolean unused = index.await(Positions.FAILOVERS, index.failovers().count(), deadlineNanos);
+        return true;
+    }
+
+    /**
+     * Like {@link #awaitAvailable}, for a decision that must not miss a change. Asks every group, and does not wait for a rescan.
+     *
+     * @param deadlineNanos by the clock of this object
+     */
+    public Progress awaitExact(IndexFeed index, long deadlineNanos) throws InterruptedException, IOException {
+        List<Integer> asked = serving(index);
+        Map<Integer, Long> lastChanges = probe(index, asked);
+        if (!awaitChanges(index, lastChanges, deadlineNanos)) {
+            return Progress.BEHIND;
+        }
+        boolean partial = false;
+        for (int group : asked) {
+            if (!lastChanges.containsKey(group)) {
+                partial |= !outages.isDown(group, nanoTime.getAsLong());
+            } else if (!index.isSized(group)) {
+                index.retrySizes(group);
+                partial = true;
+            }
+        }
+        return partial ? Progress.PARTIAL : Progress.COMPLETE;
+    }
+
+    private List<Integer> serving(IndexFeed index) {
+        Failovers failovers = index.failovers();
+        return groups.groups().stream()
+                .filter(group -> !failovers.standbys().contains(group))
+                .toList();
+    }
+
+    private static boolean awaitChanges(IndexFeed index, Map<Integer, Long> lastChanges, long deadlineNanos)
+            throws InterruptedException {
+        for (Map.Entry<Integer, Long> group : lastChanges.entrySet()) {
             if (!index.await(group.getKey(), group.getValue(), deadlineNanos)) {
                 return false;
             }
         }
-        if (awaitsRescan) {
-            boolean unused = index.await(Positions.FAILOVERS, failovers.count(), deadlineNanos);
-        }
         return true;
     }
 
-    /** Returns the last change of a group, or empty if no leader answers soon. */
-    private Optional<Long> probe(IndexFeed index, int group) throws InterruptedException {
-        Optional<ChangePosition> position = index.reached().flatMap(reached -> reached.of(group));
-        long now = nanoTime.getAsLong();
-        try {
-            long last = outages.isDown(group, now)
-                    ? lastChange(group, position, now + PROBE_NANOS, PROBE_NANOS)
-                    : lastChange(group, position, now + LEADER_NANOS, CALL_NANOS);
-            outages.answered(group);
-            return Optional.of(last);
-        } catch (FsException unavailable) {
-            LOG.debug("the {} may lack recent changes: {}", index.name(), unavailable.getMessage());
-            outages.failed(group, now, nanoTime.getAsLong());
-            return Optional.empty();
+    /** Returns the last change of each group whose leader answers soon. */
+    private Map<Integer, Long> probe(IndexFeed index, List<Integer> asked) throws InterruptedException {
+        Map<Integer, Long> lastChanges = new HashMap<>();
+        for (int group : asked) {
+            Optional<ChangePosition> position = index.reached().flatMap(reached -> reached.of(group));
+            long now = nanoTime.getAsLong();
+            try {
+                lastChanges.put(
+                        group,
+                        outages.isDown(group, now)
+                                ? lastChange(group, position, now + PROBE_NANOS, PROBE_NANOS)
+                                : lastChange(group, position, now + LEADER_NANOS, CALL_NANOS));
+                outages.answered(group, nanoTime.getAsLong());
+            } catch (FsException unavailable) {
+                LOG.debug("the {} may lack recent changes: {}", index.name(), unavailable.getMessage());
+                outages.failed(group, now, nanoTime.getAsLong());
+            }
         }
+        return lastChanges;
     }
 
     /** Has mounts ship what they have done under directory leases. */

@@ -126,6 +126,11 @@ public final class IndexFeed implements AutoCloseable {
         return store.unsized(cluster, 1).isEmpty();
     }
 
+    /** Has a cluster that is known to answer again asked for the missing sizes without further delay. */
+    void retrySizes(int cluster) {
+        contents.expectAnswer(cluster);
+    }
+
     private synchronized void reach(Positions positions) {
         reached = Optional.of(positions);
         notifyAll();

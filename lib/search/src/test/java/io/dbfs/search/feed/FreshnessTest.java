@@ -1,12 +1,15 @@
 package io.dbfs.search.feed;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.Message;
 import io.dbfs.proto.DescribeLogReply;
 import io.dbfs.proto.GetRoutesReply;
+import io.dbfs.proto.InodeType;
 import io.dbfs.proto.Refusal;
+import io.dbfs.search.feed.Freshness.Progress;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.time.Duration;
@@ -25,8 +28,10 @@ final class FreshnessTest extends ScriptedServers {
     private static final long LAST_CHANGE = 7;
 
     private boolean hasLeader = true;
-    private long nowNanos;
-    private final Freshness freshness = new Freshness(groups, channels, () -> nowNanos);
+    private int failedRounds;
+    private final GetRoutesReply.Builder routes = GetRoutesReply.newBuilder();
+    private final Freshness freshness = new Freshness(
+            groups, channels, () -> Duration.ofSeconds(failedRounds).toNanos());
 
     FreshnessTest() {
         super(List.of(SUSPENDED, STOPPED, FOLLOWER, LEADER));
@@ -35,51 +40,65 @@ final class FreshnessTest extends ScriptedServers {
     @Test
     void anIndexWithTheLastChangeOfTheLeaderIsFresh() throws Exception {
         assertTrue(isFreshAt(LAST_CHANGE));
+        assertEquals(Progress.COMPLETE, progressAt(LAST_CHANGE));
     }
 
     @Test
     void anIndexBehindTheLeaderIsNotFresh() throws Exception {
         assertFalse(isFreshAt(LAST_CHANGE - 1));
+        assertEquals(Progress.BEHIND, progressAt(LAST_CHANGE - 1));
     }
 
     @Test
-    void anIndexIsNotFreshDuringAnElection() throws Exception {
+    void anExactCountIsPartialDuringAnElection() throws Exception {
         hasLeader = false;
-        assertFalse(isFreshAt(LAST_CHANGE));
+        assertEquals(Progress.PARTIAL, progressAt(LAST_CHANGE));
+    }
+
+    @Test
+    void anExactCountIsPartialWhileAClusterThatHasRecoveredOwesSizes() throws Exception {
+        routes.addRoutesBuilder().setClusterId(1).addNodesBuilder().setAddress(LEADER);
+        try (IndexedNamespace names = new IndexedNamespace();
+                IndexFeed feed = names.feedAt(LAST_CHANGE, groups)) {
+            assertEquals(Progress.COMPLETE, freshness.awaitExact(feed, System.nanoTime()));
+
+            names.index(names.create(IndexedNamespace.ROOT, "f", InodeType.REGULAR, 0644));
+            assertEquals(Progress.PARTIAL, freshness.awaitExact(feed, System.nanoTime()));
+        }
+    }
+
+    @Test
+    void aListingAsksAGroupWithoutALeaderOnlyOnce() throws Exception {
+        hasLeader = false;
+        assertTrue(isFreshAt(LAST_CHANGE - 1));
+        assertTrue(isFreshAt(LAST_CHANGE - 1));
+        assertEquals(1, failedRounds);
     }
 
     @Test
     void aLongOutageIsNotWaitedForButTheFirstChangeAfterItIs() throws Exception {
         hasLeader = false;
-        waitOutOutage();
+        while (progressAt(LAST_CHANGE) != Progress.COMPLETE) {
+            assertTrue(failedRounds < 10, "a mount waits for only 10 s");
+        }
 
         hasLeader = true;
-        assertFalse(isFreshAt(LAST_CHANGE - 1));
+        assertEquals(Progress.BEHIND, progressAt(LAST_CHANGE - 1));
         hasLeader = false;
-        assertFalse(isFreshAt(LAST_CHANGE), "the next election is waited for again");
-    }
-
-    @Test
-    void anOutageThatWasLastSeenLongAgoDoesNotShortenTheWaitForAnElection() throws Exception {
-        hasLeader = false;
-        waitOutOutage();
-
-        nowNanos += Duration.ofHours(1).toNanos();
-        assertFalse(isFreshAt(LAST_CHANGE));
-    }
-
-    /** A mount waits for 10 s before it decides without an exact count. */
-    private void waitOutOutage() throws Exception {
-        long endNanos = nowNanos + Duration.ofSeconds(10).toNanos();
-        while (!isFreshAt(LAST_CHANGE)) {
-            assertTrue(nowNanos < endNanos, "the outage is still waited for");
-        }
+        assertEquals(Progress.PARTIAL, progressAt(LAST_CHANGE), "the next election is waited for again");
     }
 
     private boolean isFreshAt(long index) throws Exception {
         try (IndexedNamespace names = new IndexedNamespace();
                 IndexFeed feed = names.feedAt(index, groups)) {
-            return freshness.awaitAvailable(feed, System.nanoTime(), false);
+            return freshness.awaitAvailable(feed, System.nanoTime());
+        }
+    }
+
+    private Progress progressAt(long index) throws Exception {
+        try (IndexedNamespace names = new IndexedNamespace();
+                IndexFeed feed = names.feedAt(index, groups)) {
+            return freshness.awaitExact(feed, System.nanoTime());
         }
     }
 
@@ -87,11 +106,11 @@ final class FreshnessTest extends ScriptedServers {
     @Override
     Optional<Message.Builder> answer(String server, MethodDescriptor<?, ?> method) {
         if ("GetRoutes".equals(method.getBareMethodName())) {
-            return Optional.of(GetRoutesReply.newBuilder());
+            return Optional.of(routes);
         }
         if (!hasLeader) {
             if (server.equals(LEADER)) {
-                nowNanos += Duration.ofSeconds(1).toNanos();
+                failedRounds++;
             }
             throw Status.UNAVAILABLE.asRuntimeException();
         }

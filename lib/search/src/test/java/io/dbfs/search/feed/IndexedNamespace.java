@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -125,11 +126,10 @@ public final class IndexedNamespace implements AutoCloseable {
         }
     }
 
-    /** Returns a feed that has reached this index in the log of the namespace. */
+    /** Returns a feed that has reached this index in the logs of the namespace and of cluster 1. */
     IndexFeed feedAt(long index, GroupLogs groups) throws IOException {
-        indexer.commit(
-                Positions.since(0, ChangePosition.newBuilder().setIndex(index).build())
-                        .toText());
+        ChangePosition position = ChangePosition.newBuilder().setIndex(index).build();
+        indexer.commit(Positions.since(0, position).with(Map.of(1, position)).toText());
         return new IndexFeed(
                 group,
                 groups,
