@@ -7,6 +7,7 @@ import io.dbfs.files.WatchRequest.StartCase;
 import io.dbfs.proto.ChangeCursor.Group;
 import io.dbfs.proto.FollowReply;
 import io.dbfs.proto.FollowRequest;
+import io.dbfs.rpc.changes.GroupLogs;
 import io.dbfs.rpc.changes.LogFollower;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -114,6 +115,12 @@ final class WatchedLogs implements AutoCloseable {
             @Override
             public void onEnd(FsException reason) {
                 failed.accept(reason);
+            }
+
+            /** Only the namespace decides whether an upgrade is finalized. A new cluster begins its log a moment after it registers. */
+            @Override
+            public boolean expectsLog() {
+                return group != GroupLogs.NAMES;
             }
         });
         followers.put(group, follower);

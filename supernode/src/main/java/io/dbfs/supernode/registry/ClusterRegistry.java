@@ -3,6 +3,7 @@ package io.dbfs.supernode.registry;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.ReplicaLimits;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.Route;
@@ -96,7 +97,7 @@ public final class ClusterRegistry {
         return state(cluster, name).status(shares());
     }
 
-    /** The feature level that every node of a cluster knows; the first one while some have not reported. */
+    /** The feature level that all nodes of a cluster know that have reported; the first one if none has. */
     public synchronized int knownLevel(ClusterId cluster) {
         return state(cluster, "").knownLevel();
     }
@@ -197,9 +198,14 @@ public final class ClusterRegistry {
 
     @GuardedBy("this")
     private List<HomeCandidate> candidates(ServedHomes homes, Predicate<ClusterId> isWanted) {
-        List<ClusterState> usable = states().stream()
+        List<ClusterState> serving = states().stream()
                 .filter(cluster -> cluster.usable()
                         && homes.servedBy(cluster.id()).filter(isWanted).isPresent())
+                .toList();
+        // A new cluster has neither a change log nor snapshots until it has raised its feature level.
+        int level = serving.stream().mapToInt(ClusterState::featureLevel).max().orElse(FeatureLevel.FIRST);
+        List<ClusterState> usable = serving.stream()
+                .filter(cluster -> cluster.featureLevel() >= Math.min(level, cluster.knownLevel()))
                 .toList();
         List<ClusterState> complete =
                 usable.stream().filter(ClusterState::complete).toList();

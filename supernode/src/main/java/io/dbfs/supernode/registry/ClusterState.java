@@ -62,8 +62,7 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
                 .setFreeBytes(capacity.freeBytes())
                 .setTotalBytes(capacity.totalBytes())
                 .addAllNodes(nodes.stream().map(NodeState::status).toList());
-        status.setFeatureLevel(
-                leader().map(node -> node.report().getFeatureLevel()).orElse(0));
+        status.setFeatureLevel(featureLevel());
         informed().ifPresent(node -> status.setFigures(node.report().getFigures()));
         leader().filter(node -> node.report().hasLag())
                 .ifPresent(node -> status.getPairBuilder().setLag(node.report().getLag()));
@@ -116,14 +115,18 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
         return node.report().getFilesystem();
     }
 
-    /** The feature level that every node of the cluster knows; the first one while some have not reported. */
+    /** The feature level that all nodes know that have reported; the first one if none has. */
     int knownLevel() {
-        return isFullyReported()
-                ? nodes.stream()
-                        .mapToInt(node -> node.report().getKnownLevel())
-                        .min()
-                        .orElse(FeatureLevel.FIRST)
-                : FeatureLevel.FIRST;
+        return nodes.stream()
+                .filter(NodeState::reported)
+                .mapToInt(node -> node.report().getKnownLevel())
+                .min()
+                .orElse(FeatureLevel.FIRST);
+    }
+
+    /** The cluster's feature level; the first one while it has no leader. */
+    int featureLevel() {
+        return leader().map(node -> node.report().getFeatureLevel()).orElse(FeatureLevel.FIRST);
     }
 
     /** Whether the leader and all nodes in its list have reported. */

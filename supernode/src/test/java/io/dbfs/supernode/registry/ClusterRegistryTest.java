@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.ClusterId;
+import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.Health;
@@ -14,7 +15,10 @@ import io.dbfs.proto.RegisteredCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ClusterRegistryTest {
@@ -40,6 +44,25 @@ class ClusterRegistryTest {
         assertEquals(List.of(Health.DEAD), health());
         registry.onReport(ONE, node(1, false, 0, 100).build());
         assertEquals(List.of(Health.HEALTHY), health());
+    }
+
+    @Test
+    void aNewClusterGetsNoFilesUntilItHasTheFeatureLevelOfTheOthers() {
+        NodeReport.Builder leader = node(1, true, 1, 1L << 40).setKnownLevel(FeatureLevel.NEWEST);
+        registry.onReport(TWO, leader.setFeatureLevel(FeatureLevel.FIRST).build());
+        assertEquals(Set.of(TWO), homesOfNewFiles());
+
+        registry.onReport(ONE, leader.setFeatureLevel(FeatureLevel.NEWEST).build());
+        assertEquals(Set.of(ONE), homesOfNewFiles());
+
+        registry.onReport(TWO, leader.build());
+        assertEquals(Set.of(ONE, TWO), homesOfNewFiles());
+    }
+
+    private Set<ClusterId> homesOfNewFiles() {
+        return Stream.generate(() -> registry.chooseHomeCluster().orElseThrow())
+                .limit(100)
+                .collect(Collectors.toSet());
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.dbfs.names.NamesMachine;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.NodeReport;
+import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.supernode.registry.ClusterRegistry;
@@ -90,13 +91,27 @@ final class UpgradeFinalizerTest {
     }
 
     @Test
-    void aClusterWithANodeThatHasNotReportedKeepsItsLevel() {
+    void anUnreachableNodeDoesNotKeepItsClusterBelowTheLevelOfTheSystem() {
         group.raiseFeatureLevel(FeatureLevel.NEWEST).join();
         report(1, FeatureLevel.NEWEST);
 
-        assertEquals(FeatureLevel.FIRST, upgrade.levelFor(cluster));
-        report(2, FeatureLevel.NEWEST);
         assertEquals(FeatureLevel.NEWEST, upgrade.levelFor(cluster));
+    }
+
+    @Test
+    void aNodeOfAnEarlierReleaseKeepsItsClusterAtItsLevel() {
+        group.raiseFeatureLevel(FeatureLevel.NEWEST).join();
+        report(2, FeatureLevel.RELEASE_0_3);
+        report(1, FeatureLevel.NEWEST);
+
+        assertEquals(FeatureLevel.RELEASE_0_3, upgrade.levelFor(cluster));
+    }
+
+    @Test
+    void anUnreachableNodePreventsFinalizing() {
+        report(1, FeatureLevel.NEWEST);
+
+        assertTrue(refusal().contains("node n2 of cluster first has not reported"), refusal());
     }
 
     private String refusal() {
@@ -128,6 +143,8 @@ final class UpgradeFinalizerTest {
                         .setKnownLevel(level)
                         .setLeads(node == 1)
                         .setTerm(1)
+                        .addMembers(NodeStatus.newBuilder().setNodeId(1).setName("n1"))
+                        .addMembers(NodeStatus.newBuilder().setNodeId(2).setName("n2"))
                         .setFigures(ClusterFigures.newBuilder().setNodes(2))
                         .build());
     }

@@ -52,6 +52,11 @@ public final class LogFollower implements AutoCloseable {
          * @param reason ESTALE: the position is of another log; ERANGE: the changes after it are gone; EOPNOTSUPP: there is no log yet
          */
         void onEnd(FsException reason);
+
+        /** Whether the group is about to have a log, so that a replica without one is no reason to end. */
+        default boolean expectsLog() {
+            return false;
+        }
     }
 
     /**
@@ -115,7 +120,8 @@ public final class LogFollower implements AutoCloseable {
 
     private void refused(Stream from, FollowReply reply) {
         Errno errno = Errno.ofCode(reply.getRefusal().getErrno()).orElse(Errno.EIO);
-        if (errno == Errno.EAGAIN || reply.getRefusal().getNotLeader()) {
+        boolean logIsPending = errno == Errno.EOPNOTSUPP && consumer.expectsLog();
+        if (errno == Errno.EAGAIN || logIsPending || reply.getRefusal().getNotLeader()) {
             from.request();
             return;
         }
