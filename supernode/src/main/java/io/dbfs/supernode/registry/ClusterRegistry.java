@@ -97,9 +97,11 @@ public final class ClusterRegistry {
         return state(cluster, name).status(shares());
     }
 
-    /** The feature level that all nodes of a cluster know that have reported; the first one if none has. */
+    /** The feature level that all reachable nodes of a cluster know; at most its current level while such a node may not have reported. */
     public synchronized int knownLevel(ClusterId cluster) {
-        return state(cluster, "").knownLevel();
+        ClusterState state = state(cluster, "");
+        boolean mayLackReports = state.expectsReports() || isPartial(List.of(cluster));
+        return mayLackReports ? Math.min(state.reachedLevel(), state.knownLevel()) : state.knownLevel();
     }
 
     /** "host:port" of all nodes that serve files, the least busy first. */
@@ -198,14 +200,13 @@ public final class ClusterRegistry {
 
     @GuardedBy("this")
     private List<HomeCandidate> candidates(ServedHomes homes, Predicate<ClusterId> isWanted) {
-        List<ClusterState> serving = states().stream()
+        List<ClusterState> states = states();
+        // A new cluster has neither a change log nor snapshots until it has raised its feature level.
+        boolean hasLevels = states.stream().anyMatch(cluster -> cluster.reachedLevel() > FeatureLevel.FIRST);
+        List<ClusterState> usable = states.stream()
                 .filter(cluster -> cluster.usable()
                         && homes.servedBy(cluster.id()).filter(isWanted).isPresent())
-                .toList();
-        // A new cluster has neither a change log nor snapshots until it has raised its feature level.
-        int level = serving.stream().mapToInt(ClusterState::featureLevel).max().orElse(FeatureLevel.FIRST);
-        List<ClusterState> usable = serving.stream()
-                .filter(cluster -> cluster.featureLevel() >= Math.min(level, cluster.knownLevel()))
+                .filter(cluster -> !hasLevels || !cluster.awaitsLevel())
                 .toList();
         List<ClusterState> complete =
                 usable.stream().filter(ClusterState::complete).toList();

@@ -3,6 +3,7 @@ package io.dbfs.supernode.registry;
 import io.dbfs.common.ClusterId;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.Health;
 import io.dbfs.proto.Route;
 import io.dbfs.rpc.host.FilesystemShares;
 import java.util.Comparator;
@@ -125,8 +126,26 @@ record ClusterState(ClusterId id, String name, List<NodeState> nodes) {
     }
 
     /** The cluster's feature level; the first one while it has no leader. */
-    int featureLevel() {
+    private int featureLevel() {
         return leader().map(node -> node.report().getFeatureLevel()).orElse(FeatureLevel.FIRST);
+    }
+
+    /** The highest feature level that a node has reported for the cluster, which is also known during an election. */
+    int reachedLevel() {
+        return nodes.stream()
+                .mapToInt(node -> node.report().getFeatureLevel())
+                .max()
+                .orElse(FeatureLevel.FIRST);
+    }
+
+    /** Whether the cluster still has the first feature level, although its nodes know a later one. */
+    boolean awaitsLevel() {
+        return reachedLevel() == FeatureLevel.FIRST && knownLevel() > FeatureLevel.FIRST;
+    }
+
+    /** Whether the list of nodes is unknown, or has one that was listed too recently to count as unreachable. */
+    boolean expectsReports() {
+        return leader().isEmpty() || nodes.stream().anyMatch(node -> node.health() == Health.HEALTH_UNSPECIFIED);
     }
 
     /** Whether the leader and all nodes in its list have reported. */

@@ -39,8 +39,8 @@ public final class UpgradeFinalizer {
     }
 
     /**
-     * The level that a cluster is to have: the system's, or what all of its nodes know if that is less. Nodes that have not reported do
-     * not count: finalizing has checked those of existing clusters, and a new cluster must not lack the features of its system.
+     * The level that a cluster is to have: the system's, or what all of its nodes know if that is less. Unreachable nodes do not
+     * count: finalizing has checked those of existing clusters, and a new cluster must not lack the features of its system.
      */
     public int levelFor(ClusterId cluster) {
         return Math.min(namespace.featureLevel(), registry.knownLevel(cluster));

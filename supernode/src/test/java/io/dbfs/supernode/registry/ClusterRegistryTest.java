@@ -59,6 +59,35 @@ class ClusterRegistryTest {
         assertEquals(Set.of(ONE, TWO), homesOfNewFiles());
     }
 
+    @Test
+    void aNewClusterGetsNoFilesDuringAnElectionInAnother() {
+        NodeReport.Builder node = node(1, true, 1, 1L << 40).setKnownLevel(FeatureLevel.NEWEST);
+        registry.onReport(TWO, node.setFeatureLevel(FeatureLevel.FIRST).build());
+        registry.onReport(
+                ONE, node.setFeatureLevel(FeatureLevel.NEWEST).setLeads(false).build());
+
+        assertEquals(Optional.empty(), registry.chooseHomeCluster());
+    }
+
+    @Test
+    void aClusterGetsFilesWhileAnUpgradeIsBeingFinalized() {
+        NodeReport.Builder node = node(1, true, 1, 1L << 40).setKnownLevel(FeatureLevel.NEWEST);
+        registry.onReport(ONE, node.setFeatureLevel(FeatureLevel.RELEASE_0_3).build());
+        registry.onReport(TWO, node.setFeatureLevel(FeatureLevel.NEWEST).build());
+
+        assertEquals(Set.of(ONE, TWO), homesOfNewFiles());
+    }
+
+    /** Nodes choose the format of new chunks by this level. */
+    @Test
+    void anElectionDoesNotLowerTheKnownLevel() {
+        NodeReport.Builder follower = node(1, false, 1, 1L << 40).setKnownLevel(FeatureLevel.NEWEST);
+        registry.onReport(
+                ONE, follower.setFeatureLevel(FeatureLevel.RELEASE_0_3).build());
+
+        assertEquals(FeatureLevel.RELEASE_0_3, registry.knownLevel(ONE));
+    }
+
     private Set<ClusterId> homesOfNewFiles() {
         return Stream.generate(() -> registry.chooseHomeCluster().orElseThrow())
                 .limit(100)

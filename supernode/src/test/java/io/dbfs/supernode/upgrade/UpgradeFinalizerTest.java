@@ -20,6 +20,7 @@ import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.replica.Namespace;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,8 @@ final class UpgradeFinalizerTest {
     private final LocalGroup group =
             new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1), FeatureLevel.FIRST);
     private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
-    private final ClusterRegistry registry = new ClusterRegistry(() -> 0, new SplittableRandom(1));
+    private Duration now = Duration.ZERO;
+    private final ClusterRegistry registry = new ClusterRegistry(() -> now.toNanos(), new SplittableRandom(1));
     private Map<String, Integer> supernodes = Map.of(SECOND, FeatureLevel.NEWEST);
     private final UpgradeFinalizer upgrade =
             new UpgradeFinalizer(namespace, registry, () -> List.of(SECOND), this::status);
@@ -93,9 +95,27 @@ final class UpgradeFinalizerTest {
     @Test
     void anUnreachableNodeDoesNotKeepItsClusterBelowTheLevelOfTheSystem() {
         group.raiseFeatureLevel(FeatureLevel.NEWEST).join();
+        now = Duration.ofHours(1);
         report(1, FeatureLevel.NEWEST);
+        assertEquals(FeatureLevel.FIRST, upgrade.levelFor(cluster), "the other node may be about to report");
 
+        now = now.plusSeconds(3);
+        report(1, FeatureLevel.NEWEST);
         assertEquals(FeatureLevel.NEWEST, upgrade.levelFor(cluster));
+    }
+
+    @Test
+    void aNewSupernodeLeaderGivesAllNodesTimeToFindIt() {
+        group.raiseFeatureLevel(FeatureLevel.NEWEST).join();
+        now = Duration.ofHours(1);
+        registry.clear();
+        report(1, FeatureLevel.NEWEST);
+        now = now.plusSeconds(9);
+        report(1, FeatureLevel.NEWEST);
+        assertEquals(FeatureLevel.FIRST, upgrade.levelFor(cluster));
+
+        report(2, FeatureLevel.RELEASE_0_3);
+        assertEquals(FeatureLevel.RELEASE_0_3, upgrade.levelFor(cluster));
     }
 
     @Test
