@@ -94,7 +94,12 @@ final class WatchedLogs implements AutoCloseable {
 
     private static FollowRequest start(WatchRequest request, Group from) {
         if (request.getStartCase() == StartCase.START_NOT_SET) {
-            return FollowRequest.getDefaultInstance();
+            // The end of a cluster's log would skip the writes that it accepts before this request reaches it.
+            return from.getCluster() == GroupLogs.NAMES
+                    ? FollowRequest.getDefaultInstance()
+                    : FollowRequest.newBuilder()
+                            .setSinceNanos(from.getSinceNanos())
+                            .build();
         }
         FollowRequest.Builder start = FollowRequest.newBuilder();
         return (from.hasPosition()
