@@ -69,7 +69,7 @@ public final class QuotaCalls {
                 quotas,
                 reply.getFresh(),
                 reply.getPartial(),
-                amount(reply.getMoved()),
+                reply.hasMoved() ? Optional.of(amount(reply.getMoved())) : Optional.empty(),
                 paths);
     }
 

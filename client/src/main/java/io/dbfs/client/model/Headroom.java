@@ -3,6 +3,7 @@ package io.dbfs.client.model;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What the supernode knows about some quotas.
@@ -10,7 +11,7 @@ import java.util.Map;
  * @param above the quotas of the directory that was asked for and of those above it
  * @param fresh whether the usage includes everything that the reachable servers had acknowledged before the request
  * @param partial whether a cluster that was left out is expected to answer soon
- * @param moved the usage below the directory that is about to be moved
+ * @param moved the usage below the directory that is about to be moved; empty while the usage index is being built
  * @param paths the quoted paths of those directories that the supernode has named
  */
 public record Headroom(
@@ -18,8 +19,13 @@ public record Headroom(
         Map<Subject, Standing> quotas,
         boolean fresh,
         boolean partial,
-        Amount moved,
+        Optional<Amount> moved,
         Map<Subject, String> paths) {
+    /** Whether another count would not include more of the earlier changes. */
+    public boolean isExact() {
+        return fresh && !partial;
+    }
+
     /** Returns the name of a subject for messages. */
     public String describe(Subject subject) {
         return paths.getOrDefault(subject, subject.toString());

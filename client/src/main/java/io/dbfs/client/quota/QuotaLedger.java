@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,20 +45,6 @@ public final class QuotaLedger {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final long OUTAGE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
-
-    /** How long a refusal waits for the usage index to catch up, or for deleted files to be released. */
-    private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-    /** A slow count adds only this much to the wait, so that time remains for the index to catch up after an outage. */
-    private static final long ROUND_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
-
-    private static final long SETTLE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-
-    /** Deleted files are released with the renewals of sessions. Unlike a duration, this number does not run out during an outage. */
-    private static final int RELEASE_RENEWALS = 5;
-
-    /** After a wait for deleted files was in vain, they are taken to be open, and deletions cause no wait for this long. */
-    private static final long STILL_OPEN_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private static final int CACHED_MAX = 10_000;
 
@@ -85,25 +70,8 @@ public final class QuotaLedger {
 
     private record Place(List<Subject> quotas, long revision, long fetchedNanos) {}
 
-    /** The time that one call spends on repeated counts. */
-    private final class Wait {
-        private long roundBeganNanos = nanoTime.getAsLong();
-        private long waitedNanos;
-
-        /** Pauses before another count, or returns false if the time is used up. */
-        boolean pause() {
-            long now = nanoTime.getAsLong();
-            waitedNanos += Math.min(now - roundBeganNanos, ROUND_NANOS_MAX);
-            roundBeganNanos = now;
-            if (waitedNanos >= SETTLE_NANOS) {
-                return false;
-            }
-            LockSupport.parkNanos(SETTLE_PAUSE_NANOS);
-            return true;
-        }
-    }
-
     private final Mount mount;
+    private final Recounts recounts;
     private final LongSupplier nanoTime;
     private final Cache<InodeId, Place> places = Caffeine.newBuilder()
             .maximumSize(CACHED_MAX)
@@ -127,17 +95,12 @@ public final class QuotaLedger {
 
     private volatile long pausedUntilNanos;
 
-    /** Until the mount has made this many renewals, files that it has deleted may still be charged. */
-    private volatile long releasedByRenewal;
-
-    private volatile long stillOpenUntilNanos;
-
     public QuotaLedger(Mount mount, LongSupplier nanoTime) {
         this.mount = mount;
         this.nanoTime = nanoTime;
         revisionNanos = nanoTime.getAsLong();
         pausedUntilNanos = revisionNanos;
-        stillOpenUntilNanos = revisionNanos;
+        recounts = new Recounts(mount::renewals, nanoTime);
     }
 
     QuotaKinds kinds() {
@@ -196,14 +159,12 @@ public final class QuotaLedger {
 
     /** This mount may have deleted a file. */
     void deleted() {
-        if (nanoTime.getAsLong() - stillOpenUntilNanos >= 0) {
-            released();
-        }
+        recounts.deleted();
     }
 
     /** This mount has closed a deleted file. */
     void released() {
-        releasedByRenewal = mount.renewals() + RELEASE_RENEWALS;
+        recounts.released();
     }
 
     /** Charges some growth to quotas if it fits into their estimates, and otherwise charges nothing. */
@@ -225,18 +186,11 @@ public final class QuotaLedger {
     void require(List<Subject> subjects, Amount growth, boolean charges) {
         refresh(subjects);
         Optional<Subject> full = chargeIfAllowed(subjects, growth, charges);
-        Wait wait = new Wait();
-        long firstRenewal = mount.renewals();
+        Recounts.Wait wait = recounts.begin();
         while (full.isPresent()) {
             Headroom reply = settle(subjects, Optional.empty());
             full = chargeIfAllowed(subjects, growth, charges);
-            boolean hasOrphans = reply.quotas().values().stream().anyMatch(Standing::hasOrphans);
-            boolean mayImprove =
-                    !reply.fresh() || reply.partial() || (hasOrphans && mount.renewals() < releasedByRenewal);
-            if (full.isPresent() && (!mayImprove || !wait.pause())) {
-                if (hasOrphans && firstRenewal < releasedByRenewal) {
-                    stillOpenUntilNanos = nanoTime.getAsLong() + STILL_OPEN_NANOS;
-                }
+            if (full.isPresent() && !wait.pauseBeforeRefusal(reply)) {
                 throw new FsException(
                         Errno.EDQUOT,
                         "the quota of " + reply.describe(full.get()) + " would be exceeded; see: dbfs quota list");
@@ -266,14 +220,14 @@ public final class QuotaLedger {
         }
     }
 
-    /** Returns the usage below a directory, including this mount's changes. */
+    /** Returns the usage below a directory, including this mount's changes; none while the usage index is being built. */
     Amount below(InodeId directory, List<Subject> subjects) {
-        Wait wait = new Wait();
+        Recounts.Wait wait = recounts.begin();
         Headroom reply;
         do {
             reply = settle(subjects, Optional.of(directory));
-        } while (reply.partial() && wait.pause());
-        return reply.moved();
+        } while (reply.moved().isPresent() && wait.pauseIfInexact(reply));
+        return reply.moved().orElse(Amount.NONE);
     }
 
     /** Returns the latest figures of some quotas. */

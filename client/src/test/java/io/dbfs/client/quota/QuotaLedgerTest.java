@@ -16,6 +16,7 @@ import io.dbfs.rpc.leader.RemoteCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A ledger whose only quota is filled by a deleted file that stays open. Each exact count takes four simulated seconds and two renewals. */
@@ -29,6 +30,7 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
     private long renewals;
     private int outages;
     private int partialCounts;
+    private Optional<Amount> moved = Optional.of(Amount.NONE);
     private final QuotaLedger ledger = new QuotaLedger(this, () -> nowNanos);
 
     @Test
@@ -66,6 +68,21 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
         partialCounts = 1;
         assertEquals(Amount.NONE, ledger.below(InodeId.ROOT, List.of(USER)));
         assertEquals(2, exactCounts);
+    }
+
+    @Test
+    void aMoveWaitsForAnIndexThatLags() {
+        outages = 2;
+        assertEquals(Amount.NONE, ledger.below(InodeId.ROOT, List.of(USER)));
+        assertEquals(3, exactCounts);
+    }
+
+    @Test
+    void aMoveDoesNotWaitForAnIndexThatIsBeingBuilt() {
+        outages = 100;
+        moved = Optional.empty();
+        assertEquals(Amount.NONE, ledger.below(InodeId.ROOT, List.of(USER)));
+        assertEquals(1, exactCounts);
     }
 
     @Test
@@ -118,7 +135,7 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
             nowNanos += Duration.ofMinutes(1).toNanos();
         }
         return new Headroom(
-                List.of(), Map.of(USER, full), fresh, exactCounts > 0 && partialCounts-- > 0, Amount.NONE, Map.of());
+                List.of(), Map.of(USER, full), fresh, exactCounts > 0 && partialCounts-- > 0, moved, Map.of());
     }
 
     @Override

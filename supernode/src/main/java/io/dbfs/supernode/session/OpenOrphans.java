@@ -14,7 +14,10 @@ import java.util.Set;
 
 /**
  * The orphans that are known to be open, because a session keeps renewing its lease without releasing them. The age of an orphan proves
- * nothing: an outage or an unreachable mount also delays its release. Thread-safe.
+ * nothing: an outage or an unreachable mount also delays its release.
+ *
+ * <p>Like the other state of sessions, the memory grows with the number of files that are open. A limit would let such files keep
+ * later ones from being released. Thread-safe.
  */
 final class OpenOrphans {
     /** About 20 s. A single renewal proves little, because its reply or the release may be lost. */

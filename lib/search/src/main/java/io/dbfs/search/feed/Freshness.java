@@ -1,10 +1,7 @@
 package io.dbfs.search.feed;
 
-import com.google.common.util.concurrent.Futures;
-import com.google.common.util.concurrent.ListenableFuture;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.AwaitJournalsRequest;
 import io.dbfs.proto.ChangeLogGrpc;
 import io.dbfs.proto.ChangePosition;
@@ -14,15 +11,13 @@ import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.LeasesGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.changes.GroupLogs;
-import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
-import io.grpc.stub.ClientCalls;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -53,13 +48,13 @@ public final class Freshness {
 
     private final GroupOutages outages = new GroupOutages();
     private final GroupLogs groups;
-    private final Channels channels;
+    private final LeaderCalls leaders;
     private final LongSupplier nanoTime;
 
     public Freshness(GroupLogs groups, Channels channels, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.groups = groups;
-        this.channels = channels;
+        this.leaders = new LeaderCalls(groups, channels, nanoTime);
     }
 
     /**
@@ -98,7 +93,10 @@ public final class Freshness {
             throw new FsException(
                     Errno.ETIMEDOUT, "the " + index.name() + " did not start indexing " + name(group) + " in time");
         }
-        long last = lastChange(group, position, deadlineNanos, CALL_NANOS);
+        long last;
+        try (LogQuery query = query(group, position, deadlineNanos, CALL_NANOS)) {
+            last = query.lastChange().orElseThrow(() -> unanswered(group, ChangeLogGrpc.getDescribeLogMethod()));
+        }
         if (!index.await(group, last, deadlineNanos)) {
             throw new FsException(
                     Errno.ETIMEDOUT,
@@ -135,12 +133,14 @@ public final class Freshness {
         if (!awaitChanges(index, lastChanges, deadlineNanos)) {
             return Progress.BEHIND;
         }
+        Failovers failovers = index.failovers();
         boolean partial = false;
         for (int group : asked) {
+            int home = failovers.homeOf(group);
             if (!lastChanges.containsKey(group)) {
                 partial |= !outages.isDown(group, nanoTime.getAsLong());
-            } else if (!index.isSized(group)) {
-                index.retrySizes(group);
+            } else if (!index.isSized(home)) {
+                index.retrySizes(home);
                 partial = true;
             }
         }
@@ -164,35 +164,55 @@ public final class Freshness {
         return true;
     }
 
-    /** Returns the last change of each group whose leader answers soon. */
+    /** Returns the last change of each group whose leader answers soon. All groups are asked at once. */
     private Map<Integer, Long> probe(IndexFeed index, List<Integer> asked) throws InterruptedException {
+        long beganNanos = nanoTime.getAsLong();
+        List<LogQuery> queries = new ArrayList<>();
         Map<Integer, Long> lastChanges = new HashMap<>();
-        for (int group : asked) {
-            Optional<ChangePosition> position = index.reached().flatMap(reached -> reached.of(group));
-            long now = nanoTime.getAsLong();
-            try {
-                lastChanges.put(
-                        group,
-                        outages.isDown(group, now)
-                                ? lastChange(group, position, now + PROBE_NANOS, PROBE_NANOS)
-                                : lastChange(group, position, now + LEADER_NANOS, CALL_NANOS));
-                outages.answered(group, nanoTime.getAsLong());
-            } catch (FsException unavailable) {
-                LOG.debug("the {} may lack recent changes: {}", index.name(), unavailable.getMessage());
-                outages.failed(group, now, nanoTime.getAsLong());
+        try {
+            asked.forEach(group -> queries.add(startProbe(index, group)));
+            for (LogQuery query : queries) {
+                query.lastChange().ifPresent(last -> {
+                    lastChanges.put(query.group(), last);
+                    outages.answered(query.group(), nanoTime.getAsLong());
+                });
+            }
+        } finally {
+            queries.forEach(LogQuery::close);
+        }
+        long nowNanos = nanoTime.getAsLong();
+        for (LogQuery query : queries) {
+            if (!lastChanges.containsKey(query.group())) {
+                LOG.debug(
+                        "the {} may lack recent changes: no leader of {} has answered",
+                        index.name(),
+                        name(query.group()));
+                outages.failed(query.group(), beganNanos, query.call().lastAttemptEndedNanos(), nowNanos);
             }
         }
         return lastChanges;
     }
 
+    private LogQuery startProbe(IndexFeed index, int group) {
+        Optional<ChangePosition> position = index.reached().flatMap(reached -> reached.of(group));
+        long now = nanoTime.getAsLong();
+        return outages.isDown(group, now)
+                ? query(group, position, now + PROBE_NANOS, PROBE_NANOS)
+                : query(group, position, now + LEADER_NANOS, CALL_NANOS);
+    }
+
     /** Has mounts ship what they have done under directory leases. */
     private void awaitJournals(long deadlineNanos) throws InterruptedException {
-        JournalReply unused = askLeader(
+        try (LeaderCalls.Call<AwaitJournalsRequest, JournalReply> call = leaders.start(
                 GroupLogs.NAMES,
                 LeasesGrpc.getAwaitJournalsMethod(),
                 AwaitJournalsRequest.getDefaultInstance(),
                 deadlineNanos,
-                CALL_NANOS);
+                CALL_NANOS)) {
+            if (call.await().isEmpty()) {
+                throw unanswered(GroupLogs.NAMES, LeasesGrpc.getAwaitJournalsMethod());
+            }
+        }
     }
 
     /**
@@ -200,37 +220,32 @@ public final class Freshness {
      *
      * @param since empty if the log is not followed yet
      */
-    private long lastChange(int group, Optional<ChangePosition> since, long deadlineNanos, long callNanos)
-            throws InterruptedException {
+    private LogQuery query(int group, Optional<ChangePosition> since, long deadlineNanos, long callNanos) {
         DescribeLogRequest.Builder request = DescribeLogRequest.newBuilder();
         since.ifPresent(request::setSince);
-        DescribeLogReply log =
-                askLeader(group, ChangeLogGrpc.getDescribeLogMethod(), request.build(), deadlineNanos, callNanos);
-        return since.isPresent() ? log.getLastChange() : log.getNewest().getIndex();
+        return new LogQuery(
+                group,
+                since.isPresent(),
+                leaders.start(group, ChangeLogGrpc.getDescribeLogMethod(), request.build(), deadlineNanos, callNanos));
     }
 
-    private <Q, A> A askLeader(int group, MethodDescriptor<Q, A> method, Q request, long deadlineNanos, long callNanos)
-            throws InterruptedException {
-        while (nanoTime.getAsLong() - deadlineNanos < 0) {
-            // All replicas are asked at once, so that a suspended follower causes no delay.
-            CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(callNanos, TimeUnit.NANOSECONDS);
-            List<ListenableFuture<A>> calls = groups.replicas(group).stream()
-                    .map(replica ->
-                            ClientCalls.futureUnaryCall(channels.calls(replica).newCall(method, options), request))
-                    .toList();
-            for (ListenableFuture<A> call : Futures.inCompletionOrder(calls)) {
-                try {
-                    A reply = call.get();
-                    if (!Refusals.refused(Refusals.in(reply))) {
-                        return reply;
-                    }
-                } catch (ExecutionException e) {
-                    LOG.debug("a replica of {} has not answered: {}", name(group), e.getMessage());
-                }
-            }
-            TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+    private record LogQuery(int group, boolean isFollowed, LeaderCalls.Call<DescribeLogRequest, DescribeLogReply> call)
+            implements AutoCloseable {
+        /** Returns nothing if no leader has answered in time. */
+        Optional<Long> lastChange() throws InterruptedException {
+            return call.await()
+                    .map(log ->
+                            isFollowed ? log.getLastChange() : log.getNewest().getIndex());
         }
-        throw new FsException(
+
+        @Override
+        public void close() {
+            call.close();
+        }
+    }
+
+    private static FsException unanswered(int group, MethodDescriptor<?, ?> method) {
+        return new FsException(
                 Errno.ETIMEDOUT,
                 "no leader of " + name(group) + " has answered " + method.getBareMethodName() + " in time");
     }

@@ -18,9 +18,13 @@ final class GroupOutages {
     /** A group that has not been asked for this long may have recovered in the meantime. */
     private static final long DOWN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private record Outage(long beganNanos, long seenNanos) {
+    /**
+     * @param failedNanos when the last request failed
+     * @param seenNanos when its caller had also finished with the other groups, and could have asked again
+     */
+    private record Outage(long beganNanos, long failedNanos, long seenNanos) {
         boolean isDown(long nowNanos) {
-            return seenNanos - beganNanos >= ELECTION_NANOS && nowNanos - seenNanos < DOWN_NANOS;
+            return failedNanos - beganNanos >= ELECTION_NANOS && nowNanos - seenNanos < DOWN_NANOS;
         }
     }
 
@@ -36,13 +40,14 @@ final class GroupOutages {
     }
 
     /** Records that a request has failed, unless the group has answered another one since it was sent. */
-    synchronized void failed(int group, long askedNanos, long nowNanos) {
+    synchronized void failed(int group, long askedNanos, long failedNanos, long nowNanos) {
         if (answeredNanos.getOrDefault(group, askedNanos) - askedNanos > 0) {
             return;
         }
         Outage known = outages.get(group);
         boolean continues = known != null && (askedNanos - known.seenNanos() < GAP_NANOS || known.isDown(askedNanos));
-        outages.put(group, new Outage(known != null && continues ? known.beganNanos() : askedNanos, nowNanos));
+        outages.put(
+                group, new Outage(known != null && continues ? known.beganNanos() : askedNanos, failedNanos, nowNanos));
     }
 
     /** Whether a group has been unreachable for longer than an election takes. */

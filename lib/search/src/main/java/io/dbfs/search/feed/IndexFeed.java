@@ -126,7 +126,7 @@ public final class IndexFeed implements AutoCloseable {
         return store.unsized(cluster, 1).isEmpty();
     }
 
-    /** Has a cluster that is known to answer again asked for the missing sizes without further delay. */
+    /** Requests the missing sizes of a cluster's files in the next round, even if the last request has just failed. */
     void retrySizes(int cluster) {
         contents.expectAnswer(cluster);
     }

@@ -2,6 +2,7 @@ package io.dbfs.search.feed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.Message;
@@ -27,8 +28,9 @@ final class FreshnessTest extends ScriptedServers {
     private static final String LEADER = "127.0.0.1:4";
     private static final long LAST_CHANGE = 7;
 
-    private boolean hasLeader = true;
-    private int failedRounds;
+    private volatile boolean hasLeader = true;
+    private volatile int failedRounds;
+    private int suspendedRequests;
     private final GetRoutesReply.Builder routes = GetRoutesReply.newBuilder();
     private final Freshness freshness = new Freshness(
             groups, channels, () -> Duration.ofSeconds(failedRounds).toNanos());
@@ -68,6 +70,48 @@ final class FreshnessTest extends ScriptedServers {
     }
 
     @Test
+    void anExactCountIsPartialWhileAMirrorOwesSizes() throws Exception {
+        routes.addRoutesBuilder().setClusterId(1).addNodesBuilder().setAddress(STOPPED);
+        routes.addRoutesBuilder().setClusterId(2).addNodesBuilder().setAddress(LEADER);
+        try (IndexedNamespace names = new IndexedNamespace();
+                IndexFeed feed = names.feedAt(LAST_CHANGE, groups)) {
+            names.failOver();
+            assertEquals(Progress.COMPLETE, freshness.awaitExact(feed, System.nanoTime()));
+
+            names.index(names.create(IndexedNamespace.ROOT, "f", InodeType.REGULAR, 0644));
+            assertEquals(Progress.PARTIAL, freshness.awaitExact(feed, System.nanoTime()));
+        }
+    }
+
+    @Test
+    void severalGroupsWithoutALeaderCountAsDownAsSoonAsOneWould() throws Exception {
+        for (int cluster = 1; cluster <= 3; cluster++) {
+            routes.addRoutesBuilder().setClusterId(cluster).addNodesBuilder().setAddress(LEADER);
+        }
+        hasLeader = false;
+        while (progressAt(LAST_CHANGE) != Progress.COMPLETE) {
+            assertTrue(failedRounds < 10, "a mount waits for only 10 s");
+        }
+    }
+
+    @Test
+    void aSuspendedClusterDoesNotDelayTheRequestToAnother() throws Exception {
+        for (int cluster = 1; cluster <= 2; cluster++) {
+            routes.addRoutesBuilder().setClusterId(cluster).addNodesBuilder().setAddress(SUSPENDED);
+        }
+        assertEquals(3, groups.groups().size());
+        try (IndexedNamespace names = new IndexedNamespace();
+                IndexFeed feed = names.feedAt(LAST_CHANGE, groups)) {
+            assertThrows(InterruptedException.class, () -> {
+                // The first wait for a reply ends at once.
+                Thread.currentThread().interrupt();
+                freshness.awaitExact(feed, System.nanoTime());
+            });
+        }
+        assertEquals(3, suspendedRequests, "one request for the namespace and one for each cluster");
+    }
+
+    @Test
     void aListingAsksAGroupWithoutALeaderOnlyOnce() throws Exception {
         hasLeader = false;
         assertTrue(isFreshAt(LAST_CHANGE - 1));
@@ -104,7 +148,7 @@ final class FreshnessTest extends ScriptedServers {
 
     /** The suspended replica never answers a request for its log. Without a leader, each round takes a simulated second. */
     @Override
-    Optional<Message.Builder> answer(String server, MethodDescriptor<?, ?> method) {
+    synchronized Optional<Message.Builder> answer(String server, MethodDescriptor<?, ?> method) {
         if ("GetRoutes".equals(method.getBareMethodName())) {
             return Optional.of(routes);
         }
@@ -120,7 +164,10 @@ final class FreshnessTest extends ScriptedServers {
                 Optional.of(DescribeLogReply.newBuilder()
                         .setRefusal(Refusal.newBuilder().setNotLeader(true)));
             case STOPPED -> throw Status.UNAVAILABLE.asRuntimeException();
-            default -> Optional.empty();
+            default -> {
+                suspendedRequests++;
+                yield Optional.empty();
+            }
         };
     }
 }

@@ -39,8 +39,18 @@ final class GroupOutagesTest {
         assertFalse(isDownAt(3601));
     }
 
+    @Test
+    void waitingForAnotherGroupNeitherExtendsNorInterruptsAnOutage() {
+        outages.failed(GROUP, seconds(0), seconds(1), seconds(5));
+        outages.failed(GROUP, seconds(5), seconds(6), seconds(10));
+        assertFalse(isDownAt(10));
+
+        fail(10, 11);
+        assertTrue(isDownAt(11));
+    }
+
     private void fail(int askedSecond, int failedSecond) {
-        outages.failed(GROUP, seconds(askedSecond), seconds(failedSecond));
+        outages.failed(GROUP, seconds(askedSecond), seconds(failedSecond), seconds(failedSecond));
     }
 
     private boolean isDownAt(int second) {

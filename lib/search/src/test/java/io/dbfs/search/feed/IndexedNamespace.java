@@ -1,8 +1,10 @@
 package io.dbfs.search.feed;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.concurrent.DaemonThreads;
+import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.MessageCommand;
 import io.dbfs.machine.Proposal;
@@ -13,6 +15,7 @@ import io.dbfs.names.NamesMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.Caller;
 import io.dbfs.proto.ChangePosition;
+import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.ConfirmReleasedCommand;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.FindReply;
@@ -22,6 +25,10 @@ import io.dbfs.proto.InodeType;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import io.dbfs.proto.NamesCommand;
+import io.dbfs.proto.NodeReportReply;
+import io.dbfs.proto.PutPairCommand;
+import io.dbfs.proto.RegisterClusterCommand;
+import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.StampedNameOperation;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.changes.GroupLogs;
@@ -64,9 +71,34 @@ public final class IndexedNamespace implements AutoCloseable {
     }
 
     private NameOutcome propose(NamesCommand.Builder command) {
-        return group.propose(
-                        Proposal.idempotent(new MessageCommand<>(command.build(), NameOutcome.getDefaultInstance())))
+        return propose(command, NameOutcome.getDefaultInstance());
+    }
+
+    private <R extends Message> R propose(NamesCommand.Builder command, R outcome) {
+        return group.propose(Proposal.idempotent(new MessageCommand<>(command.build(), outcome)))
                 .join();
+    }
+
+    /** Registers clusters 1 and 2 as a pair whose mirror serves. */
+    void failOver() {
+        register("home");
+        ClusterPair.Builder pair = ClusterPair.newBuilder()
+                .setHome("home")
+                .setMirror("mirror")
+                .setEpoch(2)
+                .setMirrorServes(true);
+        Refusals.check(propose(NamesCommand.newBuilder()
+                        .setPutPair(PutPairCommand.newBuilder().setPair(pair)))
+                .getRefusal());
+        register("mirror");
+    }
+
+    private void register(String name) {
+        RegisterClusterCommand.Builder command = RegisterClusterCommand.newBuilder()
+                .setCluster(RegisteredCluster.newBuilder().setName(name).setUuid(name));
+        Refusals.check(
+                propose(NamesCommand.newBuilder().setRegisterCluster(command), NodeReportReply.getDefaultInstance())
+                        .getRefusal());
     }
 
     /** Sets the owner of what is created from now on. */
@@ -126,10 +158,12 @@ public final class IndexedNamespace implements AutoCloseable {
         }
     }
 
-    /** Returns a feed that has reached this index in the logs of the namespace and of cluster 1. */
+    /** Returns a feed that has reached this index in the logs of the namespace and of clusters 1 and 2. */
     IndexFeed feedAt(long index, GroupLogs groups) throws IOException {
         ChangePosition position = ChangePosition.newBuilder().setIndex(index).build();
-        indexer.commit(Positions.since(0, position).with(Map.of(1, position)).toText());
+        indexer.commit(Positions.since(0, position)
+                .with(Map.of(1, position, 2, position))
+                .toText());
         return new IndexFeed(
                 group,
                 groups,
