@@ -398,6 +398,25 @@ final class ObjectsTest extends BucketFixture {
     }
 
     @Test
+    void refusalsOfAclsAndVersioningNameTheAlternative() {
+        S3Exception acl = assertThrows(
+                S3Exception.class,
+                () -> s3.putObject(
+                        request -> request.bucket(bucket).key("k").acl(ObjectCannedACL.PUBLIC_READ),
+                        RequestBody.fromString("new")));
+        assertEquals(
+                "DBFS does not support x-amz-acl: public-read; use private, or chmod or setfacl on a mount",
+                acl.awsErrorDetails().errorMessage());
+        S3Exception versioning = assertThrows(
+                S3Exception.class,
+                () -> s3.putBucketVersioning(
+                        request -> request.bucket(bucket).versioningConfiguration(wanted -> wanted.status("Enabled"))));
+        assertEquals(
+                "DBFS does not support bucket versioning; keep earlier versions with `dbfs snapshot schedule`",
+                versioning.awsErrorDetails().errorMessage());
+    }
+
+    @Test
     void whatIsNotSupportedIsRefused() {
         put("k", "old");
         List<UnaryOperator<PutObjectRequest.Builder>> options = List.of(

@@ -65,6 +65,7 @@ final class ServerSideEncryptionTest extends BucketFixture {
     private void assertRefused() {
         S3Exception refusal = assertThrows(S3Exception.class, this::putEncrypted);
         assertTrue(refusal.awsErrorDetails().errorMessage().contains("dbfs encryption enable"), refusal::toString);
+        assertTrue(refusal.awsErrorDetails().errorMessage().contains("dbfs up DIR --encrypt"), refusal::toString);
         assertEquals(List.of(), tree());
     }
 }

@@ -46,11 +46,16 @@ public final class EncryptionCommand extends BaseCommand {
         output.print(system.admin().encryption().view(), EncryptionCommand::print);
     }
 
-    private static void print(EncryptionView view, PrintWriter out) {
+    static void print(EncryptionView view, PrintWriter out) {
         out.println(
                 view.enabled()
                         ? "Encryption at rest is enabled, with the recovery key " + view.recoveryKey() + "."
                         : "Encryption at rest is not enabled (see: dbfs encryption enable --help).");
+        if (!view.enabled() && view.hasNoReports()) {
+            out.println(
+                    "No server has reported its data directory. A system of `dbfs up` reports it only with --encrypt.");
+            return;
+        }
         AlignedTable table = new AlignedTable("SERVER", "ENCRYPTION", "NOTE");
         view.members().forEach(member -> table.row(member.name(), member.encryption(), note(member)));
         out.print(table);

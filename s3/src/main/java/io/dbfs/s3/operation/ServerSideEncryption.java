@@ -22,7 +22,8 @@ final class ServerSideEncryption {
         if (wanted.isPresent() && !isEncrypted) {
             throw new S3Exception(
                     S3Error.NOT_IMPLEMENTED,
-                    "server-side encryption requires that all servers are encrypted at rest; run `dbfs encryption enable`, or do not request it");
+                    "server-side encryption requires that all servers are encrypted at rest; run `dbfs encryption enable`"
+                            + " (for a single-process system, `dbfs up DIR --encrypt`), or do not request it");
         }
         if (isEncrypted && !call.request().key().isEmpty()) {
             call.reply().header(HEADER, AES256);

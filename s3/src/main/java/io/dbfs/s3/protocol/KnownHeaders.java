@@ -41,8 +41,11 @@ final class KnownHeaders {
             "x-amz-trailer",
             "x-amz-user-agent");
 
+    private static final String ACL = "x-amz-acl";
+    private static final String ACL_REMEDY = "; use private, or chmod or setfacl on a mount";
+
     private static final Map<String, Set<String>> WITH_SOME_VALUES = Map.of(
-            "x-amz-acl",
+            ACL,
             Set.of("private", "bucket-owner-full-control"),
             "x-amz-bucket-object-lock-enabled",
             Set.of("false", "False"),
@@ -60,7 +63,7 @@ final class KnownHeaders {
             Set<String> values = WITH_SOME_VALUES.get(name);
             if (values != null) {
                 if (!values.contains(value)) {
-                    throw S3Exception.notImplemented(name + ": " + value);
+                    throw S3Exception.notImplemented(name + ": " + value + (name.equals(ACL) ? ACL_REMEDY : ""));
                 }
             } else if (name.startsWith(S3Request.AMZ)
                     && !name.startsWith("x-amz-meta-")

@@ -129,7 +129,10 @@ public enum S3Action {
                 throw S3Exception.unknownVersion(value);
             }
         } else if (!parameters.contains(name) && !overridesHeader) {
-            throw S3Exception.notImplemented("the parameter ?" + name + " in this " + method + " request");
+            throw S3Exception.notImplemented(
+                    name.equals("versioning")
+                            ? "bucket versioning; keep earlier versions with `dbfs snapshot schedule`"
+                            : "the parameter ?" + name + " in this " + method + " request");
         }
     }
 

@@ -60,7 +60,8 @@ final class SnapshotDiff {
 
     void run(Progress progress) {
         if (!exists(from.getEpoch()) && !exists(toEpoch)) {
-            throw CommandFailure.failed(Quoting.name(path) + ": no such file or directory at either time");
+            throw CommandFailure.failed(Quoting.name(path)
+                    + ": no such file or directory in either of the compared versions; check the path with `dbfs ls`");
         }
         try (Progress.Step step = progress.start("changes", 0)) {
             ByteString after = ByteString.EMPTY;

@@ -74,7 +74,7 @@ public final class AccessRules {
     /** Fails with EPERM unless the user owns the inode or is root. */
     public static void requireOwner(FileUser user, InodeAccess inode) {
         if (!user.actsAsOwner(inode)) {
-            throw new FsException(Errno.EPERM, "only the owner may do that");
+            throw new FsException(Errno.EPERM, "only the owner of the file or directory, or root, may change this");
         }
     }
 
