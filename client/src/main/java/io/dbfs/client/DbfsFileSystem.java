@@ -308,9 +308,9 @@ public final class DbfsFileSystem implements FileSystem {
     }
 
     @Override
-    public void writePages(InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+    public void writePages(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
         int count = source.remaining();
-        parts.transfers.writePages(handle, offset, source);
+        parts.transfers.writePages(caller.intent(), handle, offset, source);
         writtenBytes.add(count);
     }
 
@@ -395,7 +395,7 @@ public final class DbfsFileSystem implements FileSystem {
     }
 
     @Override
-    public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
+    public void fsyncDirectory(Caller caller, InodeId directory, HandleId handle, boolean dataOnly) {
         parts.directories.fsync(handle);
         parts.trees.syncClosed(directory);
     }

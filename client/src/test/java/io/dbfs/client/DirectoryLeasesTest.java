@@ -321,7 +321,7 @@ final class DirectoryLeasesTest {
         List<Runnable> fsyncs = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             HandleId handle = holder.fileSystem.openDirectory(Caller.ROOT, directory);
-            fsyncs.add(() -> holder.fileSystem.fsyncDirectory(directory, handle, false));
+            fsyncs.add(() -> holder.fileSystem.fsyncDirectory(Caller.ROOT, directory, handle, false));
             TestMount.Fd file = holder.open("unrelated", 0);
             fsyncs.add(() -> holder.fsync(file));
         }

@@ -57,7 +57,7 @@ final class DurabilityTest {
         HandleId root = mount.fileSystem.openDirectory(Caller.ROOT, InodeId.ROOT);
         List<Runnable> syncs = List.of(
                 () -> mount.fileSystem.sync(Caller.ROOT),
-                () -> mount.fileSystem.fsyncDirectory(InodeId.ROOT, root, false));
+                () -> mount.fileSystem.fsyncDirectory(Caller.ROOT, InodeId.ROOT, root, false));
         for (Runnable sync : syncs) {
             silent.halfSynced(() -> mount.put("file" + syncs.indexOf(sync), CHUNK));
             assertEquals(2L, mount.calls(sync).get(SYNC), "one for each replica");

@@ -120,11 +120,11 @@ final class HealthFactsTest {
         Lock lock = new Lock(false, true, 0, 9, 42);
         one.fileSystem
                 .lock(new LockOwner(first.inode(), first.handle(), 1), lock, false)
-                .ask()
+                .ask(Caller.ROOT)
                 .join();
         CompletableFuture<Void> pending = two.fileSystem
                 .lock(new LockOwner(second.inode(), second.handle(), 1), lock, true)
-                .ask();
+                .ask(Caller.ROOT);
         SlowOperation wait = awaitSlow("the holder is named", operation -> operation.getHolderPid() != 0);
         assertEquals("fcntl lock", wait.getOperation());
         assertEquals("lock of pid 42 on localhost", wait.getWaitsFor());

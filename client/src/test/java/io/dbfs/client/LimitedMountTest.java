@@ -201,7 +201,7 @@ final class LimitedMountTest {
         Lock whole = new Lock(false, true, 0, Long.MAX_VALUE, 1);
         mount.fileSystem
                 .lock(new LockOwner(fd.inode(), fd.handle(), 1), whole, false)
-                .ask()
+                .ask(Caller.ROOT)
                 .join();
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
+import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem.Lock;
@@ -57,11 +58,11 @@ final class LocksTest {
     }
 
     private void take(TestMount mount, Fd fd, Lock lock) {
-        mount.fileSystem.lock(owner(fd, 1), lock, false).ask().join();
+        mount.fileSystem.lock(owner(fd, 1), lock, false).ask(Caller.ROOT).join();
     }
 
     private CompletableFuture<Void> wait(TestMount mount, Fd fd, Lock lock) {
-        return mount.fileSystem.lock(owner(fd, 1), lock, true).ask();
+        return mount.fileSystem.lock(owner(fd, 1), lock, true).ask(Caller.ROOT);
     }
 
     private static void assertEnds(Errno expected, CompletableFuture<Void> held) {
@@ -121,7 +122,7 @@ final class LocksTest {
     void anInterruptedWaitIsOverAndTheLockIsNotHad() {
         take(one, first, lock(true, 0, 9));
         PendingLock pending = two.fileSystem.lock(owner(second, 1), lock(true, 0, 9), true);
-        CompletableFuture<Void> held = pending.ask();
+        CompletableFuture<Void> held = pending.ask(Caller.ROOT);
         pending.interrupt();
         assertEnds(Errno.EINTR, held);
         one.fileSystem.unlock(owner(first, 1), lock(true, 0, 9));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
+import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem.Lock;
@@ -57,7 +58,7 @@ final class LostLeaseTest {
 
     private static boolean take(TestMount mount, Fd fd) {
         try {
-            mount.fileSystem.lock(owner(fd), EXCLUSIVE, false).ask().join();
+            mount.fileSystem.lock(owner(fd), EXCLUSIVE, false).ask(Caller.ROOT).join();
             return true;
         } catch (FsException e) {
             assertEquals(Errno.EAGAIN, e.errno());
@@ -132,7 +133,7 @@ final class LostLeaseTest {
         Fd waiting = cutOff.open("file", TestMount.READ_WRITE);
         CompletableFuture<Void> wait = cutOff.fileSystem
                 .lock(new LockOwner(waiting.inode(), waiting.handle(), 2), EXCLUSIVE, true)
-                .ask();
+                .ask(Caller.ROOT);
         renewals.loseReplies("Locks/KeepLocks");
         Await.until("the lease has expired on the mount", wait::isCompletedExceptionally);
     }

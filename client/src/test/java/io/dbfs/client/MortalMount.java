@@ -114,13 +114,13 @@ final class MortalMount implements AutoCloseable {
     /** Kills two daemons in a row between serving a request and answering it, and returns the answer of the third. */
     <T> T crashDuring(Function<TestMount, T> request) {
         long id = store.firstNumber() + 1;
-        T answer = store.begin(id).call(() -> request.apply(daemon));
+        T answer = request.apply(daemon.serving(store.begin(id)));
         Intent intent = Intent.NONE;
         for (int i = 0; i < 2; i++) {
             die();
             intent = store.resume(id);
             takeOver();
-            answer = intent.call(() -> request.apply(daemon));
+            answer = request.apply(daemon.serving(intent));
         }
         intent.end();
         return answer;

@@ -158,7 +158,7 @@ final class MountBudgetTest {
         FileSystem.LockOwner owner = new FileSystem.LockOwner(fd.inode(), fd.handle(), 1);
         fileSystem
                 .lock(owner, new FileSystem.Lock(true, false, 0, Long.MAX_VALUE, 1), false)
-                .ask()
+                .ask(Caller.ROOT)
                 .join();
     }
 

@@ -49,7 +49,7 @@ final class MountScaleIT {
             FileSystem.Lock lock = new FileSystem.Lock(false, true, 0, 0, 1);
             mount.fileSystem
                     .lock(new FileSystem.LockOwner(fd.inode(), fd.handle(), 1), lock, false)
-                    .ask()
+                    .ask(Caller.ROOT)
                     .join();
             open.add(fd);
         }

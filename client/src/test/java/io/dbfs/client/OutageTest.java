@@ -11,6 +11,7 @@ import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.cluster.chunk.store.MemoryChunkStore;
 import io.dbfs.cluster.node.MemoryCluster;
+import io.dbfs.common.Caller;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.NodeId;
@@ -76,7 +77,7 @@ final class OutageTest {
     }
 
     private static void lock(TestMount on, Fd fd) {
-        on.fileSystem.lock(owner(fd), EXCLUSIVE, false).ask().join();
+        on.fileSystem.lock(owner(fd), EXCLUSIVE, false).ask(Caller.ROOT).join();
     }
 
     private boolean isLocked(String name) {
@@ -315,7 +316,8 @@ final class OutageTest {
         hard.write(fd, 0, random(200_000));
         assertWaitsFor(COMMITS, () -> kernel.flush(fd.inode(), fd.handle()));
         assertWaitsFor(
-                LOCKS, () -> kernel.lock(owner(fd), EXCLUSIVE, false).ask().join());
+                LOCKS,
+                () -> kernel.lock(owner(fd), EXCLUSIVE, false).ask(Caller.ROOT).join());
         assertWaitsFor(LOCKS, () -> kernel.unlock(owner(fd), EXCLUSIVE));
         assertArrayEquals(random(200_000), other.in("leased").get("file"));
     }
@@ -360,12 +362,15 @@ final class OutageTest {
         Lock held = new Lock(false, true, 0, 9, 42);
         Lock unanswered = new Lock(false, true, 10, 19, 42);
         Fd fd = mount.create("file");
-        mount.fileSystem.lock(owner(fd), held, false).ask().join();
+        mount.fileSystem.lock(owner(fd), held, false).ask(Caller.ROOT).join();
         outage.loseReplies(LOCKS);
         for (Lock range : List.of(held, unanswered)) {
             TestMount.assertErrno(
                     Errno.ETIMEDOUT,
-                    () -> mount.fileSystem.lock(owner(fd), range, false).ask().join());
+                    () -> mount.fileSystem
+                            .lock(owner(fd), range, false)
+                            .ask(Caller.ROOT)
+                            .join());
         }
         outage.end();
         LockOwner theirs = owner(other.open("file", 0));

@@ -194,7 +194,7 @@ final class PosixTest {
         String name = fresh();
         here.put(name, "0123456789".getBytes(StandardCharsets.UTF_8));
         Fd fd = here.open(name, TestMount.READ_WRITE | TestMount.APPEND);
-        here.fileSystem.writePages(fd.inode(), fd.handle(), 2, ByteBuffer.wrap(new byte[] {'x', 'y'}));
+        here.fileSystem.writePages(Caller.ROOT, fd.inode(), fd.handle(), 2, ByteBuffer.wrap(new byte[] {'x', 'y'}));
         here.write(fd, 0, "!");
         assertEquals("01xy456789!", here.text(fd));
         here.close(fd);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
 import io.dbfs.cluster.node.MemoryCluster;
+import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
@@ -169,8 +170,10 @@ final class TakeoverTest {
         Fd ours = here().open("file", TestMount.READ_WRITE);
         Fd theirs = other.open("file", TestMount.READ_WRITE);
         LockOwner owner = new LockOwner(ours.inode(), ours.handle(), 1);
-        crashDuring(
-                daemon -> daemon.fileSystem.lock(owner, EXCLUSIVE, false).ask().join());
+        crashDuring(daemon -> daemon.fileSystem
+                .lock(owner, EXCLUSIVE, false)
+                .ask(daemon.caller)
+                .join());
         here().write(ours, 0, "under the lock");
         mount().crash();
         assertTrue(isLocked(theirs));
@@ -261,7 +264,7 @@ final class TakeoverTest {
         start(false);
         Fd fd = here().create("file");
         LockOwner owner = new LockOwner(fd.inode(), fd.handle(), 1);
-        here().fileSystem.lock(owner, EXCLUSIVE, false).ask().join();
+        here().fileSystem.lock(owner, EXCLUSIVE, false).ask(Caller.ROOT).join();
         mount().outage.loseRequests("Locks/Execute");
         TestMount.assertErrno(Errno.ETIMEDOUT, () -> here().fileSystem.unlock(owner, EXCLUSIVE));
         mount().crash();

@@ -12,6 +12,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.rpc.RpcCounter;
 import io.dbfs.rpc.invalidation.WatchTimes;
 import io.dbfs.rpc.wire.WirePool;
@@ -37,6 +38,7 @@ public final class TestMount {
 
     public final DbfsFileSystem fileSystem;
     final LeaseClock leaseClock;
+    final Caller caller;
     private final RpcCounter counter;
     private final BackgroundCalls background;
     private final WirePool chunks;
@@ -52,7 +54,7 @@ public final class TestMount {
             RpcCounter counter,
             BackgroundCalls background,
             WirePool chunks) {
-        this(fileSystem, leaseClock, counter, background, chunks, InodeId.ROOT);
+        this(fileSystem, leaseClock, counter, background, chunks, InodeId.ROOT, Caller.ROOT);
     }
 
     private TestMount(
@@ -61,7 +63,9 @@ public final class TestMount {
             RpcCounter counter,
             BackgroundCalls background,
             WirePool chunks,
-            InodeId directory) {
+            InodeId directory,
+            Caller caller) {
+        this.caller = caller;
         this.chunks = chunks;
         this.background = background;
         this.fileSystem = fileSystem;
@@ -77,11 +81,16 @@ public final class TestMount {
             other = inode(name);
         } catch (FsException missing) {
             other = fileSystem
-                    .makeDirectory(Caller.ROOT, directory, Name.of(name), 0755)
+                    .makeDirectory(caller, directory, Name.of(name), 0755)
                     .attributes()
                     .inode();
         }
-        return new TestMount(fileSystem, leaseClock, counter, background, chunks, other);
+        return new TestMount(fileSystem, leaseClock, counter, background, chunks, other, caller);
+    }
+
+    /** Returns the same mount, whose operations belong to a request with this intent. */
+    TestMount serving(Intent intent) {
+        return new TestMount(fileSystem, leaseClock, counter, background, chunks, directory, caller.withIntent(intent));
     }
 
     /** Uses a file, and waits until the invalidation streams of supernode and cluster are alive. */
@@ -117,24 +126,21 @@ public final class TestMount {
     }
 
     Fd create(String name) {
-        FileSystem.Created created = fileSystem.create(Caller.ROOT, directory, Name.of(name), 0644, READ_WRITE);
+        FileSystem.Created created = fileSystem.create(caller, directory, Name.of(name), 0644, READ_WRITE);
         return new Fd(created.entry().attributes().inode(), created.opened().handle());
     }
 
     public Fd open(String name, int flags) {
         InodeId inode = inode(name);
-        return new Fd(inode, fileSystem.open(Caller.ROOT, inode, flags).handle());
+        return new Fd(inode, fileSystem.open(caller, inode, flags).handle());
     }
 
     InodeId inode(String name) {
-        return fileSystem
-                .lookup(Caller.ROOT, directory, Name.of(name))
-                .attributes()
-                .inode();
+        return fileSystem.lookup(caller, directory, Name.of(name)).attributes().inode();
     }
 
     public void write(Fd fd, long offset, byte[] bytes) {
-        fileSystem.write(Caller.ROOT, fd.inode(), fd.handle(), offset, ByteBuffer.wrap(bytes));
+        fileSystem.write(caller, fd.inode(), fd.handle(), offset, ByteBuffer.wrap(bytes));
     }
 
     public void write(Fd fd, long offset, String text) {
@@ -166,9 +172,9 @@ public final class TestMount {
     }
 
     void syncDirectory() {
-        HandleId handle = fileSystem.openDirectory(Caller.ROOT, directory);
+        HandleId handle = fileSystem.openDirectory(caller, directory);
         try {
-            fileSystem.fsyncDirectory(directory, handle, false);
+            fileSystem.fsyncDirectory(caller, directory, handle, false);
         } finally {
             fileSystem.releaseDirectory(directory, handle);
         }
@@ -188,15 +194,15 @@ public final class TestMount {
     }
 
     public Attributes stat(String name) {
-        return fileSystem.lookup(Caller.ROOT, directory, Name.of(name)).attributes();
+        return fileSystem.lookup(caller, directory, Name.of(name)).attributes();
     }
 
     public Attributes stat(Fd fd) {
-        return fileSystem.getAttributes(Caller.ROOT, fd.inode(), Optional.of(fd.handle()));
+        return fileSystem.getAttributes(caller, fd.inode(), Optional.of(fd.handle()));
     }
 
     public Attributes change(Fd fd, AttributeChange change) {
-        return fileSystem.setAttributes(Caller.ROOT, fd.inode(), Optional.of(fd.handle()), change);
+        return fileSystem.setAttributes(caller, fd.inode(), Optional.of(fd.handle()), change);
     }
 
     public void truncate(Fd fd, long size) {
@@ -204,7 +210,7 @@ public final class TestMount {
     }
 
     public void allocate(Fd fd, int mode, long offset, long length) {
-        fileSystem.allocate(Caller.ROOT, fd.inode(), fd.handle(), mode, offset, length);
+        fileSystem.allocate(caller, fd.inode(), fd.handle(), mode, offset, length);
     }
 
     long seek(Fd fd, long offset, boolean data) {
@@ -213,27 +219,26 @@ public final class TestMount {
 
     long copy(Fd source, long from, Fd target, long to, long length) {
         return fileSystem.copyRange(
-                Caller.ROOT,
+                caller,
                 new FileSystem.FileRange(source.inode(), source.handle(), from),
                 new FileSystem.FileRange(target.inode(), target.handle(), to),
                 length);
     }
 
     void removeDirectory(String name) {
-        fileSystem.removeDirectory(Caller.ROOT, directory, Name.of(name));
+        fileSystem.removeDirectory(caller, directory, Name.of(name));
     }
 
     void unlink(String name) {
-        fileSystem.unlink(Caller.ROOT, directory, Name.of(name));
+        fileSystem.unlink(caller, directory, Name.of(name));
     }
 
     void rename(String name, String newName) {
-        fileSystem.rename(
-                Caller.ROOT, directory, Name.of(name), directory, Name.of(newName), FileSystem.RenameMode.REPLACE);
+        fileSystem.rename(caller, directory, Name.of(name), directory, Name.of(newName), FileSystem.RenameMode.REPLACE);
     }
 
     void link(String name, String newName) {
-        fileSystem.link(Caller.ROOT, inode(name), directory, Name.of(newName));
+        fileSystem.link(caller, inode(name), directory, Name.of(newName));
     }
 
     /** Names and sizes in the root directory, without "." and "..". */
@@ -243,8 +248,8 @@ public final class TestMount {
 
     public Map<String, Long> list(InodeId directory) {
         Map<String, Long> entries = new TreeMap<>();
-        HandleId handle = fileSystem.openDirectory(Caller.ROOT, directory);
-        fileSystem.readDirectory(Caller.ROOT, directory, handle, 0, (name, inode, type, cookie, entry) -> {
+        HandleId handle = fileSystem.openDirectory(caller, directory);
+        fileSystem.readDirectory(caller, directory, handle, 0, (name, inode, type, cookie, entry) -> {
             String text = new String(name, StandardCharsets.UTF_8);
             if (!text.equals(".") && !text.equals("..")) {
                 entries.put(

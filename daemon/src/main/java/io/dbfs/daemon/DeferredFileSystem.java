@@ -186,9 +186,9 @@ final class DeferredFileSystem extends ForwardingFileSystem {
     }
 
     @Override
-    public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
+    public void fsyncDirectory(Caller caller, InodeId directory, HandleId handle, boolean dataOnly) {
         if (!answersAtOnce()) {
-            super.fsyncDirectory(directory, resolve(Caller.ROOT, handle), dataOnly);
+            super.fsyncDirectory(caller, directory, resolve(Caller.ROOT.withIntent(caller.intent()), handle), dataOnly);
         }
     }
 

@@ -291,11 +291,11 @@ public final class MemoryFileSystem implements FileSystem {
             Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source, OptionalInt flags) {
         OpenFile file = opened(handle);
         boolean append = (flags.orElse(file.flags) & O_APPEND) != 0;
-        writePages(inode, handle, append ? file.node.contents.sizeBytes() : offset, source);
+        writePages(caller, inode, handle, append ? file.node.contents.sizeBytes() : offset, source);
     }
 
     @Override
-    public synchronized void writePages(InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+    public synchronized void writePages(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
         OpenFile file = opened(handle);
         file.node.contents.write(offset, source);
         file.node.mtimeNanos = now();
@@ -391,7 +391,7 @@ public final class MemoryFileSystem implements FileSystem {
     }
 
     @Override
-    public synchronized void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
+    public synchronized void fsyncDirectory(Caller caller, InodeId directory, HandleId handle, boolean dataOnly) {
         opened(handle);
     }
 

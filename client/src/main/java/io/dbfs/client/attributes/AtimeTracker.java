@@ -14,6 +14,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.fs.AccessTimes;
+import io.dbfs.common.kept.Intent;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -199,6 +200,9 @@ public final class AtimeTracker {
                         entry.getKey(), entry.getValue().atimeNanos()))
                 .toList();
         long stamp = stats.stamp(home);
-        clusters.of(home).execute(new ContentsCommand.Touch(read)).touched().forEach(file -> stats.update(file, stamp));
+        clusters.of(home)
+                .execute(Intent.NONE, new ContentsCommand.Touch(read), null)
+                .touched()
+                .forEach(file -> stats.update(file, stamp));
     }
 }

@@ -11,6 +11,7 @@ import io.dbfs.client.model.RewrittenChunks;
 import io.dbfs.client.model.lock.LockFence;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
+import io.dbfs.common.kept.Intent;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -23,19 +24,18 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public interface ContentsClient {
-    /** Applies a command exactly once, however often it is sent. */
-    default ContentsOutcome execute(ContentsCommand command) {
-        return execute(command, null);
-    }
-
-    /** Applies a command with data that was written under a lock; {@code fence} is null when there is none. */
-    ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence);
+    /**
+     * Applies a command exactly once for an intent, however often it is sent.
+     *
+     * @param fence identifies the lock under which the data was written; null if there is none
+     */
+    ContentsOutcome execute(Intent intent, ContentsCommand command, @Nullable LockFence fence);
 
     /**
      * Prepares the commit of written data, which a timeout must not abandon. The result sends it. After an {@linkplain
      * io.dbfs.common.FsException#isUnanswered unanswered} attempt it must be called again, and the command is still applied once.
      */
-    Supplier<ContentsOutcome> prepare(ContentsCommand command, @Nullable LockFence fence);
+    Supplier<ContentsOutcome> prepare(Intent intent, ContentsCommand command, @Nullable LockFence fence);
 
     /** Returns whether none of the chunk's nodes belongs to the cluster any more, after their removal or a mirror failover. */
     boolean hasLostNodesOf(ChunkPlacement chunk);

@@ -12,6 +12,7 @@ import io.dbfs.client.model.RewrittenChunks;
 import io.dbfs.client.model.lock.LockFence;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.rpc.capability.CapabilitySubject;
 import io.dbfs.rpc.capability.SignedCapability;
 import io.dbfs.rpc.leader.GroupCalls;
@@ -75,7 +76,7 @@ final class GrpcContentsClient implements ContentsClient {
     }
 
     @Override
-    public ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence) {
+    public ContentsOutcome execute(Intent intent, ContentsCommand command, @Nullable LockFence fence) {
         if (command instanceof ContentsCommand.Clone clone && clone.sourceEpoch() != 0) {
             return capabilities.with(
                     clone.sourceEpoch(),
@@ -83,21 +84,24 @@ final class GrpcContentsClient implements ContentsClient {
                     source -> capabilities.with(
                             () -> List.of(clone.target()),
                             target -> execute(
+                                    intent,
                                     command,
                                     fence,
                                     Stream.concat(source.stream(), target.stream())
                                             .toList())));
         }
-        return capabilities.with(command::files, rights -> execute(command, fence, rights));
+        return capabilities.with(command::files, rights -> execute(intent, command, fence, rights));
     }
 
-    private ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence, List<SignedCapability> rights) {
-        return stamps.once(cluster, ContentsCalls.execute(command, replicas, fence, rights));
+    private ContentsOutcome execute(
+            Intent intent, ContentsCommand command, @Nullable LockFence fence, List<SignedCapability> rights) {
+        return stamps.once(intent, cluster, ContentsCalls.execute(command, replicas, fence, rights));
     }
 
     @Override
-    public Supplier<ContentsOutcome> prepare(ContentsCommand command, @Nullable LockFence fence) {
+    public Supplier<ContentsOutcome> prepare(Intent intent, ContentsCommand command, @Nullable LockFence fence) {
         return new ResumableCommand<>(
+                intent,
                 stamps,
                 cluster,
                 sender -> capabilities.with(

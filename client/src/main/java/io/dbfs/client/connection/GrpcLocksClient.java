@@ -11,6 +11,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.rpc.capability.SignedCapability;
 import io.dbfs.rpc.leader.GroupCalls;
 import java.time.Duration;
@@ -34,11 +35,11 @@ final class GrpcLocksClient implements LocksClient {
     }
 
     @Override
-    public LockOutcome execute(LockRequest request) {
+    public LockOutcome execute(Intent intent, LockRequest request) {
         return capabilities.with(() -> request.command().files(), rights -> {
             if (request.command() instanceof LockCommand.Acquire acquire && acquire.waits()) {
-                cancelEarlierWaits(request, acquire.inode(), rights);
-                return stamps.once(cluster, LockCalls.execute(request, rights));
+                cancelEarlierWaits(intent, request, acquire.inode(), rights);
+                return stamps.once(intent, cluster, LockCalls.execute(request, rights));
             }
             // Repeating any other command changes nothing.
             return send(request, rights);
@@ -53,9 +54,9 @@ final class GrpcLocksClient implements LocksClient {
      * Removes from the queue what earlier daemons have put there for the same request. Their ticket cannot be adopted: if they have
      * cancelled it, it looks like one that was granted. If the lock was granted, the new request finds that its owner has it.
      */
-    private void cancelEarlierWaits(LockRequest request, InodeId inode, List<SignedCapability> rights) {
+    private void cancelEarlierWaits(Intent intent, LockRequest request, InodeId inode, List<SignedCapability> rights) {
         while (true) {
-            Optional<LockOutcome> earlier = stamps.earlier(cluster, LockCalls.execute(request, rights));
+            Optional<LockOutcome> earlier = stamps.earlier(intent, cluster, LockCalls.execute(request, rights));
             if (earlier.isEmpty()) {
                 return;
             }

@@ -43,7 +43,7 @@ final class GrpcNamesClient implements NamesClient {
 
     @Override
     public NameOutcome execute(Caller caller, NameCommand command) {
-        return stamps.once(supernode, NameCalls.execute(caller, command, capabilities::keep));
+        return stamps.once(caller.intent(), supernode, NameCalls.execute(caller, command, capabilities::keep));
     }
 
     @Override

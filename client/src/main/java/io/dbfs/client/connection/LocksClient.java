@@ -7,13 +7,14 @@ import io.dbfs.client.model.lock.LockRequest;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
+import io.dbfs.common.kept.Intent;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Client for the locks of one cluster. Blocks and fails like {@link ContentsClient}. */
 public interface LocksClient {
-    /** Applies a request exactly once, however often it is sent. */
-    LockOutcome execute(LockRequest request);
+    /** Applies a request exactly once, however often it is sent. Only a request that waits uses the intent. */
+    LockOutcome execute(Intent intent, LockRequest request);
 
     /** The first lock that conflicts with {@code lock}, requested by {@code owner} of mount {@code holder}. */
     Optional<Lock> test(long holder, InodeId inode, long owner, Lock lock);

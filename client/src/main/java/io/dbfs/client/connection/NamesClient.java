@@ -22,7 +22,7 @@ import java.util.Set;
  * io.dbfs.common.FsException}: the server's errno, or ETIMEDOUT when no leader replied in time. Thread-safe.
  */
 public interface NamesClient {
-    /** Applies a command exactly once, however often it is sent. */
+    /** Applies a command exactly once for the intent of the caller, however often it is sent. */
     NameOutcome execute(Caller caller, NameCommand command);
 
     /**

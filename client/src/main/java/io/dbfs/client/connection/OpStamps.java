@@ -51,26 +51,26 @@ final class OpStamps {
         return new OpSequencer(client, records.sequence(group, client));
     }
 
-    /** Executes a command exactly once for the current {@link Intent}, even if an earlier daemon has sent it. */
-    <R> R once(GroupCalls calls, CommandCall<?, R> command) {
-        return stamp(command).sendAndEnd(calls, command);
+    /** Executes a command exactly once for an intent, even if an earlier daemon has sent it. */
+    <R> R once(Intent intent, GroupCalls calls, CommandCall<?, R> command) {
+        return stamp(intent, command).sendAndEnd(calls, command);
     }
 
-    /** Returns the outcome of the next such command that an earlier daemon has sent for the current {@link Intent}. */
-    <R> Optional<R> earlier(GroupCalls calls, CommandCall<?, R> command) {
-        return inheritedStamp(command).map(stamp -> stamp.sendAndEnd(calls, command));
+    /** Returns the outcome of the next such command that an earlier daemon has sent for an intent. */
+    <R> Optional<R> earlier(Intent intent, GroupCalls calls, CommandCall<?, R> command) {
+        return inheritedStamp(intent, command).map(stamp -> stamp.sendAndEnd(calls, command));
     }
 
-    /** Returns the id that an earlier daemon has given this command of the current {@link Intent}, or else a new one. */
-    Stamp stamp(CommandCall<?, ?> command) {
-        return inheritedStamp(command).orElseGet(() -> {
+    /** Returns the id that an earlier daemon has given this command of an intent, or else a new one. */
+    Stamp stamp(Intent intent, CommandCall<?, ?> command) {
+        return inheritedStamp(intent, command).orElseGet(() -> {
             OpSequencer numbers = current();
             OperationId id = next(numbers);
             try {
-                KeptRecord record = Intent.current().isKept()
-                        ? records.sending(group, command.fingerprint().getAsLong(), id)
+                KeptRecord record = intent.isKept()
+                        ? records.sending(intent, group, command.fingerprint().getAsLong(), id)
                         : KeptRecord.NONE;
-                return new Stamp(id, record, numbers);
+                return new Stamp(intent, id, record, numbers);
             } catch (RuntimeException e) {
                 numbers.answered(id);
                 throw e;
@@ -78,37 +78,37 @@ final class OpStamps {
         });
     }
 
-    private Optional<Stamp> inheritedStamp(CommandCall<?, ?> command) {
-        Intent intent = Intent.current();
+    private Optional<Stamp> inheritedStamp(Intent intent, CommandCall<?, ?> command) {
         if (!intent.hasEarlierEffects()) {
             return Optional.empty();
         }
         return intent.takeEarlier(RecordKind.OPERATION, command.fingerprint().getAsLong())
-                .map(record -> new Stamp(OperationRecords.idOf(record), record, null));
+                .map(record -> new Stamp(intent, OperationRecords.idOf(record), record, null));
     }
 
-    /** The id of one command, which can be sent any number of times until {@link #end}. Used under one {@link Intent}. */
+    /** The id of one command, which can be sent any number of times until {@link #end}. */
     final class Stamp {
+        private final Intent intent;
         private final OperationId id;
         private final KeptRecord record;
         /** The source of the id; null if an earlier daemon has issued it. */
         private final @Nullable OpSequencer numbers;
 
-        private Stamp(OperationId id, KeptRecord record, @Nullable OpSequencer numbers) {
+        private Stamp(Intent intent, OperationId id, KeptRecord record, @Nullable OpSequencer numbers) {
+            this.intent = intent;
             this.id = id;
             this.record = record;
             this.numbers = numbers;
         }
 
         <M extends MessageLite, R> R send(GroupCalls calls, CommandCall<M, R> command) {
-            Intent intent = Intent.current();
             if (!intent.isKept()) {
                 return calls.call(command.with(id));
             }
             return intent.takeEarlier(RecordKind.OUTCOME, record.order())
                     .map(reply -> command.translation().apply(reply.parse(command.parser())))
                     .orElseGet(() -> calls.call(command.request().apply(id).map(reply -> {
-                        records.received(record, reply);
+                        records.received(intent, record, reply);
                         return command.translation().apply(reply);
                     })));
         }

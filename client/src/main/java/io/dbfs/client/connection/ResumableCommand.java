@@ -18,7 +18,7 @@ final class ResumableCommand<R> implements Supplier<R> {
     private final OpStamps stamps;
     private final GroupCalls calls;
     private final Encoder<R> encoder;
-    private final Intent intent = Intent.current();
+    private final Intent intent;
     /** Held during an attempt. It guards the fields below. */
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -32,7 +32,8 @@ final class ResumableCommand<R> implements Supplier<R> {
         R encodeAndSend(Function<CommandCall<?, R>, R> sender);
     }
 
-    ResumableCommand(OpStamps stamps, GroupCalls calls, Encoder<R> encoder) {
+    ResumableCommand(Intent intent, OpStamps stamps, GroupCalls calls, Encoder<R> encoder) {
+        this.intent = intent;
         this.stamps = stamps;
         this.calls = calls;
         this.encoder = encoder;
@@ -61,7 +62,7 @@ final class ResumableCommand<R> implements Supplier<R> {
 
     private void attempt() {
         try {
-            outcome = intent.call(() -> encoder.encodeAndSend(this::send));
+            outcome = encoder.encodeAndSend(this::send);
         } catch (FsException e) {
             if (e.isUnanswered()) {
                 throw e;
@@ -87,7 +88,7 @@ final class ResumableCommand<R> implements Supplier<R> {
 
     private R send(CommandCall<?, R> command) {
         if (stamp == null) {
-            stamp = stamps.stamp(command);
+            stamp = stamps.stamp(intent, command);
         }
         return stamp.send(calls, command);
     }

@@ -11,6 +11,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FileSize;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.Intent;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
@@ -64,7 +65,8 @@ public final class LocalWrites {
      * @param knownErrors number of {@link WriteErrors} when the program's request began
      * @throws FsException the last error, if there are newer ones; EFBIG; EPERM
      */
-    public WriteResult write(WriteMode mode, long offset, ByteBuffer source, int chunkSizeBytes, long knownErrors) {
+    public WriteResult write(
+            Intent intent, WriteMode mode, long offset, ByteBuffer source, int chunkSizeBytes, long knownErrors) {
         synchronized (lock) {
             // Data may have been lost while the program waited for room, and this write may build on it.
             errors.requireNoneSince(knownErrors);
@@ -106,9 +108,9 @@ public final class LocalWrites {
             long end = position + source.remaining();
             long now = services.time().epochNanos();
             if (under != null) {
-                last.overwrite(under, source, now);
+                last.overwrite(intent, under, source, now);
             } else {
-                last.append(position, source, chunkSizeBytes, services.pool(), contents.overlay(), now);
+                last.append(intent, position, source, chunkSizeBytes, services.pool(), contents.overlay(), now);
             }
             last.wrote(end, now);
             contents.grow(end);

@@ -211,13 +211,20 @@ public final class WriteBatch {
     }
 
     /** Replaces buffered bytes with all of {@code source}; see {@link #mayOverwrite}. */
-    void overwrite(Buffered under, ByteBuffer source, long now) {
+    void overwrite(Intent intent, Buffered under, ByteBuffer source, long now) {
         under.buffer().overwrite(under.from(), source);
-        kept.overwrote(now);
+        kept.overwrote(intent, now);
     }
 
     /** Appends all of {@code source}, using reserved memory, and maps it in the overlay. New chunks have this size. */
-    void append(long offset, ByteBuffer source, int chunkSizeBytes, BufferPool pool, RangeMap overlay, long now) {
+    void append(
+            Intent intent,
+            long offset,
+            ByteBuffer source,
+            int chunkSizeBytes,
+            BufferPool pool,
+            RangeMap overlay,
+            long now) {
         long position = offset;
         long logPosition = -1;
         int extentsBefore = overlay.count();
@@ -233,7 +240,7 @@ public final class WriteBatch {
             position += count;
             bytes += count;
         }
-        kept.wrote(logPosition, offset, (int) (position - offset), now);
+        kept.wrote(intent, logPosition, offset, (int) (position - offset), now);
         writes++;
         unchargedExtents += Math.max(0, overlay.count() - extentsBefore);
     }

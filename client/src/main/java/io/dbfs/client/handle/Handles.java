@@ -7,6 +7,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.buffer.HeapBudget.Reservation;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.common.kept.KeptRecord;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -47,12 +48,14 @@ public final class Handles<H> {
         }
     }
 
-    public HandleId add(H handle, Reservation memory, HandleRecords.Target target) {
+    public HandleId add(Intent intent, H handle, Reservation memory, HandleRecords.Target target) {
         long id = last.incrementAndGet();
         handles.put(
                 id,
                 new Charged<>(
-                        handle, memory, records.opened(id, memory.account().uid(), target)));
+                        handle,
+                        memory,
+                        records.opened(intent, id, memory.account().uid(), target)));
         return new HandleId(id);
     }
 

@@ -220,11 +220,11 @@ public final class TrackedFileSystem extends ForwardingFileSystem {
     }
 
     @Override
-    public void writePages(InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+    public void writePages(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
         ThreadOperation operation = operations.begin("write", inode, handle);
         try {
             int count = source.remaining();
-            super.writePages(inode, handle, offset, source);
+            super.writePages(caller, inode, handle, offset, source);
             operation.transferred(count);
         } finally {
             operation.end();
@@ -302,10 +302,10 @@ public final class TrackedFileSystem extends ForwardingFileSystem {
     }
 
     @Override
-    public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
+    public void fsyncDirectory(Caller caller, InodeId directory, HandleId handle, boolean dataOnly) {
         ThreadOperation operation = operations.begin("fsync", directory, FileOpeners.NONE);
         try {
-            super.fsyncDirectory(directory, handle, dataOnly);
+            super.fsyncDirectory(caller, directory, handle, dataOnly);
         } finally {
             operation.end();
         }
@@ -419,10 +419,10 @@ public final class TrackedFileSystem extends ForwardingFileSystem {
     private record TrackedLock(PendingLock target, LockOwner owner, OperationsInFlight operations)
             implements PendingLock {
         @Override
-        public CompletableFuture<Void> ask() {
+        public CompletableFuture<Void> ask(Caller caller) {
             ThreadOperation operation = operations.begin("lock", owner.inode(), owner.handle());
             try {
-                return target.ask();
+                return target.ask(caller);
             } finally {
                 operation.end();
             }

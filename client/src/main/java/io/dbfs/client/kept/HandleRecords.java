@@ -61,7 +61,7 @@ public final class HandleRecords {
         return store.firstNumber();
     }
 
-    public KeptRecord opened(long id, int uid, Target target) {
+    public KeptRecord opened(Intent intent, long id, int uid, Target target) {
         if (!store.isKept()) {
             return KeptRecord.NONE;
         }
@@ -72,7 +72,7 @@ public final class HandleRecords {
                 .setDirectIo(target.directIo())
                 .setEpoch(target.epoch())
                 .build();
-        return store.addEffect(kind, target.inode().value(), id, handle);
+        return store.addEffect(intent, kind, target.inode().value(), id, handle);
     }
 
     /** Returns the handles of the previous daemon. The caller becomes the holder of their records. */

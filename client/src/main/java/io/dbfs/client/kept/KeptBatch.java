@@ -44,9 +44,9 @@ public final class KeptBatch {
         return -batch.order();
     }
 
-    /** Whether an earlier daemon has accepted the data of the current request, which must then not be written again. */
-    public static boolean hasEarlierWrite() {
-        return Intent.current().takeEarlier(RecordKind.WRITE, 0).isPresent();
+    /** Whether an earlier daemon has accepted the data of a request, which must then not be written again. */
+    public static boolean hasEarlierWrite(Intent intent) {
+        return intent.takeEarlier(RecordKind.WRITE, 0).isPresent();
     }
 
     /** The intent under which the batch is committed. */
@@ -62,9 +62,10 @@ public final class KeptBatch {
     }
 
     /** Records a write, after its bytes were put into the log at {@code position}. */
-    public void wrote(long position, long offset, int length, long nowNanos) {
+    public void wrote(Intent intent, long position, long offset, int length, long nowNanos) {
         if (store.isKept()) {
             parts.add(write(
+                    intent,
                     KeptWrite.newBuilder()
                             .setPosition(position)
                             .setOffset(offset)
@@ -74,17 +75,21 @@ public final class KeptBatch {
     }
 
     /** Records a write that has replaced bytes of the log. If the daemon dies in the middle of that, the write is repeated. */
-    public void overwrote(long nowNanos) {
+    public void overwrote(Intent intent, long nowNanos) {
         if (store.isKept()) {
             KeptRecord replaced = overwrite;
-            overwrite = write(KeptWrite.newBuilder(), nowNanos);
+            overwrite = write(intent, KeptWrite.newBuilder(), nowNanos);
             replaced.release();
         }
     }
 
-    private KeptRecord write(KeptWrite.Builder write, long nowNanos) {
+    private KeptRecord write(Intent intent, KeptWrite.Builder write, long nowNanos) {
         return store.addEffect(
-                RecordKind.WRITE, batch.order(), 0, write.setTimeNanos(nowNanos).build());
+                intent,
+                RecordKind.WRITE,
+                batch.order(),
+                0,
+                write.setTimeNanos(nowNanos).build());
     }
 
     /** Records all times that programs have set since the last write. */

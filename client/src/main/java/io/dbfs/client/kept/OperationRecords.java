@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.MessageLite;
 import io.dbfs.client.codec.OperationCodec;
 import io.dbfs.client.model.OperationId;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.kept.RecordKind;
@@ -83,14 +84,14 @@ public final class OperationRecords {
         return new Sequence(record, 1, List.of());
     }
 
-    /** Records that a command is about to be sent. The caller releases the record; the current {@link Intent} holds it as well. */
-    public KeptRecord sending(long group, long fingerprint, OperationId id) {
-        return store.addEffect(RecordKind.OPERATION, group, fingerprint, OperationCodec.toProto(id));
+    /** Records that a command is about to be sent. The caller releases the record; the intent holds it as well. */
+    public KeptRecord sending(Intent intent, long group, long fingerprint, OperationId id) {
+        return store.addEffect(intent, RecordKind.OPERATION, group, fingerprint, OperationCodec.toProto(id));
     }
 
-    /** Records the reply to a command for the rest of the current {@link Intent}. */
-    public void received(KeptRecord operation, MessageLite reply) {
-        store.addEffect(RecordKind.OUTCOME, 0, operation.order(), reply).release();
+    /** Records the reply to a command for the rest of the intent. */
+    public void received(Intent intent, KeptRecord operation, MessageLite reply) {
+        store.addEffect(intent, RecordKind.OUTCOME, 0, operation.order(), reply).release();
     }
 
     public static OperationId idOf(KeptRecord operation) {

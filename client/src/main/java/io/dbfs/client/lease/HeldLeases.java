@@ -8,6 +8,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.concurrent.CallDeadline;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.common.kept.KeptStore;
 import io.dbfs.names.lease.LeaseHolder;
 import io.dbfs.names.lease.LeaseJournal;
@@ -130,7 +131,7 @@ final class HeldLeases {
      *
      * @throws NotLeasedException if it needs a further lease
      */
-    synchronized Optional<NameOutcome> decide(InodeId inode, NameOperation operation) {
+    synchronized Optional<NameOutcome> decide(Intent intent, InodeId inode, NameOperation operation) {
         CallDeadline deadline = options.deadline();
         LeaseHolder valid = awaitValid(inode);
         while (valid != null && valid.isExhausted()) {
@@ -140,7 +141,7 @@ final class HeldLeases {
         if (valid == null || !valid.canDecide(operation)) {
             return Optional.empty();
         }
-        NameOutcome outcome = valid.decide(operation);
+        NameOutcome outcome = valid.decide(intent, operation);
         if (outcome.getCreated() && outcome.getInode().getHomeCluster() != 0) {
             files.created(
                     outcome.getInode().getId(), new ClusterId(outcome.getInode().getHomeCluster()));

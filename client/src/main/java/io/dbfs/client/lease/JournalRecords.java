@@ -20,7 +20,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps one journal, so that a successor can ship the entries that the supernode has not confirmed. Guarded by {@link HeldLeases}. */
 final class JournalRecords implements LeaseJournal.Observer {
@@ -71,29 +70,28 @@ final class JournalRecords implements LeaseJournal.Observer {
         return holder;
     }
 
-    /** Returns the outcome of an operation if an earlier daemon has decided it for the current {@link Intent}. */
-    static Optional<NameOutcome> earlierOutcome(NameOperation operation) {
-        return Intent.current()
-                .takeEarlier(RecordKind.JOURNAL_ENTRY, CommandCall.fingerprintOf(operation))
+    /** Returns the outcome of an operation if an earlier daemon has decided it for this intent. */
+    static Optional<NameOutcome> earlierOutcome(Intent intent, NameOperation operation) {
+        return intent.takeEarlier(RecordKind.JOURNAL_ENTRY, CommandCall.fingerprintOf(operation))
                 .map(entry -> entry.parse(KeptJournalEntry.parser()).getOutcome());
     }
 
     @Override
-    public void added(long number, JournalEntry entry, @Nullable NameOutcome outcome) {
-        KeptJournalEntry.Builder kept =
-                KeptJournalEntry.newBuilder().setNumber(number).setEntry(entry);
-        if (outcome == null) {
-            put(number, store.add(RecordKind.JOURNAL_ENTRY, id, 0, kept.build()));
-        } else {
-            long fingerprint = CommandCall.fingerprintOf(entry.getDecided().getOperation());
-            put(
-                    number,
-                    store.addEffect(
-                            RecordKind.JOURNAL_ENTRY,
-                            id,
-                            fingerprint,
-                            kept.setOutcome(outcome).build()));
-        }
+    public void decided(Intent intent, long number, JournalEntry entry, NameOutcome outcome) {
+        KeptJournalEntry kept = KeptJournalEntry.newBuilder()
+                .setNumber(number)
+                .setEntry(entry)
+                .setOutcome(outcome)
+                .build();
+        long fingerprint = CommandCall.fingerprintOf(entry.getDecided().getOperation());
+        put(number, store.addEffect(intent, RecordKind.JOURNAL_ENTRY, id, fingerprint, kept));
+    }
+
+    @Override
+    public void returned(long number, JournalEntry entry) {
+        KeptJournalEntry kept =
+                KeptJournalEntry.newBuilder().setNumber(number).setEntry(entry).build();
+        put(number, store.add(RecordKind.JOURNAL_ENTRY, id, 0, kept));
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.kept.Intent;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.names.lease.NotLeasedException;
 import io.dbfs.proto.InodeType;
@@ -32,7 +31,7 @@ record LeasedChanges(
     private static final int FURTHER_LEASES_MAX = 2;
 
     NameOutcome execute(Caller caller, NameCommand command) {
-        if (Intent.current().hasEarlierEffects()) {
+        if (caller.intent().hasEarlierEffects()) {
             return repeat(caller, command);
         }
         if (command instanceof NameCommand.TouchInodes touch) {
@@ -59,6 +58,7 @@ record LeasedChanges(
     /** An earlier daemon may have decided the command, or sent it to the supernode, which then knows its outcome. */
     private NameOutcome repeat(Caller caller, NameCommand command) {
         return JournalRecords.earlierOutcome(
+                        caller.intent(),
                         NameCommandCodec.toProto(caller, command).build())
                 .map(outcome -> {
                     // The outcome is too old to be cached.
@@ -97,7 +97,7 @@ record LeasedChanges(
                 change.source().ifPresent(this::fetchIfMissing);
             }
             try {
-                return held.decide(subject, operation).map(outcome -> {
+                return held.decide(caller.intent(), subject, operation).map(outcome -> {
                     Refusals.check(outcome.getRefusal());
                     return NameCalls.outcome(outcome);
                 });

@@ -14,6 +14,7 @@ import io.dbfs.client.model.lock.LockFence;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
+import io.dbfs.common.kept.Intent;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -25,25 +26,27 @@ import org.jspecify.annotations.Nullable;
 record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files, LostChanges lost, int replicas)
         implements ContentsClient {
     @Override
-    public ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence) {
-        return deferOrAdmit(command, fence).orElseGet(() -> files.observed(id, cluster.execute(command, fence)));
+    public ContentsOutcome execute(Intent intent, ContentsCommand command, @Nullable LockFence fence) {
+        return deferOrAdmit(intent, command, fence)
+                .orElseGet(() -> files.observed(id, cluster.execute(intent, command, fence)));
     }
 
     @Override
-    public Supplier<ContentsOutcome> prepare(ContentsCommand command, @Nullable LockFence fence) {
-        Optional<ContentsOutcome> deferred = deferOrAdmit(command, fence);
+    public Supplier<ContentsOutcome> prepare(Intent intent, ContentsCommand command, @Nullable LockFence fence) {
+        Optional<ContentsOutcome> deferred = deferOrAdmit(intent, command, fence);
         if (deferred.isPresent()) {
             return deferred::get;
         }
-        Supplier<ContentsOutcome> request = cluster.prepare(command, fence);
+        Supplier<ContentsOutcome> request = cluster.prepare(intent, command, fence);
         return () -> files.observed(id, request.get());
     }
 
     /** Returns the outcome if the command can wait for the journal. Otherwise stores the contents that must precede it. */
-    private Optional<ContentsOutcome> deferOrAdmit(ContentsCommand command, @Nullable LockFence fence) {
+    private Optional<ContentsOutcome> deferOrAdmit(Intent intent, ContentsCommand command, @Nullable LockFence fence) {
         List<InodeId> inodes = command.files();
-        Optional<ContentsOutcome> deferred =
-                fence == null && inodes.size() == 1 ? files.defer(inodes.get(0), command, replicas) : Optional.empty();
+        Optional<ContentsOutcome> deferred = fence == null && inodes.size() == 1
+                ? files.defer(intent, inodes.get(0), command, replicas)
+                : Optional.empty();
         if (deferred.isEmpty()) {
             files.store(inodes);
             files.requireHome(id, inodes);

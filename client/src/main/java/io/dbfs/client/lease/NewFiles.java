@@ -9,6 +9,7 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.kept.RecordKind;
@@ -113,7 +114,7 @@ final class NewFiles {
         deferred.values().forEach(KeptRecord::release);
     }
 
-    private void keep(NewFile file, FirstContents contents) {
+    private void keep(Intent intent, NewFile file, FirstContents contents) {
         if (store.isKept()) {
             KeptContents kept = KeptContents.newBuilder()
                     .setCommit(ContentsCodec.commit(contents.commit()))
@@ -121,13 +122,17 @@ final class NewFiles {
                     .build();
             KeptRecord replaced = file.record;
             file.record = store.addEffect(
-                    RecordKind.DEFERRED_CONTENTS, contents.commit().inode().value(), 0, kept);
+                    intent,
+                    RecordKind.DEFERRED_CONTENTS,
+                    contents.commit().inode().value(),
+                    0,
+                    kept);
             replaced.release();
         }
     }
 
     /** Returns the outcome if the command can wait for the journal. */
-    synchronized Optional<ContentsOutcome> defer(InodeId inode, ContentsCommand command, int replicas) {
+    synchronized Optional<ContentsOutcome> defer(Intent intent, InodeId inode, ContentsCommand command, int replicas) {
         NewFile file = files.get(inode.value());
         if (file == null || !takesMore(file)) {
             return Optional.empty();
@@ -137,7 +142,7 @@ final class NewFiles {
             bytes += before == null ? after.bytes() : 0;
             file.contents = after;
             file.replicas = replicas == 0 ? file.replicas : replicas;
-            keep(file, after);
+            keep(intent, file, after);
             return new ContentsOutcome(after.attributes(), 0, 0, false, List.of(), true, false);
         });
     }

@@ -12,6 +12,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem.Lock;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.rpc.process.SlowWait;
 import java.time.Duration;
@@ -148,16 +149,16 @@ final class ClusterLocks {
      *
      * @return a wait, which is already complete if the lock was free
      */
-    LockWait acquire(Owner owner, LockCommand.Acquire request) {
+    LockWait acquire(Intent intent, Owner owner, LockCommand.Acquire request) {
         deferred.sendFor(owner.inode());
         ledger.requireKept(owner);
         ledger.begin(owner);
         LockOutcome reply;
         try {
-            reply = send(request);
+            reply = send(intent, request);
             if (reply.result() == LockOutcome.Result.BUSY && reply.retry()) {
                 // The conflicting locks belonged to closed files of another mount and are released now.
-                reply = send(request);
+                reply = send(intent, request);
             }
         } catch (FsException e) {
             if (e.isUnanswered() || e.errno() == Errno.EIO) {
@@ -220,7 +221,7 @@ final class ClusterLocks {
         }
         ledger.requireNotLost(owner);
         try {
-            releaseRange(owner, () -> Optional.of(send(request)));
+            releaseRange(owner, () -> Optional.of(send(Intent.NONE, request)));
         } catch (FsException e) {
             if (e.isUnanswered()) {
                 deferUnlock(request, backlog);
@@ -280,7 +281,7 @@ final class ClusterLocks {
     private void cancel(LockWait wait) {
         workers.execute(() -> {
             try {
-                ledger.cancelled(wait, send(cancellationOf(wait)));
+                ledger.cancelled(wait, send(Intent.NONE, cancellationOf(wait)));
             } catch (FsException e) {
                 giveUp(wait, new FsException(Errno.EINTR, "the cluster has not confirmed the cancellation", e));
             }
@@ -309,12 +310,12 @@ final class ClusterLocks {
         }
     }
 
-    private LockOutcome send(LockCommand command) {
+    private LockOutcome send(Intent intent, LockCommand command) {
         for (int attempt = 1; ; attempt++) {
             long sent = nanoTime.getAsLong();
             long used = ledger.leaseNumber();
             try {
-                LockOutcome reply = client.execute(new LockRequest(holder, used, command));
+                LockOutcome reply = client.execute(intent, new LockRequest(holder, used, command));
                 if (used == 0 && ledger.hasLost(reply.lease().number())) {
                     // A new leader continues a lease that its predecessor had declared expired but not yet dropped.
                     drop(reply.lease().number());
@@ -341,7 +342,7 @@ final class ClusterLocks {
     @CanIgnoreReturnValue
     private Optional<LockOutcome> sendRelease(LockCommand command) {
         try {
-            return Optional.of(send(command));
+            return Optional.of(send(Intent.NONE, command));
         } catch (FsException e) {
             if (e.errno() != Errno.ENOLCK) {
                 throw e;
@@ -366,7 +367,7 @@ final class ClusterLocks {
 
     private void drop(long lease) {
         LockRequest request = new LockRequest(holder, lease, new LockCommand.DropHolder());
-        while (client.execute(request).more()) {
+        while (client.execute(Intent.NONE, request).more()) {
             LOG.debug("more locks to drop");
         }
     }

@@ -3,9 +3,11 @@ package io.dbfs.client.lock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.client.lock.LockIdentities.Identity;
 import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem.PendingLock;
+import io.dbfs.common.kept.Intent;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,7 @@ final class LockAttempt implements PendingLock {
     /** The attempt's effects on the mount. All block, except {@link #abandon}. */
     interface Calls {
         /** Requests the lock from the cluster. EAGAIN if it is taken and the attempt does not wait. */
-        LockWait acquire(Identity owner);
+        LockWait acquire(Intent intent, Identity owner);
 
         /** The lock was granted: drops outdated caches. */
         void granted(ContentsAttributes contents);
@@ -65,7 +67,7 @@ final class LockAttempt implements PendingLock {
     }
 
     @Override
-    public CompletableFuture<Void> ask() {
+    public CompletableFuture<Void> ask(Caller caller) {
         if (!begin()) {
             FsException dying = new FsException(Errno.EINTR, "the program is being killed");
             decide(null, dying);
@@ -73,7 +75,7 @@ final class LockAttempt implements PendingLock {
         }
         LockWait asked;
         try {
-            asked = calls.acquire(identity);
+            asked = calls.acquire(caller.intent(), identity);
         } catch (RuntimeException e) {
             decide(null, e);
             throw e;

@@ -12,6 +12,7 @@ import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.RequestOrder;
+import io.dbfs.common.kept.Intent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,21 +90,21 @@ final class OwnerLocks {
         }
 
         @Override
-        public LockWait acquire(Identity owner) {
+        public LockWait acquire(Intent intent, Identity owner) {
             file.commit();
             LockCommand.Acquire request =
                     new LockCommand.Acquire(owner.owner().inode(), owner.owner().id(), lock, waits);
             long before = endings.changes(owner.owner().inode());
             stamp = file.stamp();
             try {
-                return file.locks().acquire(owner.owner(), request);
+                return file.locks().acquire(intent, owner.owner(), request);
             } catch (FsException e) {
                 if (e.errno() != Errno.EAGAIN || !settle(owner.owner().inode(), before)) {
                     throw e;
                 }
             }
             stamp = file.stamp();
-            return file.locks().acquire(owner.owner(), request);
+            return file.locks().acquire(intent, owner.owner(), request);
         }
 
         @Override

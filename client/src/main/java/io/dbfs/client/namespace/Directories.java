@@ -121,6 +121,7 @@ public final class Directories {
         return handles.opening(caller, memory -> {
             open.opened(directory);
             return handles.add(
+                    caller.intent(),
                     new DirectoryHandle(names.syncOf(directory), budget),
                     memory,
                     HandleRecords.Target.directory(directory));

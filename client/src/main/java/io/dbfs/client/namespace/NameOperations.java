@@ -17,7 +17,6 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
-import io.dbfs.common.kept.Intent;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -180,7 +179,7 @@ public final class NameOperations {
     @CanIgnoreReturnValue
     public NameOutcome execute(Caller caller, NameCommand command) {
         // A command that an earlier daemon has begun was admitted then, and may count towards the quota by now.
-        return Intent.current().hasEarlierEffects()
+        return caller.intent().hasEarlierEffects()
                 ? apply(caller, command)
                 : quotas.execute(caller, command, () -> apply(caller, command));
     }

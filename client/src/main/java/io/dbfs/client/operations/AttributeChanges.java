@@ -73,11 +73,12 @@ public final class AttributeChanges {
         if (change.sizeBytes().isPresent()) {
             files.dropCapability(caller, file);
             files.resize(
+                    caller.intent(),
                     file,
                     ContentsChange.of(file.identity(), change),
                     change.sizeBytes().getAsLong());
         } else if (!file.writer().setTimesWithCommit(nanos(change.atime()), nanos(change.mtime()))) {
-            file.writer().change(ContentsChange.of(file.identity(), change));
+            file.writer().change(caller.intent(), ContentsChange.of(file.identity(), change));
         }
     }
 

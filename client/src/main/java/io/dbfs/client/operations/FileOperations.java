@@ -35,6 +35,7 @@ import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.kept.Intent;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -100,7 +101,7 @@ public final class FileOperations {
             return new FileSystem.Created(names.existing(entry, identity), opened);
         }
         OpenFile file = files.open(identity);
-        return new FileSystem.Created(names.made(entry, identity), opened(file, flags, memory));
+        return new FileSystem.Created(names.made(entry, identity), opened(caller.intent(), file, flags, memory));
     }
 
     /** open(2) with O_TMPFILE. */
@@ -126,7 +127,7 @@ public final class FileOperations {
         file.createdIn(command.parent());
         FileSystem.Entry entry =
                 new FileSystem.Entry(stats.ofNew(file.identity()), 0, stats.forKernelNanos(file.inode()));
-        return new FileSystem.Created(entry, opened(file, flags, memory));
+        return new FileSystem.Created(entry, opened(caller.intent(), file, flags, memory));
     }
 
     /** Whether this unlinked inode may be a file that {@link #createUnnamed} is about to open. */
@@ -149,12 +150,12 @@ public final class FileOperations {
             }
             if (flags.truncates()) {
                 dropCapability(caller, file);
-                file.writer().change(ContentsChange.size(identity, 0));
+                file.writer().change(caller.intent(), ContentsChange.size(identity, 0));
             } else {
                 revalidate(file, flags);
                 OpenChecks.requireAllowed(file, flags);
             }
-            return opened(file, flags, memory);
+            return opened(caller.intent(), file, flags, memory);
         } catch (FsException e) {
             files.close(file);
             throw e;
@@ -186,7 +187,7 @@ public final class FileOperations {
         return reply;
     }
 
-    private FileSystem.Opened opened(OpenFile file, OpenFlags flags, Reservation memory) {
+    private FileSystem.Opened opened(Intent intent, OpenFile file, OpenFlags flags, Reservation memory) {
         // Close-to-open consistency: the opener must see everything committed before.
         kernel.eofPages().free(file);
         boolean keepCache = kernel.pages().keepAt(file.inode(), file.contents().version());
@@ -194,6 +195,7 @@ public final class FileOperations {
         boolean direct =
                 (flags.appends() && flags.writes()) || kernel.eofPages().isReadPastPages(file);
         HandleId handle = handles.add(
+                intent,
                 new FileHandle(
                         file,
                         flags,
@@ -353,9 +355,9 @@ public final class FileOperations {
             quotas.requireRoom(file, offset, length);
         }
         if (allocation.zeroes()) {
-            file.writer().zero(offset, length, allocation.keepsSize());
+            file.writer().zero(caller.intent(), offset, length, allocation.keepsSize());
         } else if (!allocation.keepsSize()) {
-            file.writer().extend(allocation.end());
+            file.writer().extend(caller.intent(), allocation.end());
         }
         if (!allocation.keepsSize()) {
             kernel.eofPages().extendedHere(file, allocation.end());
@@ -363,8 +365,8 @@ public final class FileOperations {
     }
 
     /** Truncates or extends a file for a local program. */
-    void resize(OpenFile file, ContentsChange change, long size) {
-        file.writer().change(change);
+    void resize(Intent intent, OpenFile file, ContentsChange change, long size) {
+        file.writer().change(intent, change);
         kernel.eofPages().extendedHere(file, size);
     }
 

@@ -14,6 +14,7 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.natives.MemoryPages;
 import java.nio.ByteBuffer;
 import java.util.OptionalInt;
@@ -95,7 +96,7 @@ public final class FileTransfers {
         FileHandle handle = files.loaded(id);
         OpenFile file = handle.file();
         OpenFlags flags = currentFlags.isPresent() ? new OpenFlags(currentFlags.getAsInt()) : handle.flags();
-        if (!KeptBatch.hasEarlierWrite()) {
+        if (!KeptBatch.hasEarlierWrite(caller.intent())) {
             int count = source.remaining();
             try {
                 admitAndWrite(caller, handle, offset, source, flags);
@@ -122,12 +123,12 @@ public final class FileTransfers {
         }
         files.dropCapability(caller, file);
         if (!handle.usesPages(flags)) {
-            write(handle, offset, source, flags.appends() ? WriteMode.APPEND : WriteMode.POSITIONED);
+            write(caller.intent(), handle, offset, source, flags.appends() ? WriteMode.APPEND : WriteMode.POSITIONED);
             kernel.eofPages().extendedPastPages(file);
         } else if (flags.appends()) {
-            appendThroughPages(handle, offset, source);
+            appendThroughPages(caller.intent(), handle, offset, source);
         } else {
-            write(handle, offset, source, WriteMode.POSITIONED);
+            write(caller.intent(), handle, offset, source, WriteMode.POSITIONED);
             kernel.eofPages().extendedHere(file, offset + count);
             handle.dropBehind()
                     .wrote(offset, count)
@@ -136,11 +137,11 @@ public final class FileTransfers {
     }
 
     /** For a descriptor that got O_APPEND after its open. The kernel has cached the data at the offset, which may be wrong. */
-    private void appendThroughPages(FileHandle handle, long offset, ByteBuffer source) {
+    private void appendThroughPages(Intent intent, FileHandle handle, long offset, ByteBuffer source) {
         OpenFile file = handle.file();
         long end = offset + source.remaining();
         boolean mayBeSplit = offset % MemoryPages.BYTES != 0 && end % MemoryPages.BYTES == 0;
-        write(handle, offset, source, mayBeSplit ? WriteMode.APPEND_FIRST_PART : WriteMode.APPEND_LAST_PART);
+        write(intent, handle, offset, source, mayBeSplit ? WriteMode.APPEND_FIRST_PART : WriteMode.APPEND_LAST_PART);
         kernel.eofPages().extendedHere(file, end);
         kernel.pages().lost(file.inode());
         if (file.contents().sizeBytes() != end) {
@@ -149,18 +150,18 @@ public final class FileTransfers {
     }
 
     /** The kernel follows this with an fsync if one is needed. */
-    public void writePages(HandleId id, long offset, ByteBuffer source) {
+    public void writePages(Intent intent, HandleId id, long offset, ByteBuffer source) {
         FileHandle handle = files.loaded(id);
-        if (!KeptBatch.hasEarlierWrite()) {
+        if (!KeptBatch.hasEarlierWrite(intent)) {
             quotas.chargePages(handle.file(), offset, source.remaining());
-            write(handle, offset, source, WriteMode.POSITIONED);
+            write(intent, handle, offset, source, WriteMode.POSITIONED);
         }
     }
 
-    private void write(FileHandle handle, long offset, ByteBuffer source, WriteMode mode) {
+    private void write(Intent intent, FileHandle handle, long offset, ByteBuffer source, WriteMode mode) {
         kernel.notices().pagesUsed(handle.file().inode());
         locks.requireKept(handle.file());
         handle.file().errors().reportToWrite(handle.errors());
-        handle.file().writer().write(offset, source, mode);
+        handle.file().writer().write(intent, offset, source, mode);
     }
 }

@@ -44,7 +44,7 @@ public final class FlagOperations {
     public void set(Caller caller, InodeId inode, InodeFlags flags) {
         Identity identity = stats.oldIdentity(inode);
         if (identity.isRegular()) {
-            files.with(identity, file -> file.writer().change(ContentsChange.flags(identity, flags)));
+            files.with(identity, file -> file.writer().change(caller.intent(), ContentsChange.flags(identity, flags)));
         }
         names.execute(caller, NameCommand.SetIdentity.flags(inode, flags));
         // The ctime has changed, but the kernel does not expect this ioctl(2) to change attributes.

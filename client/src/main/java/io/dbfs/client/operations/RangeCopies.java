@@ -11,6 +11,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem;
+import io.dbfs.common.kept.Intent;
 
 /** Copies ranges of files by sharing their chunks. Thread-safe; blocks. */
 public final class RangeCopies {
@@ -40,7 +41,7 @@ public final class RangeCopies {
                 source.offset(),
                 Math.min(length, from.file().contents().sizeBytes() - source.offset()));
         FileOperations.commit(from);
-        return clone(source.inode(), 0, source.offset(), target, length);
+        return clone(caller.intent(), source.inode(), 0, source.offset(), target, length);
     }
 
     /** As {@link #copyRange}, from a file in a snapshot. */
@@ -49,7 +50,7 @@ public final class RangeCopies {
         FileHandle to = files.loaded(target.handle());
         prepareClone(caller, source.identity(), source.sizeBytes(), to);
         quotas.admitClone(to.file(), target.offset(), reader, offset, Math.min(length, source.sizeBytes() - offset));
-        return clone(source.identity().inode(), source.epoch(), offset, target, length);
+        return clone(caller.intent(), source.identity().inode(), source.epoch(), offset, target, length);
     }
 
     private void prepareClone(Caller caller, Identity source, long sourceBytes, FileHandle to) {
@@ -65,10 +66,11 @@ public final class RangeCopies {
         files.dropCapability(caller, to.file());
     }
 
-    private long clone(InodeId source, long epoch, long offset, FileSystem.FileRange target, long length) {
+    private long clone(
+            Intent intent, InodeId source, long epoch, long offset, FileSystem.FileRange target, long length) {
         FileHandle to = files.loaded(target.handle());
         FileOperations.commit(to);
-        long copied = to.file().writer().copyFrom(source, epoch, offset, target.offset(), length);
+        long copied = to.file().writer().copyFrom(intent, source, epoch, offset, target.offset(), length);
         kernel.eofPages().extendedPastPages(to.file());
         return copied;
     }

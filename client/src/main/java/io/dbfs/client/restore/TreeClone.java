@@ -91,7 +91,7 @@ public final class TreeClone implements AutoCloseable {
         inodes.setFlags();
         HandleId handle = fileSystem.openDirectory(Caller.ROOT, parent);
         try {
-            fileSystem.fsyncDirectory(parent, handle, false);
+            fileSystem.fsyncDirectory(Caller.ROOT, parent, handle, false);
         } finally {
             fileSystem.releaseDirectory(parent, handle);
         }

@@ -80,7 +80,8 @@ final class OpenSnapshotFiles {
         }
         HandleRecords.Target target = HandleRecords.Target.inSnapshot(identity.inode(), epoch);
         return negated(handles.opening(
-                caller, memory -> handles.add(new Slot(target, load(epoch, identity)), memory, target)));
+                caller,
+                memory -> handles.add(caller.intent(), new Slot(target, load(epoch, identity)), memory, target)));
     }
 
     private Open load(long epoch, Identity identity) {

@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 abstract class ReadOnlySnapshots extends ForwardingFileSystem {
     private static final PendingLock GRANTED = new PendingLock() {
         @Override
-        public CompletableFuture<Void> ask() {
+        public CompletableFuture<Void> ask(Caller caller) {
             return CompletableFuture.completedFuture(null);
         }
 
@@ -124,9 +124,9 @@ abstract class ReadOnlySnapshots extends ForwardingFileSystem {
     }
 
     @Override
-    public void writePages(InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+    public void writePages(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
         nodes.requireLive(inode);
-        super.writePages(inode, handle, offset, source);
+        super.writePages(caller, inode, handle, offset, source);
     }
 
     @Override
@@ -168,9 +168,9 @@ abstract class ReadOnlySnapshots extends ForwardingFileSystem {
     }
 
     @Override
-    public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
+    public void fsyncDirectory(Caller caller, InodeId directory, HandleId handle, boolean dataOnly) {
         if (!nodes.contains(directory)) {
-            super.fsyncDirectory(directory, handle, dataOnly);
+            super.fsyncDirectory(caller, directory, handle, dataOnly);
         }
     }
 

@@ -17,6 +17,7 @@ import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.Intent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -191,7 +192,7 @@ final class BatchCommitter {
         }
         durability.awaitOneReplica(commit.newChunks());
         ContentsCommand command = commit.toCommand(inode, durability.state(), durability::confirmedFirst);
-        send(new Sent(batch, commit, stamp(), batch.commitIntent().call(() -> prepare(command))));
+        send(new Sent(batch, commit, stamp(), prepare(batch.commitIntent(), command)));
     }
 
     /** A failure to sync older chunks must not drop the new data. The next fsync repeats the attempt and reports the failure. */
@@ -311,12 +312,12 @@ final class BatchCommitter {
     }
 
     /** Changes size, times or flags in order with the commits. A truncation also applies to uncommitted data. */
-    void change(ContentsChange change) {
+    void change(Intent intent, ContentsChange change) {
         inOrder(() -> {
             long now = services.time().epochNanos();
             long stamp = stamp();
             ContentsAttributes before = file.committed();
-            ContentsAttributes after = execute(change.toCommand(now)).attributes();
+            ContentsAttributes after = execute(intent, change.toCommand(now)).attributes();
             durability.committed(before, after);
             if (change.sizeBytes().isEmpty()) {
                 file.commits().changed(List.of(), after, stamp);
@@ -332,7 +333,7 @@ final class BatchCommitter {
     }
 
     /** Makes [offset, offset + length) a hole, and the file at least {@code minSize} long. Everything must be committed. */
-    void zero(long offset, long length, long minSize) {
+    void zero(Intent intent, long offset, long length, long minSize) {
         inOrder(() -> {
             List<Extent> holes = new ArrayList<>();
             for (long at = offset; at < offset + length; at += HOLE_BYTES_MAX) {
@@ -348,25 +349,27 @@ final class BatchCommitter {
                     OptionalLong.empty());
             long stamp = stamp();
             ContentsAttributes before = file.committed();
-            ContentsAttributes after = execute(commit).attributes();
+            ContentsAttributes after = execute(intent, commit).attributes();
             durability.committed(before, after);
             file.commits().changed(holes, after, stamp);
         });
     }
 
     /** One step of copying a range of a file in the same cluster. Everything must be committed. */
-    ContentsOutcome copyFrom(InodeId source, long sourceEpoch, long from, long to, long length) {
+    ContentsOutcome copyFrom(Intent intent, InodeId source, long sourceEpoch, long from, long to, long length) {
         return inOrder(() -> {
             long stamp = stamp();
             // The source's chunks are unknown here; the returned attributes tell whether they are durable.
-            ContentsOutcome outcome = execute(new ContentsCommand.Clone(
-                    source,
-                    sourceEpoch,
-                    from,
-                    inode,
-                    to,
-                    length,
-                    services.time().epochNanos()));
+            ContentsOutcome outcome = execute(
+                    intent,
+                    new ContentsCommand.Clone(
+                            source,
+                            sourceEpoch,
+                            from,
+                            inode,
+                            to,
+                            length,
+                            services.time().epochNanos()));
             if (outcome.clonedBytes() > 0) {
                 file.commits().changedUnknown(outcome.attributes(), stamp);
             }
@@ -380,14 +383,14 @@ final class BatchCommitter {
     }
 
     /** Executes a command, unless the data was written under a lock that was lost. */
-    private ContentsOutcome execute(ContentsCommand command) {
+    private ContentsOutcome execute(Intent intent, ContentsCommand command) {
         return home.contents()
-                .execute(command, services.fences().of(home.id(), inode).orElse(null));
+                .execute(intent, command, services.fences().of(home.id(), inode).orElse(null));
     }
 
     /** As {@link #execute}, for a command that is repeated after a timeout. */
-    private Supplier<ContentsOutcome> prepare(ContentsCommand command) {
+    private Supplier<ContentsOutcome> prepare(Intent intent, ContentsCommand command) {
         return home.contents()
-                .prepare(command, services.fences().of(home.id(), inode).orElse(null));
+                .prepare(intent, command, services.fences().of(home.id(), inode).orElse(null));
     }
 }

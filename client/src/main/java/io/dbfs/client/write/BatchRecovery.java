@@ -21,6 +21,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.buffer.BufferPool;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.kept.RecordKind;
 import java.nio.ByteBuffer;
@@ -31,6 +32,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,7 +47,7 @@ final class BatchRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(BatchRecovery.class);
 
     private final InheritedBatch batch;
-    private final Function<ContentsCommand, Supplier<ContentsOutcome>> cluster;
+    private final BiFunction<Intent, ContentsCommand, Supplier<ContentsOutcome>> cluster;
     private final HomeCluster home;
     private final UploadContext sender;
     private final FileDurability durability;
@@ -72,7 +74,7 @@ final class BatchRecovery {
             HomeCluster home,
             FileDurability durability,
             WriteLimits limits,
-            Function<ContentsCommand, Supplier<ContentsOutcome>> cluster) {
+            BiFunction<Intent, ContentsCommand, Supplier<ContentsOutcome>> cluster) {
         this.cluster = cluster;
         this.batch = batch;
         this.home = home;
@@ -164,7 +166,7 @@ final class BatchRecovery {
         ContentsCommand command = batch.isAppended()
                 ? new ContentsCommand.Append(batch.inode(), data)
                 : new ContentsCommand.Commit(batch.inode(), data, 0, batch.atimeNanos(), batch.mtimeNanos());
-        Supplier<ContentsOutcome> request = untilAnswered(() -> batch.commit().call(() -> cluster.apply(command)));
+        Supplier<ContentsOutcome> request = untilAnswered(() -> cluster.apply(batch.commit(), command));
         ContentsOutcome unused = untilAnswered(request);
     }
 

@@ -14,6 +14,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.concurrent.CallDeadline;
+import io.dbfs.common.kept.Intent;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
@@ -53,19 +54,19 @@ public final class FileWriter {
     }
 
     /** Writes all of {@code source}. */
-    public void write(long offset, ByteBuffer source, WriteMode mode) {
+    public void write(Intent intent, long offset, ByteBuffer source, WriteMode mode) {
         int end = source.limit();
         long position = offset;
         long knownErrors = file.errors().count();
         while (source.position() < end) {
             int count = Math.min(end - source.position(), PART_BYTES_MAX);
             source.limit(source.position() + count);
-            writePart(position, source, mode, knownErrors);
+            writePart(intent, position, source, mode, knownErrors);
             position += count;
         }
     }
 
-    private void writePart(long offset, ByteBuffer part, WriteMode mode, long knownErrors) {
+    private void writePart(Intent intent, long offset, ByteBuffer part, WriteMode mode, long knownErrors) {
         // The first call sends a request.
         int chunkSizeBytes = home.sender().placements().chunkSizeBytes();
         CallDeadline deadline = home.sender().deadline();
@@ -74,7 +75,7 @@ public final class FileWriter {
             flush(false);
         }
         while (true) {
-            WriteResult result = file.writes().write(mode, offset, part, chunkSizeBytes, knownErrors);
+            WriteResult result = file.writes().write(intent, mode, offset, part, chunkSizeBytes, knownErrors);
             if (result.isCommitDue()) {
                 services.flusher().commitSoon(this);
             }
@@ -227,26 +228,26 @@ public final class FileWriter {
     }
 
     /** Changes size, times or flags at the cluster, in order with this file's commits. */
-    public void change(ContentsChange change) {
+    public void change(Intent intent, ContentsChange change) {
         // A successor could not tell whether a truncation came before or after the writes that it inherits.
         if (file.writes().hasAppended()
                 || change.sizeBytes().isEmpty()
                 || services.files().store().isKept()) {
             flush(false);
         }
-        committer.change(change);
+        committer.change(intent, change);
     }
 
     /** Makes a range a hole, in order with this file's commits. Extends the file unless {@code keepsSize}. */
-    public void zero(long offset, long length, boolean keepsSize) {
+    public void zero(Intent intent, long offset, long length, boolean keepsSize) {
         flush(false);
-        committer.zero(offset, length, keepsSize ? 0 : offset + length);
+        committer.zero(intent, offset, length, keepsSize ? 0 : offset + length);
     }
 
     /** Extends the file to at least this length. */
-    public void extend(long end) {
+    public void extend(Intent intent, long end) {
         flush(false);
-        committer.zero(end, 0, end);
+        committer.zero(intent, end, 0, end);
     }
 
     /**
@@ -254,12 +255,13 @@ public final class FileWriter {
      *
      * @return copied bytes; fewer than requested at the end of the source, or after the timeout
      */
-    public long copyFrom(InodeId source, long sourceEpoch, long from, long to, long length) {
+    public long copyFrom(Intent intent, InodeId source, long sourceEpoch, long from, long to, long length) {
         long deadline =
                 services.time().monotonicNanos() + services.limits().timeout().toNanos();
         long done = 0;
         while (done < length && (done == 0 || services.time().monotonicNanos() - deadline < 0)) {
-            ContentsOutcome step = committer.copyFrom(source, sourceEpoch, from + done, to + done, length - done);
+            ContentsOutcome step =
+                    committer.copyFrom(intent, source, sourceEpoch, from + done, to + done, length - done);
             done += step.clonedBytes();
             ThreadOperation.current().progressed();
             if (step.cloneComplete()) {

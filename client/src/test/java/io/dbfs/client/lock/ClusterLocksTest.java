@@ -11,6 +11,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem.Lock;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.common.kept.KeptStore;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +65,7 @@ final class ClusterLocksTest {
 
     private static LockWait acquire(ClusterLocks locks, long owner) {
         return locks.acquire(
+                Intent.NONE,
                 new Owner(FILE, owner),
                 new LockCommand.Acquire(FILE, owner, new Lock(true, true, 0, Long.MAX_VALUE, 0), true));
     }

@@ -12,6 +12,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
+import io.dbfs.common.kept.Intent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,7 +56,7 @@ final class MemoryLocks implements LocksClient {
     }
 
     @Override
-    public synchronized LockOutcome execute(LockRequest request) {
+    public synchronized LockOutcome execute(Intent intent, LockRequest request) {
         LockOutcome.Result result = LockOutcome.Result.DONE;
         long owner = 0;
         if (request.command() instanceof LockCommand.Acquire acquire) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.client.kept.LockRecords;
 import io.dbfs.client.lock.MemoryLocks.Place;
 import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.common.Caller;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -258,7 +259,7 @@ final class OwnerLocksModelTest {
 
     private void ask(Call call, boolean lives) {
         try {
-            call.outcome = call.pending.ask();
+            call.outcome = call.pending.ask(Caller.ROOT);
         } catch (FsException refused) {
             call.outcome = CompletableFuture.failedFuture(refused);
             if (lives && refused.errno() == Errno.EAGAIN) {

@@ -20,6 +20,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
+import io.dbfs.common.kept.Intent;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -171,7 +172,7 @@ final class PlacementPoolTest {
     /** Returns prepared replies to allocations. */
     private static final class FullCluster implements ContentsClient {
         @Override
-        public Supplier<ContentsOutcome> prepare(ContentsCommand command, @Nullable LockFence fence) {
+        public Supplier<ContentsOutcome> prepare(Intent intent, ContentsCommand command, @Nullable LockFence fence) {
             throw new AssertionError("the pool commits nothing");
         }
 
@@ -216,7 +217,7 @@ final class PlacementPoolTest {
         }
 
         @Override
-        public ContentsOutcome execute(ContentsCommand command, @Nullable LockFence fence) {
+        public ContentsOutcome execute(Intent intent, ContentsCommand command, @Nullable LockFence fence) {
             throw new UnsupportedOperationException();
         }
 

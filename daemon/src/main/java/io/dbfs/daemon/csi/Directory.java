@@ -107,7 +107,7 @@ record Directory(FileSystem fileSystem, InodeId inode) {
     void sync() {
         HandleId handle = fileSystem.openDirectory(Caller.ROOT, inode);
         try {
-            fileSystem.fsyncDirectory(inode, handle, false);
+            fileSystem.fsyncDirectory(Caller.ROOT, inode, handle, false);
         } finally {
             fileSystem.releaseDirectory(inode, handle);
         }

@@ -225,7 +225,7 @@ final class PathOperations extends FuseStubFS {
     public int write(String path, Pointer source, long size, long offset, FuseFileInfo info) {
         return open("write", info, (inode, handle) -> {
             if (NativeStructs.writesPages(info)) {
-                fileSystem.writePages(inode, handle, offset, NativeStructs.buffer(source, size));
+                fileSystem.writePages(Caller.ROOT, inode, handle, offset, NativeStructs.buffer(source, size));
             } else {
                 fileSystem.write(
                         caller(),
@@ -301,7 +301,7 @@ final class PathOperations extends FuseStubFS {
     /** Called by {@link JnrSession}: jnr-fuse's own callback lacks a parameter. */
     int syncDirectory(HandleId handle, boolean dataOnly) {
         return guard.run("fsyncdir", handle, () -> {
-            fileSystem.fsyncDirectory(directories.inode(handle), handle, dataOnly);
+            fileSystem.fsyncDirectory(Caller.ROOT, directories.inode(handle), handle, dataOnly);
             return 0;
         });
     }

@@ -6,6 +6,7 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem.Created;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.fuse.MemoryFileSystem;
 import io.dbfs.fuse.Privileges;
 import io.dbfs.fuse.kernel.handler.ChangedPermissions;
@@ -102,6 +103,6 @@ final class UndeliveredReplyTest {
         body.accept(bytes);
         int length = bytes.position();
         bytes.putInt(0, length).putInt(4, opcode.code()).putLong(8, 42).putLong(16, node);
-        dispatcher.dispatch(request, length, reply);
+        dispatcher.dispatch(Intent.NONE, request, length, reply);
     }
 }

@@ -143,7 +143,7 @@ public class FileAccess implements AutoCloseable {
         LockOwner owner = new LockOwner(inode, handle, handle.value());
         Lock whole = new Lock(true, true, 0, Long.MAX_VALUE, 0);
         try {
-            fileSystem.lock(owner, whole, false).ask().join();
+            fileSystem.lock(owner, whole, false).ask(Caller.ROOT).join();
             return true;
         } catch (CompletionException e) {
             throw e.getCause() instanceof FsException failure ? failure : e;

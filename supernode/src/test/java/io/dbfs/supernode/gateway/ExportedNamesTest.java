@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
 import io.dbfs.names.lease.LeaseHolder;
@@ -273,7 +274,9 @@ class ExportedNamesTest {
         make(LIMITED, 0, work, "a", InodeType.FIFO);
         make(EVERYWHERE, 0, work, "draft", InodeType.FIFO);
         LeaseHolder holder = lease(work);
-        assertFalse(holder.decide(rename(work, "draft", work, "report").build()).hasRefusal());
+        assertFalse(
+                holder.decide(Intent.NONE, rename(work, "draft", work, "report").build())
+                        .hasRefusal());
 
         List<NameOutcome> replies =
                 system.begin(LIMITED, rename(work, "a", work, "report").build(), system.names::execute);
@@ -292,7 +295,9 @@ class ExportedNamesTest {
                 .getCapabilities(0)
                 .isEmpty());
         LeaseHolder holder = lease(work, outside);
-        assertFalse(holder.decide(rename(work, "file", outside, "file").build()).hasRefusal());
+        assertFalse(
+                holder.decide(Intent.NONE, rename(work, "file", outside, "file").build())
+                        .hasRefusal());
 
         List<GetCapabilitiesReply> replies = system.begin(LIMITED, request, system.capabilities::getCapabilities);
         end(holder);

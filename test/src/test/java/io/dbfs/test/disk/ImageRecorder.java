@@ -1,5 +1,6 @@
 package io.dbfs.test.disk;
 
+import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.ForwardingFileSystem;
 import io.dbfs.common.fs.HandleId;
@@ -46,8 +47,8 @@ final class ImageRecorder extends ForwardingFileSystem {
     }
 
     @Override
-    public void fsyncDirectory(InodeId inode, HandleId handle, boolean dataOnly) {
-        record(() -> super.fsyncDirectory(inode, handle, dataOnly));
+    public void fsyncDirectory(Caller caller, InodeId inode, HandleId handle, boolean dataOnly) {
+        record(() -> super.fsyncDirectory(caller, inode, handle, dataOnly));
     }
 
     /** The state without any unsynced change is not saved before the fsync, because it has not changed since it was last saved. */

@@ -51,9 +51,9 @@ final class ImpairedFileSystem extends ForwardingFileSystem {
     }
 
     @Override
-    public void writePages(InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+    public void writePages(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
         change();
-        super.writePages(inode, handle, offset, source);
+        super.writePages(caller, inode, handle, offset, source);
     }
 
     /** A full disk has room for what was written before. */
@@ -66,10 +66,10 @@ final class ImpairedFileSystem extends ForwardingFileSystem {
     }
 
     @Override
-    public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
+    public void fsyncDirectory(Caller caller, InodeId directory, HandleId handle, boolean dataOnly) {
         if (state == DiskState.BROKEN) {
             throw new FsException(Errno.EIO);
         }
-        super.fsyncDirectory(directory, handle, dataOnly);
+        super.fsyncDirectory(caller, directory, handle, dataOnly);
     }
 }

@@ -45,7 +45,7 @@ final class StrictDiskTest {
 
     private void sync(InodeId directory) {
         HandleId handle = disk.openDirectory(Caller.ROOT, directory);
-        disk.fsyncDirectory(directory, handle, false);
+        disk.fsyncDirectory(Caller.ROOT, directory, handle, false);
         disk.releaseDirectory(directory, handle);
     }
 

@@ -2,6 +2,7 @@ package io.dbfs.test.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -25,7 +26,7 @@ final class SyncOnDbfsTest {
         AtomicInteger synced = new AtomicInteger();
         ForwardingFileSystem files = new ForwardingFileSystem(new MemoryFileSystem(0, false)) {
             @Override
-            public void fsyncDirectory(InodeId inode, HandleId handle, boolean dataOnly) {
+            public void fsyncDirectory(Caller caller, InodeId inode, HandleId handle, boolean dataOnly) {
                 if (inode.equals(InodeId.ROOT)) {
                     throw new FsException(Errno.EIO, "another program has lost a write");
                 }

@@ -57,7 +57,8 @@ final class VolatileContents {
         Attributes unused = disk.setAttributes(
                 Caller.ROOT, inode, Optional.empty(), AttributeChange.NONE.withSizeBytes(reverted.sizeBytes()));
         HandleId handle = disk.open(Caller.ROOT, inode, READ_WRITE).handle();
-        reverted.pages().forEach((at, bytes) -> disk.writePages(inode, handle, at, bytes.asReadOnlyByteBuffer()));
+        reverted.pages()
+                .forEach((at, bytes) -> disk.writePages(Caller.ROOT, inode, handle, at, bytes.asReadOnlyByteBuffer()));
         disk.release(inode, handle);
         forget(inode);
     }

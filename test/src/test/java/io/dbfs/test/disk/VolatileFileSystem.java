@@ -108,9 +108,9 @@ final class VolatileFileSystem extends ForwardingFileSystem {
     }
 
     @Override
-    public synchronized void writePages(InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+    public synchronized void writePages(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
         contents.beforeChange(inode, offset, source.remaining());
-        super.writePages(inode, handle, offset, source);
+        super.writePages(caller, inode, handle, offset, source);
     }
 
     @Override
@@ -128,8 +128,8 @@ final class VolatileFileSystem extends ForwardingFileSystem {
     }
 
     @Override
-    public synchronized void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
-        super.fsyncDirectory(directory, handle, dataOnly);
+    public synchronized void fsyncDirectory(Caller caller, InodeId directory, HandleId handle, boolean dataOnly) {
+        super.fsyncDirectory(caller, directory, handle, dataOnly);
         names.sync(directory);
         commitJournal();
     }

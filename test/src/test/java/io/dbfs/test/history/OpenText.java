@@ -90,7 +90,7 @@ final class OpenText implements AutoCloseable {
     void lock() {
         fileSystem
                 .lock(new LockOwner(inode, handle, 1), WHOLE_FILE, false)
-                .ask()
+                .ask(Caller.ROOT)
                 .join();
     }
 

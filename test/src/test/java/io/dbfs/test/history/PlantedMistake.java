@@ -248,9 +248,9 @@ enum PlantedMistake {
             PendingLock asked = super.lock(owner, lock, waits);
             return new PendingLock() {
                 @Override
-                public CompletableFuture<Void> ask() {
+                public CompletableFuture<Void> ask(Caller caller) {
                     try {
-                        return asked.ask();
+                        return asked.ask(caller);
                     } catch (FsException refused) {
                         if (refused.errno() == Errno.EAGAIN) {
                             return CompletableFuture.completedFuture(null);

@@ -75,7 +75,7 @@ final class SharedNames {
         HandleId handle = fileSystem.openDirectory(Caller.ROOT, directory);
         try {
             T result = change.get();
-            fileSystem.fsyncDirectory(directory, handle, false);
+            fileSystem.fsyncDirectory(Caller.ROOT, directory, handle, false);
             return result;
         } finally {
             fileSystem.releaseDirectory(directory, handle);

@@ -152,7 +152,7 @@ public final class Workers {
                     if (store.isKept()) {
                         dispatch(store.begin(request.peekUnique()), memory, request, length, reply);
                     } else {
-                        dispatcher.dispatch(request, length, reply);
+                        dispatcher.dispatch(Intent.NONE, request, length, reply);
                     }
                 }
             }
@@ -171,9 +171,8 @@ public final class Workers {
     private void dispatch(Intent intent, RequestMemory memory, Request request, int length, Reply reply)
             throws InterruptedException {
         serving.enter();
-        Intent outer = intent.enter();
         try {
-            dispatcher.dispatch(request, length, reply);
+            dispatcher.dispatch(intent, request, length, reply);
             PendingRequest deferred = reply.deferred();
             if (deferred == null) {
                 intent.end();
@@ -183,7 +182,6 @@ public final class Workers {
             }
             memory.vacate();
         } finally {
-            outer.enter();
             serving.leave();
         }
     }

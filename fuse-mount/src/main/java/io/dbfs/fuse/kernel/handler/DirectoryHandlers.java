@@ -66,7 +66,7 @@ public final class DirectoryHandlers {
 
     private void fsync(Request in, Reply reply) {
         HandleId handle = in.handle();
-        fileSystem.fsyncDirectory(in.inode(), handle, (in.u32() & FSYNC_DATA_ONLY) != 0);
+        fileSystem.fsyncDirectory(in.caller(), in.inode(), handle, (in.u32() & FSYNC_DATA_ONLY) != 0);
         reply.send();
     }
 }

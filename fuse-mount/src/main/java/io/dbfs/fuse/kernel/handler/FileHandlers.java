@@ -150,7 +150,7 @@ public final class FileHandlers {
             clearPrivileges(in.caller(), in.inode(), Optional.of(handle));
         }
         if ((writeFlags & WRITE_CACHED_PAGES) != 0) {
-            fileSystem.writePages(in.inode(), handle, offset, in.data(size));
+            fileSystem.writePages(in.caller(), in.inode(), handle, offset, in.data(size));
         } else {
             fileSystem.write(in.caller(), in.inode(), handle, offset, in.data(size), OptionalInt.of(flags));
         }

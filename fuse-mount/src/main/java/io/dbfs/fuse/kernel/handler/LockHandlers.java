@@ -89,7 +89,7 @@ public final class LockHandlers {
         if (!reply.pending().onAbandon(pending::abandon)) {
             pending.abandon();
         }
-        CompletableFuture<Void> held = pending.ask();
+        CompletableFuture<Void> held = pending.ask(in.caller());
         if (held.isDone() && !held.isCompletedExceptionally()) {
             if (!reply.send()) {
                 pending.abandon();

@@ -3,6 +3,7 @@ package io.dbfs.fuse.kernel.protocol;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.common.log.CurrentOperation;
 import io.dbfs.common.metrics.CallTimes;
 import java.nio.BufferUnderflowException;
@@ -63,9 +64,9 @@ public final class Dispatcher {
     }
 
     /** Serves a request of this length. */
-    public void dispatch(Request request, int length, Reply reply) {
+    public void dispatch(Intent intent, Request request, int length, Reply reply) {
         try {
-            request.begin(length);
+            request.begin(intent, length);
         } catch (BufferUnderflowException malformed) {
             LOG.error("request of {} bytes is malformed", length);
             reply.begin(request.unique());

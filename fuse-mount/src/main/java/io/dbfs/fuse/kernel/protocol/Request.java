@@ -4,6 +4,7 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.kept.Intent;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -22,9 +23,7 @@ public final class Request {
     private int opcode;
     private long unique;
     private long node;
-    private int uid;
-    private int gid;
-    private int pid;
+    private Caller caller = Caller.ROOT;
 
     public Request(ByteBuffer bytes, NodeIds nodes) {
         this.bytes = bytes;
@@ -36,7 +35,7 @@ public final class Request {
      *
      * @throws BufferUnderflowException if it is shorter than its header says
      */
-    void begin(int length) {
+    void begin(Intent intent, int length) {
         bytes.clear().limit(length);
         if (length < HEADER_BYTES) {
             throw new BufferUnderflowException();
@@ -45,9 +44,10 @@ public final class Request {
         opcode = u32();
         unique = u64();
         node = u64();
-        uid = u32();
-        gid = u32();
-        pid = u32();
+        int uid = u32();
+        int gid = u32();
+        int pid = u32();
+        caller = new Caller(uid, gid, pid, 0, intent);
         skip(4);
         if (declared != length) {
             throw new BufferUnderflowException();
@@ -100,8 +100,9 @@ public final class Request {
         return nodes.inode(u64());
     }
 
+    /** Returns the requesting process, with the intent of this request. */
     public Caller caller() {
-        return new Caller(uid, gid, pid);
+        return caller;
     }
 
     /** The caller, with the umask in the next field. If the kernel has already applied it, applying it again has no effect. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.kenai.jffi.MemoryIO;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.fuse.kernel.IdleRequests;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -100,10 +101,10 @@ final class DispatcherTest {
     @Test
     void requestsOfAnotherLengthThanTheySayAreEio() {
         put(Opcode.LOOKUP.code(), 8);
-        dispatcher.dispatch(request, Request.HEADER_BYTES + 4, reply);
+        dispatcher.dispatch(Intent.NONE, request, Request.HEADER_BYTES + 4, reply);
         assertAnswered(Errno.EIO);
         answers.clear();
-        dispatcher.dispatch(request, 7, reply);
+        dispatcher.dispatch(Intent.NONE, request, 7, reply);
         assertEquals(1, answers.size());
     }
 
@@ -128,7 +129,7 @@ final class DispatcherTest {
 
     private void dispatch(int opcode, int bodyBytes) {
         put(opcode, bodyBytes);
-        dispatcher.dispatch(request, Request.HEADER_BYTES + bodyBytes, reply);
+        dispatcher.dispatch(Intent.NONE, request, Request.HEADER_BYTES + bodyBytes, reply);
     }
 
     private void put(int opcode, int bodyBytes) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.kenai.jffi.MemoryIO;
 import io.dbfs.common.Errno;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.fuse.kernel.protocol.Signals.State;
 import java.nio.ByteBuffer;
@@ -54,7 +55,7 @@ final class RequestsTest {
                 .putLong(unique + 1)
                 .putLong(1);
         bytes.put(new byte[16]).putLong(unique);
-        dispatcher.dispatch(request, Request.HEADER_BYTES + INTERRUPT_BYTES, reply);
+        dispatcher.dispatch(Intent.NONE, request, Request.HEADER_BYTES + INTERRUPT_BYTES, reply);
     }
 
     @Test

@@ -21,6 +21,10 @@ import java.util.concurrent.CompletableFuture;
  * <p>All methods are thread-safe. Every expected failure is an {@link io.dbfs.common.FsException}; any other exception is a bug,
  * which the adapter logs and reports as EIO. Every method returns within the mount's operation timeout. The kernel checks
  * permissions ({@code default_permissions}) unless {@link #checksPermissions}.
+ *
+ * <p>After a takeover, the requests that had no reply are served again. An operation whose effects must not be repeated
+ * therefore takes a {@link Caller}, which carries the request's {@link io.dbfs.common.kept.Intent}. That interface
+ * lists the rules for a new operation.
  */
 public interface FileSystem extends AutoCloseable {
     /** The directory to mount. */
@@ -142,9 +146,9 @@ public interface FileSystem extends AutoCloseable {
 
     /**
      * Writes back dirty pages of shared mappings (mmap(2)) at {@code offset}, also under O_APPEND: the kernel may use any
-     * writable handle of the inode.
+     * writable handle of the inode. Only the intent of the caller is meaningful.
      */
-    void writePages(InodeId inode, HandleId handle, long offset, ByteBuffer source);
+    void writePages(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source);
 
     /** close(2) of one descriptor: makes all writes visible to every later open, on every mount. */
     void flush(InodeId inode, HandleId handle);
@@ -242,7 +246,7 @@ public interface FileSystem extends AutoCloseable {
 
     void releaseDirectory(InodeId directory, HandleId handle);
 
-    void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly);
+    void fsyncDirectory(Caller caller, InodeId directory, HandleId handle, boolean dataOnly);
 
     /** syncfs(2): makes all writes durable, including those to closed files. */
     default void sync(Caller caller) {}
@@ -339,7 +343,7 @@ public interface FileSystem extends AutoCloseable {
          * @return completes when the lock is held; fails with an {@link FsException}. Continuations may block
          * @throws FsException if the lock is refused at once
          */
-        CompletableFuture<Void> ask();
+        CompletableFuture<Void> ask(Caller caller);
 
         /** Cancels the wait: the future of {@link #ask} fails with EINTR unless the lock has been granted. Does not block. */
         void interrupt();

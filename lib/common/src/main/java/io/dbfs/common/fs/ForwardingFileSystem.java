@@ -157,8 +157,8 @@ public abstract class ForwardingFileSystem implements FileSystem {
     }
 
     @Override
-    public void writePages(InodeId inode, HandleId handle, long offset, ByteBuffer source) {
-        delegate.get().writePages(inode, handle, offset, source);
+    public void writePages(Caller caller, InodeId inode, HandleId handle, long offset, ByteBuffer source) {
+        delegate.get().writePages(caller, inode, handle, offset, source);
     }
 
     @Override
@@ -247,8 +247,8 @@ public abstract class ForwardingFileSystem implements FileSystem {
     }
 
     @Override
-    public void fsyncDirectory(InodeId directory, HandleId handle, boolean dataOnly) {
-        delegate.get().fsyncDirectory(directory, handle, dataOnly);
+    public void fsyncDirectory(Caller caller, InodeId directory, HandleId handle, boolean dataOnly) {
+        delegate.get().fsyncDirectory(caller, directory, handle, dataOnly);
     }
 
     @Override

@@ -1,122 +1,80 @@
 package io.dbfs.common.kept;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
- * Work that a successor repeats if this daemon dies before it is finished: a request of the kernel, or the commit of a write batch. Each
- * effect of that work is recorded under the intent's id, and the intent holds these records until it ends. When the work is repeated, the
- * code that would cause an effect finds the earlier record instead, so that the effect happens exactly once. Thread-safe.
+ * Work that a successor repeats if this daemon dies before it is finished: a request of the kernel, or the commit of a
+ * write batch. Each effect of the work is recorded under its intent, which holds the records until it ends. Repeated
+ * work finds these records instead of causing the effects again, so each effect happens exactly once. Thread-safe.
+ *
+ * <p>A new FUSE operation must follow these rules to survive a takeover:
+ *
+ * <ol>
+ *   <li>If it only reads, or if repeating it changes nothing, it needs no intent.
+ *   <li>Otherwise its {@code FileSystem} method takes the request's {@code Caller}, which carries the intent. It
+ *       passes one of the two to everything that sends a command, buffers a write or opens a handle. Those methods
+ *       record their own effects. Passing {@code Caller.ROOT} or {@link #NONE} would let an effect happen twice.
+ *   <li>A new kind of effect needs a {@link RecordKind}. Call {@link #takeEarlier} first, and use the record if there
+ *       is one. Otherwise call {@link KeptStore#addEffect} before the effect can be observed. Each attempt must compute
+ *       the same keys, and cause the effects that share a key in the same order.
+ *   <li>A check that the operation's own effect can make fail, such as a quota check, is skipped if the intent
+ *       {@link #hasEarlierEffects}.
+ *   <li>Work that outlives the request does not use the request's intent. It has its own or {@link #NONE}.
+ * </ol>
  */
-public final class Intent {
-    /** The intent of work that is not repeated. */
-    public static final Intent NONE = new Intent(0, List.of());
-
-    private static final ThreadLocal<Intent> CURRENT = ThreadLocal.withInitial(() -> NONE);
-
-    private final long id;
-    private final boolean hasEarlierEffects;
-
-    /** The effects of earlier daemons that this attempt has not reached yet, oldest first. */
-    @GuardedBy("this")
-    private final List<KeptRecord> earlier;
-
-    @GuardedBy("this")
-    private final List<Runnable> endings = new ArrayList<>(0);
-
-    @GuardedBy("this")
-    private boolean ended;
-
-    Intent(long id, List<KeptRecord> earlierEffects) {
-        this.id = id;
-        this.hasEarlierEffects = !earlierEffects.isEmpty();
-        this.earlier = hasEarlierEffects ? new ArrayList<>(earlierEffects) : List.of();
-        for (KeptRecord effect : earlierEffects) {
-            endings.add(effect.retain()::release);
+public interface Intent {
+    /** The intent of work that is never repeated: background tasks, and all requests on a mount without a keeper. */
+    Intent NONE = new Intent() {
+        @Override
+        public long id() {
+            return 0;
         }
-    }
 
-    /** The intent that the calling thread works on. */
-    public static Intent current() {
-        return CURRENT.get();
-    }
-
-    /** Makes this the intent of the calling thread, and returns the one before, which must be entered again afterwards. */
-    @CanIgnoreReturnValue
-    public Intent enter() {
-        Intent outer = CURRENT.get();
-        CURRENT.set(this);
-        return outer;
-    }
-
-    /** Does work for this intent on the calling thread. */
-    public <T> T call(Supplier<T> work) {
-        Intent outer = enter();
-        try {
-            return work.get();
-        } finally {
-            outer.enter();
+        @Override
+        public boolean isKept() {
+            return false;
         }
-    }
 
-    long id() {
-        return id;
-    }
+        @Override
+        public boolean hasEarlierEffects() {
+            return false;
+        }
 
-    /** Whether the effects of this intent are recorded. */
-    public boolean isKept() {
-        return id != 0;
-    }
-
-    /** Whether an earlier daemon has got far enough with this work to record an effect. */
-    public boolean hasEarlierEffects() {
-        return hasEarlierEffects;
-    }
-
-    /** Returns the oldest effect of an earlier daemon with this kind and key. Each effect is returned once. */
-    public Optional<KeptRecord> takeEarlier(RecordKind kind, long key) {
-        if (!hasEarlierEffects) {
+        @Override
+        public Optional<KeptRecord> takeEarlier(RecordKind kind, long key) {
             return Optional.empty();
         }
-        synchronized (this) {
-            if (ended) {
-                return Optional.empty();
-            }
-            Optional<KeptRecord> found = earlier.stream()
-                    .filter(effect -> effect.is(kind) && effect.key() == key)
-                    .findFirst();
-            found.ifPresent(earlier::remove);
-            return found;
+
+        @Override
+        public void atEnd(Runnable action) {
+            action.run();
         }
-    }
+
+        @Override
+        public void end() {}
+    };
+
+    /** Returns the number that identifies this work in every daemon of the mount, or 0 for {@link #NONE}. */
+    long id();
+
+    /** Returns whether a successor would repeat this work. Callers check this to save the cost of building a record. */
+    boolean isKept();
+
+    /** Returns whether an earlier daemon has recorded an effect of this work. The result never changes. */
+    boolean hasEarlierEffects();
+
+    /**
+     * Returns the oldest effect of an earlier daemon with this kind and key. Each effect is returned once, and none
+     * after {@link #end}. The intent remains the holder of the record.
+     */
+    Optional<KeptRecord> takeEarlier(RecordKind kind, long key);
 
     /** Runs an action when the intent ends, or at once if it has ended or is not kept. */
-    public void atEnd(Runnable action) {
-        if (isKept()) {
-            synchronized (this) {
-                if (!ended) {
-                    endings.add(action);
-                    return;
-                }
-            }
-        }
-        action.run();
-    }
+    void atEnd(Runnable action);
 
-    /** Releases the effects, because no successor will repeat the work any more. A second call does nothing. */
-    public void end() {
-        if (!isKept()) {
-            return;
-        }
-        List<Runnable> actions;
-        synchronized (this) {
-            actions = ended ? List.of() : endings;
-            ended = true;
-        }
-        actions.forEach(Runnable::run);
-    }
+    /**
+     * Releases the effects. The code that began the work calls this once no successor can repeat it, which for a
+     * request is when the kernel has the reply. A second call does nothing.
+     */
+    void end();
 }

@@ -118,12 +118,14 @@ public final class KeptStore {
         return isKept() ? add(kind, 0, owner, key, payload.toByteArray()) : KeptRecord.NONE;
     }
 
-    /** Adds a record as an effect of the current {@link Intent}, which holds it in addition to the caller. */
-    public KeptRecord addEffect(RecordKind kind, long owner, long key, MessageLite payload) {
+    /**
+     * Adds a record as an effect of an intent, which holds it in addition to the caller. With {@link Intent#NONE} the
+     * caller is its only holder.
+     */
+    public KeptRecord addEffect(Intent intent, RecordKind kind, long owner, long key, MessageLite payload) {
         if (!isKept()) {
             return KeptRecord.NONE;
         }
-        Intent intent = Intent.current();
         KeptRecord record = add(kind, intent.id(), owner, key, payload.toByteArray());
         intent.atEnd(record.retain()::release);
         return record;
@@ -180,12 +182,12 @@ public final class KeptStore {
 
     /** Begins new work. The id is not 0, and is never used for other work on this mount. */
     public Intent begin(long id) {
-        return isKept() ? new Intent(id, List.of()) : Intent.NONE;
+        return isKept() ? new KeptIntent(id, List.of()) : Intent.NONE;
     }
 
     /** Continues work that an earlier daemon has not finished. This must precede the release of any of its effects. */
     public synchronized Intent resume(long id) {
-        return resumed.computeIfAbsent(id, first -> new Intent(id, effectsByIntent.getOrDefault(id, List.of())));
+        return resumed.computeIfAbsent(id, first -> new KeptIntent(id, effectsByIntent.getOrDefault(id, List.of())));
     }
 
     /** Returns the unfinished work of which an inherited record is an effect. */

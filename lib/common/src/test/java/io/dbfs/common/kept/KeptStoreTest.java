@@ -33,7 +33,7 @@ final class KeptStoreTest {
     }
 
     private KeptRecord addEffect(Intent intent, long key, String text) {
-        return intent.call(() -> store.addEffect(RecordKind.HANDLE, 0, key, StringValue.of(text)));
+        return store.addEffect(intent, RecordKind.HANDLE, 0, key, StringValue.of(text));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.dbfs.names.lease;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.machine.Transaction;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.LeaseCommands;
@@ -163,7 +164,7 @@ public final class LeaseHolder {
      *
      * @throws NotLeasedException if it needs another lease
      */
-    public NameOutcome decide(NameOperation operation) {
+    public NameOutcome decide(Intent intent, NameOperation operation) {
         DecidedOperation.Builder decided =
                 DecidedOperation.newBuilder().setOperation(operation).setTimeNanos(clock.now());
         boolean makesFile = operation.getCreate().getType() == InodeType.REGULAR;
@@ -192,7 +193,7 @@ public final class LeaseHolder {
         JournalEntry entry = JournalEntry.newBuilder()
                 .setDecided(decided.setDigest(JournalRules.digest(outcome)))
                 .build();
-        journal.add(LeaseJournal.Pending.of(entry, outcome, now), outcome);
+        journal.addDecision(intent, LeaseJournal.Pending.of(entry, outcome, now), outcome);
         if (outcome.getCreated()) {
             nextInode++;
         }
@@ -421,13 +422,7 @@ public final class LeaseHolder {
             covered.forEach(inode -> LeasedRecords.delete(changes, inode));
             state.commit(changes);
         }
-        journal.add(
-                new LeaseJournal.Pending(
-                        JournalEntry.newBuilder().setReturned(lease).build(),
-                        new long[0],
-                        0,
-                        null,
-                        nanoTime.getAsLong()),
-                null);
+        journal.addReturn(new LeaseJournal.Pending(
+                JournalEntry.newBuilder().setReturned(lease).build(), new long[0], 0, null, nanoTime.getAsLong()));
     }
 }

@@ -1,5 +1,6 @@
 package io.dbfs.names.lease;
 
+import io.dbfs.common.kept.Intent;
 import io.dbfs.names.JournalRules;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;
@@ -46,8 +47,11 @@ public final class LeaseJournal {
     public interface Observer {
         Observer NONE = new Observer() {};
 
-        /** {@code outcome} is the result for the program; null if the entry returns a lease. */
-        default void added(long number, JournalEntry entry, @Nullable NameOutcome outcome) {}
+        /** Reports a new entry for an operation, with the intent of its request and the result for the program. */
+        default void decided(Intent intent, long number, JournalEntry entry, NameOutcome outcome) {}
+
+        /** Reports a new entry that returns a lease. */
+        default void returned(long number, JournalEntry entry) {}
 
         default void replaced(long number, JournalEntry entry) {}
 
@@ -140,9 +144,14 @@ public final class LeaseJournal {
         unconfirmed.forEach(this::append);
     }
 
-    void add(Pending pending, @Nullable NameOutcome outcome) {
+    void addDecision(Intent intent, Pending pending, NameOutcome outcome) {
         append(pending);
-        observer.added(length(), pending.entry(), outcome);
+        observer.decided(intent, length(), pending.entry(), outcome);
+    }
+
+    void addReturn(Pending pending) {
+        append(pending);
+        observer.returned(length(), pending.entry());
     }
 
     private void append(Pending pending) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.names.state.LeaseTable;
 import io.dbfs.proto.AcquireLeaseRequest;
 import io.dbfs.proto.CreateOperation;
@@ -53,12 +54,14 @@ final class HostileJournalTest {
     /** Ships the creation of a file, changed by the test, and returns the errno. */
     private int ship(Consumer<JournalBatch.Builder> change) {
         LeaseHolder holder = leaseRoot();
-        assertTrue(holder.decide(NameOperation.newBuilder()
-                        .setCreate(CreateOperation.newBuilder()
-                                .setParent(ROOT)
-                                .setName(ByteString.copyFromUtf8("f"))
-                                .setType(InodeType.REGULAR))
-                        .build())
+        assertTrue(holder.decide(
+                        Intent.NONE,
+                        NameOperation.newBuilder()
+                                .setCreate(CreateOperation.newBuilder()
+                                        .setParent(ROOT)
+                                        .setName(ByteString.copyFromUtf8("f"))
+                                        .setType(InodeType.REGULAR))
+                                .build())
                 .getCreated());
         JournalBatch.Builder batch = holder.journal().batch(1).message().toBuilder();
         change.accept(batch);

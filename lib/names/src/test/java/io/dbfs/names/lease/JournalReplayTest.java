@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.state.LeaseTable;
 import io.dbfs.proto.AcquireLeaseRequest;
@@ -275,7 +276,7 @@ final class JournalReplayTest {
     }
 
     private long mine(NameOperation operation) {
-        return inodeOf(holder.decide(byUser(operation)));
+        return inodeOf(holder.decide(Intent.NONE, byUser(operation)));
     }
 
     private long theirs(NameOperation operation) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.kept.Intent;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.state.NamesTables.Name;
 import io.dbfs.proto.EntryRecord;
@@ -356,7 +357,7 @@ final class ModelMount {
 
     private NameOutcome decide(LeaseHolder leases, NameOperation operation) {
         try {
-            return leases.decide(operation);
+            return leases.decide(Intent.NONE, operation);
         } catch (NotLeasedException missing) {
             long ancestor = missing.inode();
             long target = operation.getRename().getNewParent();
