@@ -4,7 +4,10 @@ import io.dbfs.client.chunk.BadReplicaListener;
 import io.dbfs.client.chunk.ChunkTransport;
 import io.dbfs.client.chunk.ChunkTransportOptions;
 import io.dbfs.client.chunk.WireChunkTransport;
+import io.dbfs.client.connection.Clusters;
 import io.dbfs.client.connection.Connection;
+import io.dbfs.client.connection.NamesClient;
+import io.dbfs.client.connection.OrphanHolder;
 import io.dbfs.client.inflight.OperationsInFlight;
 import io.dbfs.client.lease.DirectoryLeases;
 import io.dbfs.client.lease.LeaseOptions;
@@ -18,7 +21,6 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
 import io.dbfs.common.TimeSource;
-import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.kept.RecordKind;
 import io.dbfs.rpc.Channels;
@@ -28,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -89,42 +91,41 @@ final class MountConnection implements AutoCloseable {
         return connection;
     }
 
-    MountServices services(MountConfig config, HeapBudget budget) {
-        return new MountServices(
-                connection,
-                leases == null ? connection.names() : leases.names(),
-                leases == null ? connection::cluster : leases,
-                cluster -> transport(config, cluster),
-                TimeSource.SYSTEM,
-                threads,
-                budget,
-                store);
+    MountThreads threads() {
+        return threads;
     }
 
-    /** Starts the background tasks of the mount. */
-    void start(MountConfig config, MountParts parts) {
-        OperationsInFlight operations = parts.operations;
-        connection
-                .session()
-                .keep(
-                        threads.sessionTimer(),
-                        parts::tryRelease,
-                        () -> parts.inheriting,
-                        operations::report,
-                        operations::profile);
+    /** Returns the client of the namespace, which uses directory leases if the mount has them. */
+    NamesClient names() {
+        return leases == null ? connection.names() : leases.names();
+    }
+
+    /** Returns the clients of the clusters, which use directory leases if the mount has them. */
+    Clusters clusters() {
+        return leases == null ? connection::cluster : leases;
+    }
+
+    /** Starts to renew the session and the leases, and to receive invalidations. */
+    void start(
+            MountConfig config,
+            OrphanHolder orphans,
+            BooleanSupplier inheriting,
+            OperationsInFlight operations,
+            RemoteInvalidations changes,
+            MountCaches caches) {
+        connection.session().keep(threads.sessionTimer(), orphans, inheriting, operations::report, operations::profile);
         if (!config.attributeValidity().isZero() || !config.entryValidity().isZero()) {
-            RemoteInvalidations changes = parts.remoteInvalidations;
             connection
                     .watches()
                     .start(changes.ofNames(), changes::contentsOf, threads.watchTimer(), threads.connectors());
         }
         if (leases != null) {
-            leases.start(parts.caches());
+            leases.start(caches);
         }
-        parts.stats.atimes().start(threads.timer(), threads.workers(), config.commitDelay());
     }
 
-    private ChunkTransport transport(MountConfig config, ClusterId cluster) {
+    /** Creates a transport to a cluster's nodes, which is closed with this connection. */
+    ChunkTransport transport(MountConfig config, ClusterId cluster) {
         BadReplicaListener report = (chunk, node, missing) -> report(cluster, chunk, node, missing);
         ChunkTransport transport = new WireChunkTransport(
                 channels,
@@ -167,16 +168,14 @@ final class MountConnection implements AutoCloseable {
 
     /**
      * See {@link DirectoryLeases#recover}. That is also needed if the configuration has disabled leases since the previous daemon.
-     *
-     * @param retrying runs a step until it succeeds
      */
-    void recoverJournal(MountConfig config, MountCaches caches, Consumer<Runnable> retrying) {
+    void recoverJournal(MountConfig config, MountCaches caches) {
         if (leases != null) {
-            retrying.accept(leases::recover);
+            Takeover.retry(leases::recover);
         } else if (store.newest(RecordKind.JOURNAL).isPresent()) {
             try (DirectoryLeases temporary = leases(connection, MountConfig.SHIP_DELAY, config, store)) {
                 temporary.start(caches);
-                retrying.accept(temporary::recover);
+                Takeover.retry(temporary::recover);
             }
         }
     }

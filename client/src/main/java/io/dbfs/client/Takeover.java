@@ -1,13 +1,21 @@
 package io.dbfs.client;
 
+import io.dbfs.client.attributes.AttributeService;
+import io.dbfs.client.file.UnseenErrors;
+import io.dbfs.client.handle.UnsyncedFiles;
 import io.dbfs.client.kept.HandleRecords;
 import io.dbfs.client.kept.InheritedBatch;
 import io.dbfs.client.lock.FileLocks;
 import io.dbfs.client.model.Identity;
+import io.dbfs.client.namespace.Directories;
+import io.dbfs.client.operations.FileOperations;
+import io.dbfs.client.quota.FileQuotas;
 import io.dbfs.client.upload.HomeCluster;
+import io.dbfs.client.upload.HomeClusters;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.common.kept.KeptStore;
@@ -19,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -36,43 +45,66 @@ final class Takeover {
     private static final int INODES_PER_REQUEST = 1_000;
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final MountConfig config;
-    private final MountConnection connection;
-    private final MountServices services;
-    private final MountParts parts;
     private final KeptStore store;
+    private final AttributeService stats;
+    private final FileOperations files;
+    private final Directories directories;
+    private final FileLocks locks;
+    private final HomeClusters homes;
+    private final UnsyncedFiles unsynced;
+    private final UnseenErrors unseenErrors;
+    private final FileQuotas quotas;
+    private final HeapBudget budget;
+    private final Executor workers;
 
-    Takeover(MountConfig config, MountConnection connection, MountServices services, MountParts parts) {
-        this.config = config;
-        this.connection = connection;
-        this.services = services;
-        this.parts = parts;
-        this.store = services.store();
+    Takeover(
+            KeptStore store,
+            AttributeService stats,
+            FileOperations files,
+            Directories directories,
+            FileLocks locks,
+            HomeClusters homes,
+            UnsyncedFiles unsynced,
+            UnseenErrors unseenErrors,
+            FileQuotas quotas,
+            HeapBudget budget,
+            Executor workers) {
+        this.store = store;
+        this.stats = stats;
+        this.files = files;
+        this.directories = directories;
+        this.locks = locks;
+        this.homes = homes;
+        this.unsynced = unsynced;
+        this.unseenErrors = unseenErrors;
+        this.quotas = quotas;
+        this.budget = budget;
+        this.workers = workers;
     }
 
     /** Waits for the servers for as long as it takes, because nothing can be served without the journal, the handles and the writes. */
-    void run() {
+    void run(Runnable recoverJournal) {
         List<InheritedBatch> batches = InheritedBatch.claim(store);
         List<HandleRecords.Inherited> handles = HandleRecords.live(store).claim();
         // First, because the supernode does not know the files that the journal creates.
-        connection.recoverJournal(config, parts.caches(), Takeover::retry);
+        recoverJournal.run();
         Map<InodeId, Identity> inodes = identities(Stream.concat(
                         handles.stream().map(handle -> handle.target().inode()),
                         batches.stream().map(InheritedBatch::inode))
                 .distinct()
                 .toList());
         // Before the writes, whose commits are fenced by the locks, and whose failures the handles report.
-        Runnable releaseEndedLocks = parts.locks.restore(restore(handles, inodes), parts.homes::of);
+        Runnable releaseEndedLocks = locks.restore(restore(handles, inodes), homes::of);
         commit(batches, inodes);
         releaseEndedLocks.run();
-        identities(parts.unsynced.inherited()).values().forEach(parts.unsynced::add);
+        identities(unsynced.inherited()).values().forEach(unsynced::add);
         // The previous daemon may have died before it released the files that it had deleted.
-        parts.quotas.closedOrphan();
-        parts.inheriting = false;
+        quotas.closedOrphan();
         LOG.info("took over {} handles and {} uncommitted write batches", handles.size(), batches.size());
     }
 
-    private static void retry(Runnable step) {
+    /** Runs a step until it succeeds. */
+    static void retry(Runnable step) {
         while (true) {
             try {
                 step.run();
@@ -92,7 +124,7 @@ final class Takeover {
         Map<InodeId, Identity> found = new HashMap<>();
         for (int from = 0; from < inodes.size(); from += INODES_PER_REQUEST) {
             List<InodeId> some = inodes.subList(from, Math.min(inodes.size(), from + INODES_PER_REQUEST));
-            retry(() -> parts.stats.identities(some).stream()
+            retry(() -> stats.identities(some).stream()
                     .filter(Objects::nonNull)
                     .forEach(identity -> found.put(identity.inode(), identity)));
         }
@@ -103,24 +135,21 @@ final class Takeover {
     private Map<HandleId, FileLocks.Reopened> restore(
             List<HandleRecords.Inherited> handles, Map<InodeId, Identity> inodes) {
         Map<Long, KeptRecord> errors = store.claimNewest(RecordKind.WRITE_ERROR, KeptRecord::owner);
-        Map<HandleId, FileLocks.Reopened> files = new HashMap<>();
+        Map<HandleId, FileLocks.Reopened> reopened = new HashMap<>();
         for (HandleRecords.Inherited handle : handles) {
             InodeId inode = handle.target().inode();
             Identity identity = inodes.get(inode);
             try {
                 if (handle.target().isDirectory()) {
-                    parts.directories.restore(handle);
+                    directories.restore(handle);
                 } else if (identity == null) {
                     throw new FsException(Errno.ESTALE, "the file no longer exists");
                 } else {
-                    parts.files.with(identity, file -> {
+                    files.with(identity, file -> {
                         Optional.ofNullable(errors.remove(inode.value())).ifPresent(file.errors()::restore);
-                        parts.files.restore(handle, identity);
-                        HomeCluster home = parts.homes.of(identity.home());
-                        files.put(
-                                handle.id(),
-                                new FileLocks.Reopened(
-                                        file, home, services.budget().account(handle.uid())));
+                        files.restore(handle, identity);
+                        HomeCluster home = homes.of(identity.home());
+                        reopened.put(handle.id(), new FileLocks.Reopened(file, home, budget.account(handle.uid())));
                     });
                 }
             } catch (FsException e) {
@@ -128,8 +157,8 @@ final class Takeover {
                 handle.record().release();
             }
         }
-        errors.values().forEach(parts.errors::restore);
-        return files;
+        errors.values().forEach(unseenErrors::restore);
+        return reopened;
     }
 
     /** Commits several files at once. Commits that had begun go first, while their cluster still remembers the outcomes. */
@@ -139,8 +168,7 @@ final class Takeover {
                         .sorted(Comparator.comparing(
                                 ofFile -> !ofFile.get(0).commit().hasEarlierEffects()))
                         .map(ofFile -> CompletableFuture.runAsync(
-                                () -> commit(ofFile, inodes.get(ofFile.get(0).inode())),
-                                services.threads().workers()))
+                                () -> commit(ofFile, inodes.get(ofFile.get(0).inode())), workers))
                         .toArray(CompletableFuture[]::new);
         CompletableFuture.allOf(commits).join();
     }
@@ -152,7 +180,7 @@ final class Takeover {
                     ofFile.get(0).inode());
             ofFile.forEach(InheritedBatch::end);
         } else {
-            parts.files.with(identity, file -> file.writer().recover(ofFile));
+            files.with(identity, file -> file.writer().recover(ofFile));
         }
     }
 }

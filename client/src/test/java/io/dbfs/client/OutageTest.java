@@ -109,12 +109,10 @@ final class OutageTest {
         assertEquals("accepted", new String(mount.get("file"), StandardCharsets.UTF_8));
         assertEquals(
                 List.of(fd.inode().value()),
-                mount.fileSystem.parts().flusher.stalled().stream()
-                        .map(SlowWait::inode)
-                        .toList());
+                mount.fileSystem.flusher.stalled().stream().map(SlowWait::inode).toList());
         outage.end();
         Await.until("the data is committed", () -> committed("file").equals("accepted"));
-        Await.until("the file is closed", () -> mount.fileSystem.parts().open.get(fd.inode()) == null);
+        Await.until("the file is closed", () -> mount.fileSystem.open.get(fd.inode()) == null);
     }
 
     @Test
@@ -299,8 +297,8 @@ final class OutageTest {
 
     @Test
     void theClusterTellsWhetherItStillHasTheNodesOfAChunk() {
-        HomeCluster home = mount.fileSystem.parts().homes.of(new ClusterId(1));
-        ChunkPlacement chunk = home.sender().placements().take(1, Set.of());
+        HomeCluster home = mount.fileSystem.homes.of(new ClusterId(1));
+        ChunkPlacement chunk = home.placements().take(1, Set.of());
         assertFalse(home.contents().hasLostNodesOf(chunk));
         assertTrue(home.contents().hasLostNodesOf(chunk.on(List.of(new ChunkReplica(new NodeId(1), "127.0.0.1:1")))));
     }
@@ -338,13 +336,7 @@ final class OutageTest {
         TestMount waiting = system.patientMount(placements);
         Fd fd = waiting.create("file");
         waiting.write(fd, 0, random(200_000));
-        waiting.fileSystem
-                .parts()
-                .homes
-                .of(new ClusterId(1))
-                .sender()
-                .placements()
-                .expire();
+        waiting.fileSystem.homes.of(new ClusterId(1)).placements().expire();
         placements.hold();
         FutureTask<Boolean> sync = new FutureTask<>(() -> waiting.fsync(fd), true);
         DaemonThreads.start("program", sync);

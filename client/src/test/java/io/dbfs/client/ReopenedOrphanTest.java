@@ -24,7 +24,7 @@ final class ReopenedOrphanTest {
             InodeId file = there.create("file").inode();
             there.unlink("file");
 
-            assertTrue(here.fileSystem.parts().tryRelease(file));
+            assertTrue(here.fileSystem.tryRelease(file));
 
             assertFalse(isDeleted(here, file));
             TestMount.assertErrno(Errno.ESTALE, () -> open(here, file));

@@ -108,7 +108,7 @@ public final class TestMount {
 
     /** Waits for the supernode's invalidations of all earlier changes. They precede its reply to the next ping. */
     void awaitInvalidations() {
-        InvalidationTable names = fileSystem.parts().validity.names();
+        InvalidationTable names = fileSystem.validity.names();
         long earlierLeasesEnd = leaseClock.getAsLong() + WatchTimes.LEASE.toNanos();
         Await.until("a later ping is answered", () -> {
             long earlierLeaseLeft = earlierLeasesEnd - leaseClock.getAsLong();
@@ -117,7 +117,7 @@ public final class TestMount {
     }
 
     private Stream<InvalidationTable> streams() {
-        CacheValidity validity = fileSystem.parts().validity;
+        CacheValidity validity = fileSystem.validity;
         return Stream.of(validity.names(), validity.contents(new ClusterId(1)));
     }
 

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +28,12 @@ final class ReplicatedRead {
     private final int offset;
     private final ByteBuffer target;
     private final List<ChunkReplica> order;
-    private final ReplicaAccess access;
+    private final Function<ChunkReplica, ChunkRead> reads;
+    private final Executor executor;
+    private final LateReads lateReads;
+    private final ReplicaOrder replicas;
+    private final UnusableReplicas unusable;
+    private final BadReplicaListener listener;
     private final CompletableFuture<Void> result = new ChunkFetch<>(this::nodes);
     private final Object lock = new Object();
     private final List<Attempt> running = new ArrayList<>();
@@ -46,12 +53,30 @@ final class ReplicatedRead {
     /** A read from one replica. */
     private record Attempt(ChunkReplica replica, ChunkRead read, ByteBuffer buffer, boolean intoTarget) {}
 
-    ReplicatedRead(ChunkPlacement chunk, int offset, ByteBuffer target, ReplicaAccess access) {
+    /**
+     * @param reads creates a read from one replica, without starting it
+     * @param executor runs the reads, which block
+     */
+    ReplicatedRead(
+            ChunkPlacement chunk,
+            int offset,
+            ByteBuffer target,
+            Function<ChunkReplica, ChunkRead> reads,
+            Executor executor,
+            LateReads lateReads,
+            ReplicaOrder replicas,
+            UnusableReplicas unusable,
+            BadReplicaListener listener) {
         this.chunk = chunk;
         this.offset = offset;
         this.target = target.slice();
-        this.access = access;
-        this.order = access.unusable().last(chunk.chunk(), access.replicas().order(chunk.replicas()));
+        this.reads = reads;
+        this.executor = executor;
+        this.lateReads = lateReads;
+        this.replicas = replicas;
+        this.unusable = unusable;
+        this.listener = listener;
+        this.order = unusable.last(chunk.chunk(), replicas.order(chunk.replicas()));
     }
 
     CompletableFuture<Void> result() {
@@ -84,19 +109,19 @@ final class ReplicatedRead {
             boolean intoTarget = !targetInUse;
             targetInUse = true;
             ByteBuffer buffer = intoTarget ? target.duplicate() : ByteBuffer.allocateDirect(target.remaining());
-            attempt = new Attempt(replica, access.attempts().apply(replica), buffer, intoTarget);
+            attempt = new Attempt(replica, reads.apply(replica), buffer, intoTarget);
             running.add(attempt);
-            endedByNext = tried < order.size() ? access.replicas().endedBy(order.get(tried)) : 0;
-            access.replicas().started(replica);
+            endedByNext = tried < order.size() ? replicas.endedBy(order.get(tried)) : 0;
+            replicas.started(replica);
         }
-        access.executor().execute(() -> run(attempt));
+        executor.execute(() -> run(attempt));
         return true;
     }
 
     /** Has the next replica read as well if it is quicker. Returns whether that is settled: it does, or the read is over. */
     boolean readFromQuicker() {
         synchronized (lock) {
-            if (!over && tried < order.size() && !access.replicas().isQuicker(order.get(tried), endedByNext)) {
+            if (!over && tried < order.size() && !replicas.isQuicker(order.get(tried), endedByNext)) {
                 return false;
             }
         }
@@ -111,13 +136,13 @@ final class ReplicatedRead {
         } catch (FsException e) {
             failure = e;
         }
-        access.replicas().ended(attempt.replica());
+        replicas.ended(attempt.replica());
         if (failure == null) {
             succeeded(attempt);
         } else {
             failed(attempt, failure);
         }
-        access.late().share();
+        lateReads.share();
     }
 
     private void succeeded(Attempt attempt) {
@@ -185,8 +210,8 @@ final class ReplicatedRead {
         if (damaged || isElsewhere(failure)) {
             // Not an error: replicas move, and files are overwritten while they are read.
             LOG.debug("read of chunk {} from {}: {}", chunk.chunk(), replica.node(), failure.getMessage());
-            if (access.unusable().found(chunk.chunk(), replica.node(), !damaged)) {
-                access.listener().badReplica(chunk, replica.node(), !damaged);
+            if (unusable.found(chunk.chunk(), replica.node(), !damaged)) {
+                listener.badReplica(chunk, replica.node(), !damaged);
             }
         } else if (failure.errno() == Errno.EACCES) {
             // The capability has expired: the reader gets the extents again, with new ones.
@@ -197,7 +222,7 @@ final class ReplicatedRead {
                     chunk.chunk(),
                     replica.address(),
                     failure.getMessage());
-            access.replicas().failed(replica);
+            replicas.failed(replica);
         }
     }
 

@@ -22,11 +22,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +49,10 @@ public final class WireChunkTransport implements ChunkTransport {
     private final LateReads late = new LateReads();
     private final HedgeBudget hedges = new HedgeBudget();
     private final ThreadPoolExecutor waiting;
-    private final ReplicaAccess access;
+    private final Executor readers;
+    private final ReplicaOrder replicaOrder;
+    private final BadReplicaListener listener;
+    private final Function<ChunkReplica, ChunkRead> reads = this::attempt;
 
     /**
      * Uses the given channels but does not close them.
@@ -76,13 +81,9 @@ public final class WireChunkTransport implements ChunkTransport {
                 new LinkedBlockingQueue<>(),
                 DaemonThreads.factory("chunks"));
         waiting.allowCoreThreadTimeOut(true);
-        this.access = new ReplicaAccess(
-                this::attempt,
-                task -> waiting.execute(CurrentOperation.carry(task)),
-                late,
-                new ReplicaOrder(options.localHosts(), nanoClock),
-                unusable,
-                listener);
+        this.readers = task -> waiting.execute(CurrentOperation.carry(task));
+        this.replicaOrder = new ReplicaOrder(options.localHosts(), nanoClock);
+        this.listener = listener;
     }
 
     @Override
@@ -129,7 +130,8 @@ public final class WireChunkTransport implements ChunkTransport {
     private ReplicatedRead begin(ChunkPlacement chunk, int offset, ByteBuffer target) {
         int length = target.remaining();
         long startNanos = nanoClock.getAsLong();
-        ReplicatedRead read = new ReplicatedRead(chunk, offset, target, access);
+        ReplicatedRead read =
+                new ReplicatedRead(chunk, offset, target, reads, readers, late, replicaOrder, unusable, listener);
         read.readNext();
         hedges.earn();
         if (chunk.replicas().size() > 1 && !read.result().isDone()) {

@@ -1,17 +1,21 @@
 package io.dbfs.client.file;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.client.extent.ExtentCache;
 import io.dbfs.client.extent.SeekPlan;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.Extent;
 import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.Identity;
-import io.dbfs.client.upload.UploadContext;
+import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.TimeSource;
+import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.buffer.HeapBudget;
+import io.dbfs.common.kept.KeptStore;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -31,14 +35,24 @@ public final class FileState {
     private final EofPages eofPages;
     private final WriteErrors errors;
 
-    public FileState(InodeId inode, UploadContext sender, FileServices services) {
-        this.budget = services.budget();
-        this.errors = services.errors().of(inode);
+    public FileState(
+            InodeId inode,
+            HomeCluster home,
+            WriteErrors errors,
+            HeapBudget budget,
+            BufferPool pool,
+            WriteLimits limits,
+            KernelPages kernelPages,
+            ContentsCache cache,
+            TimeSource time,
+            KeptStore store) {
+        this.budget = budget;
+        this.errors = errors;
         ExtentCache extents = new ExtentCache(budget.evictable(this::forgetExtents));
         this.contents = new FileContents(ContentsAttributes.none(inode), extents, errors);
-        this.writes = new LocalWrites(lock, contents, errors, inode, sender, services);
-        this.commits = new LocalCommits(lock, contents, errors, inode, services);
-        this.eofPages = new EofPages(lock, contents, inode, services.time().monotonic());
+        this.writes = new LocalWrites(lock, contents, errors, inode, home, pool, limits, time, store);
+        this.commits = new LocalCommits(lock, contents, errors, inode, pool, limits, kernelPages, cache);
+        this.eofPages = new EofPages(lock, contents, inode, time.monotonic());
     }
 
     /** Writes by programs on this mount. */

@@ -1,12 +1,14 @@
 package io.dbfs.client.file;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.ContentsOutcome;
 import io.dbfs.client.model.Extent;
 import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.buffer.BufferPool;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,14 +28,28 @@ public final class LocalCommits {
 
     private final WriteErrors errors;
     private final InodeId inode;
-    private final FileServices services;
+    private final BufferPool pool;
+    private final WriteLimits limits;
+    private final KernelPages kernelPages;
+    private final ContentsCache cache;
 
-    LocalCommits(Object lock, FileContents contents, WriteErrors errors, InodeId inode, FileServices services) {
+    LocalCommits(
+            Object lock,
+            FileContents contents,
+            WriteErrors errors,
+            InodeId inode,
+            BufferPool pool,
+            WriteLimits limits,
+            KernelPages kernelPages,
+            ContentsCache cache) {
         this.lock = lock;
         this.contents = contents;
         this.errors = errors;
         this.inode = inode;
-        this.services = services;
+        this.pool = pool;
+        this.limits = limits;
+        this.kernelPages = kernelPages;
+        this.cache = cache;
     }
 
     /** The next batch to commit. */
@@ -56,7 +72,7 @@ public final class LocalCommits {
                     live += piece.length();
                 }
             }
-            return live <= services.limits().inlineBytes();
+            return live <= limits.inlineBytes();
         }
     }
 
@@ -106,11 +122,11 @@ public final class LocalCommits {
                 contents.forgetExtents();
             } else {
                 contents.committed(after.version(), commit.pieces());
-                services.kernelPages().changed(inode, after.version());
+                kernelPages.changed(inode, after.version());
             }
             contents.batches().remove(batch);
-            batch.end(services.pool());
-            services.contents().update(after, stamp);
+            batch.end(pool);
+            cache.update(after, stamp);
             if (outcome.appliedEarlier()) {
                 contents.observe(after);
             } else {
@@ -141,7 +157,7 @@ public final class LocalCommits {
             batch.close();
             contents.overlay().removeIf(batch::holds);
             contents.batches().remove(batch);
-            batch.end(services.pool());
+            batch.end(pool);
             contents.updateSize();
             return List.copyOf(batch.logs());
         }
@@ -152,7 +168,7 @@ public final class LocalCommits {
         synchronized (lock) {
             errors.add(error);
             contents.forgetExtents();
-            services.kernelPages().lost(inode);
+            kernelPages.lost(inode);
             return discard(batch);
         }
     }
@@ -166,7 +182,7 @@ public final class LocalCommits {
             WriteBatch.Lost lost = batch.cutAt(buffer, contents.overlay());
             if (!lost.logs().isEmpty()) {
                 cutLaterBatches(batch, lost.offset());
-                services.kernelPages().lost(inode);
+                kernelPages.lost(inode);
                 contents.updateSize();
                 // Under the same lock, so that no program can continue as if the data were there.
                 errors.add(error);
@@ -205,7 +221,7 @@ public final class LocalCommits {
     /** Frees the memory of buffers that are stored or dropped. */
     public void release(List<ChunkBuffer> buffers) {
         synchronized (lock) {
-            buffers.forEach(buffer -> buffer.release(services.pool()));
+            buffers.forEach(buffer -> buffer.release(pool));
         }
     }
 
@@ -236,8 +252,8 @@ public final class LocalCommits {
 
     @GuardedBy("lock")
     private void changed(ContentsAttributes after, long stamp) {
-        services.kernelPages().changed(inode, after.version());
-        services.contents().update(after, stamp);
+        kernelPages.changed(inode, after.version());
+        cache.update(after, stamp);
         contents.changed(after);
     }
 }

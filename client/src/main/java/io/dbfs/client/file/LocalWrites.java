@@ -6,12 +6,15 @@ import io.dbfs.client.kept.KeptBatch;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.Extent;
 import io.dbfs.client.model.Identity;
-import io.dbfs.client.upload.UploadContext;
+import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FileSize;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.TimeSource;
+import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.kept.Intent;
+import io.dbfs.common.kept.KeptStore;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
@@ -33,8 +36,11 @@ public final class LocalWrites {
 
     private final WriteErrors errors;
     private final InodeId inode;
-    private final UploadContext sender;
-    private final FileServices services;
+    private final HomeCluster home;
+    private final BufferPool pool;
+    private final WriteLimits limits;
+    private final TimeSource time;
+    private final KeptStore store;
 
     @GuardedBy("lock")
     private WriteMode lastMode = WriteMode.POSITIONED;
@@ -47,14 +53,20 @@ public final class LocalWrites {
             FileContents contents,
             WriteErrors errors,
             InodeId inode,
-            UploadContext sender,
-            FileServices services) {
+            HomeCluster home,
+            BufferPool pool,
+            WriteLimits limits,
+            TimeSource time,
+            KeptStore store) {
         this.inode = inode;
         this.lock = lock;
         this.contents = contents;
         this.errors = errors;
-        this.sender = sender;
-        this.services = services;
+        this.home = home;
+        this.pool = pool;
+        this.limits = limits;
+        this.time = time;
+        this.store = store;
     }
 
     /**
@@ -77,13 +89,13 @@ public final class LocalWrites {
             WriteBatch last = contents.batches().peekLast();
             boolean commitDue = last != null
                     && !last.isClosed()
-                    && !last.takes(kind, services.limits())
+                    && !last.takes(kind, limits)
                     && !(kind == last.kind() && lastMode == WriteMode.APPEND_FIRST_PART);
             if (last == null || last.isClosed() || commitDue) {
                 if (commitDue) {
                     last.close();
                 }
-                if (contents.batches().size() >= services.limits().batchesMax()) {
+                if (contents.batches().size() >= limits.batchesMax()) {
                     return new WriteResult.TooManyBatches(contents.batches().getFirst(), commitDue);
                 }
                 if (last != null) {
@@ -92,31 +104,31 @@ public final class LocalWrites {
                 last = new WriteBatch(
                         kind,
                         contents.size(),
-                        services.time().monotonicNanos(),
-                        services.time().epochNanos(),
-                        sender,
-                        new KeptBatch(services.store(), inode, kind == WriteBatch.Kind.APPENDED));
+                        time.monotonicNanos(),
+                        time.epochNanos(),
+                        home,
+                        new KeptBatch(store, inode, kind == WriteBatch.Kind.APPENDED));
                 contents.batches().addLast(last);
             }
             Buffered under = overwritten(last, position, source.remaining());
             int charge = last.chargeDue();
             int required = charge + (under == null ? last.required(source.remaining(), chunkSizeBytes) : 0);
-            if (!services.pool().reserve(required)) {
+            if (!pool.reserve(required)) {
                 return new WriteResult.BufferFull(required, isReleasing(), commitDue);
             }
             last.charged(charge);
             long end = position + source.remaining();
-            long now = services.time().epochNanos();
+            long now = time.epochNanos();
             if (under != null) {
                 last.overwrite(intent, under, source, now);
             } else {
-                last.append(intent, position, source, chunkSizeBytes, services.pool(), contents.overlay(), now);
+                last.append(intent, position, source, chunkSizeBytes, pool, contents.overlay(), now);
             }
             last.wrote(end, now);
             contents.grow(end);
             lastMode = mode;
             if (mode == WriteMode.APPEND_FIRST_PART) {
-                firstPartNanos = services.time().monotonicNanos();
+                firstPartNanos = time.monotonicNanos();
             }
             return new WriteResult.Accepted(last, last.freezeSendable(), commitDue);
         }
@@ -157,7 +169,7 @@ public final class LocalWrites {
             if (last == null || last.isClosed() || last.kind() == WriteBatch.Kind.APPENDED) {
                 return false;
             }
-            last.setTimes(atimeNanos, mtimeNanos, services.time().epochNanos());
+            last.setTimes(atimeNanos, mtimeNanos, time.epochNanos());
             return true;
         }
     }
@@ -229,7 +241,7 @@ public final class LocalWrites {
     public @Nullable WriteBatch newestComplete() {
         synchronized (lock) {
             if (lastMode == WriteMode.APPEND_FIRST_PART
-                    && services.time().monotonicNanos() - firstPartNanos < REST_OF_APPEND_NANOS) {
+                    && time.monotonicNanos() - firstPartNanos < REST_OF_APPEND_NANOS) {
                 return newestClosed();
             }
             WriteBatch last = contents.batches().peekLast();

@@ -6,7 +6,7 @@ import io.dbfs.client.kept.KeptBatch;
 import io.dbfs.client.model.Extent;
 import io.dbfs.client.model.ExtentSource;
 import io.dbfs.client.upload.ChunkBuffer;
-import io.dbfs.client.upload.UploadContext;
+import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.kept.Intent;
 import java.nio.ByteBuffer;
@@ -40,7 +40,7 @@ public final class WriteBatch {
     }
 
     private final Kind kind;
-    private final UploadContext sender;
+    private final HomeCluster home;
     private final KeptBatch kept;
     private final List<ChunkBuffer> logs = new ArrayList<>();
     private final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -62,13 +62,13 @@ public final class WriteBatch {
      * {@code start}: the file's size when an appended batch begins. {@code begunNanos}: start of the batch by the monotonic
      * clock. {@code timeNanos}: the same moment since the epoch.
      */
-    WriteBatch(Kind kind, long start, long begunNanos, long timeNanos, UploadContext sender, KeptBatch kept) {
+    WriteBatch(Kind kind, long start, long begunNanos, long timeNanos, HomeCluster home, KeptBatch kept) {
         this.kept = kept;
         this.kind = kind;
         this.start = start;
         this.begunNanos = begunNanos;
         this.timeNanos = timeNanos;
-        this.sender = sender;
+        this.home = home;
     }
 
     Kind kind() {
@@ -231,7 +231,7 @@ public final class WriteBatch {
         while (source.hasRemaining()) {
             if (logs.isEmpty() || last().room() == 0) {
                 int first = logs.isEmpty() ? ChunkBuffer.SMALL_SEGMENT_BYTES : ChunkBuffer.LARGE_SEGMENT_BYTES;
-                logs.add(new ChunkBuffer(chunkSizeBytes, first, sender, kept.addChunk(chunkSizeBytes)));
+                logs.add(new ChunkBuffer(chunkSizeBytes, first, home, kept.addChunk(chunkSizeBytes)));
             }
             int count = Math.min(source.remaining(), last().room());
             int from = last().append(source, pool);

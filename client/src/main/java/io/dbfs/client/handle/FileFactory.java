@@ -1,27 +1,75 @@
 package io.dbfs.client.handle;
 
+import io.dbfs.client.coherence.KernelPages;
+import io.dbfs.client.file.ContentsCache;
 import io.dbfs.client.file.FileState;
+import io.dbfs.client.file.UnseenErrors;
+import io.dbfs.client.file.WriteLimits;
 import io.dbfs.client.model.FileExtents;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.read.FileReader;
 import io.dbfs.client.read.ReadAhead;
-import io.dbfs.client.read.ReadServices;
+import io.dbfs.client.read.ReaderFactory;
 import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.client.upload.HomeClusters;
+import io.dbfs.client.write.BatchCommitter;
+import io.dbfs.client.write.DurableVersions;
 import io.dbfs.client.write.FileWriter;
-import io.dbfs.client.write.WriteServices;
+import io.dbfs.client.write.Flusher;
+import io.dbfs.client.write.LockFences;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.TimeSource;
+import io.dbfs.common.buffer.BufferPool;
+import io.dbfs.common.buffer.HeapBudget;
+import io.dbfs.common.kept.KeptStore;
 
 /** Creates the state, reader and writer of an open file. Thread-safe; sends no request. */
 public final class FileFactory {
     private final HomeClusters homes;
-    private final ReadServices reading;
-    private final WriteServices writing;
+    private final ReaderFactory readers;
+    private final Flusher flusher;
+    private final LockFences fences;
+    private final UnseenErrors errors;
+    private final HeapBudget budget;
+    private final BufferPool pool;
+    private final WriteLimits limits;
+    private final KernelPages kernelPages;
+    private final ContentsCache cache;
+    private final TimeSource time;
+    private final KeptStore store;
+    private final DurableVersions versions = new DurableVersions();
 
-    public FileFactory(HomeClusters homes, ReadServices reading, WriteServices writing) {
+    /**
+     * @param budget limits the memory for cached extents
+     * @param pool provides the memory for written data that is not stored yet
+     * @param cache holds the attributes that are updated together with an open file's state
+     * @param store keeps uncommitted writes for the next daemon
+     */
+    public FileFactory(
+            HomeClusters homes,
+            ReaderFactory readers,
+            Flusher flusher,
+            LockFences fences,
+            UnseenErrors errors,
+            HeapBudget budget,
+            BufferPool pool,
+            WriteLimits limits,
+            KernelPages kernelPages,
+            ContentsCache cache,
+            TimeSource time,
+            KeptStore store) {
         this.homes = homes;
-        this.reading = reading;
-        this.writing = writing;
+        this.readers = readers;
+        this.flusher = flusher;
+        this.fences = fences;
+        this.errors = errors;
+        this.budget = budget;
+        this.pool = pool;
+        this.limits = limits;
+        this.kernelPages = kernelPages;
+        this.cache = cache;
+        this.time = time;
+        this.store = store;
     }
 
     public HomeCluster home(Identity identity) {
@@ -32,28 +80,28 @@ public final class FileFactory {
     public OpenFile file(Identity identity) {
         InodeId inode = identity.inode();
         HomeCluster home = home(identity);
-        FileState state = new FileState(inode, home.sender(), writing.files());
-        FileReader reader = new FileReader(
-                inode,
-                state,
-                home,
-                home.contents()::extents,
-                reading,
-                writing.time().monotonic());
-        return new OpenFile(identity, state, reader, new FileWriter(inode, state, home, writing));
+        FileState state = state(inode, home);
+        FileReader reader = readers.reader(inode, state, home, home.contents()::extents);
+        BatchCommitter committer =
+                new BatchCommitter(inode, state, home, versions, fences, cache, budget, limits, time);
+        FileWriter writer = new FileWriter(inode, state, home, committer, flusher, pool, limits, time, store);
+        return new OpenFile(identity, state, reader, writer);
     }
 
     /** Creates the read-ahead of one handle. */
     public ReadAhead readAhead(Identity identity) {
-        return new ReadAhead(home(identity).transport(), reading.readAhead(), reading.fileReadAheadBytes());
+        return readers.readAhead(home(identity));
     }
 
     /** Returns a reader of a file that cannot change, beginning with the extents that opening it has returned. */
     public FileReader reader(Identity identity, FileExtents opened, FileReader.Extents extents) {
         HomeCluster home = home(identity);
-        FileState state = new FileState(identity.inode(), home.sender(), writing.files());
+        FileState state = state(identity.inode(), home);
         state.opened(opened);
-        return new FileReader(
-                identity.inode(), state, home, extents, reading, writing.time().monotonic());
+        return readers.reader(identity.inode(), state, home, extents);
+    }
+
+    private FileState state(InodeId inode, HomeCluster home) {
+        return new FileState(inode, home, errors.of(inode), budget, pool, limits, kernelPages, cache, time, store);
     }
 }

@@ -1,10 +1,11 @@
 package io.dbfs.client.operations;
 
 import io.dbfs.client.attributes.AttributeService;
+import io.dbfs.client.coherence.KernelNotices;
+import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.client.coherence.Span;
 import io.dbfs.client.connection.NamesClient;
 import io.dbfs.client.connection.Watches;
-import io.dbfs.client.handle.KernelView;
 import io.dbfs.client.read.BlockCache;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.concurrent.CallDeadline;
@@ -17,7 +18,8 @@ public record CacheEviction(
         Watches watches,
         AttributeService stats,
         BlockCache blocks,
-        KernelView kernel,
+        KernelPages kernelPages,
+        KernelNotices notices,
         Supplier<CallDeadline> deadlines) {
     /** The kernel's names and attributes are not dropped, because they expire within seconds. */
     public void run() {
@@ -25,9 +27,9 @@ public record CacheEviction(
         watches.invalidateAll();
         stats.forgetMaps();
         blocks.clear();
-        for (InodeId file : kernel.pages().forgetAll()) {
+        for (InodeId file : kernelPages.forgetAll()) {
             // One at a time, because the queue of notices is bounded.
-            CompletableFuture<Void> dropped = kernel.notices().drop(file, Span.ALL);
+            CompletableFuture<Void> dropped = notices.drop(file, Span.ALL);
             // A read that waits for an unreachable node keeps its pages locked.
             deadlines.get().awaitDone("the kernel to drop the pages of " + file, dropped);
             dropped.join();

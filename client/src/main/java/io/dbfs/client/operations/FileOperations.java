@@ -1,12 +1,13 @@
 package io.dbfs.client.operations;
 
 import io.dbfs.client.attributes.AttributeService;
+import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.client.file.WriteErrors;
 import io.dbfs.client.handle.DropBehind;
+import io.dbfs.client.handle.EofPageGuard;
 import io.dbfs.client.handle.FileHandle;
 import io.dbfs.client.handle.FileTable;
 import io.dbfs.client.handle.Handles;
-import io.dbfs.client.handle.KernelView;
 import io.dbfs.client.handle.OpenFile;
 import io.dbfs.client.handle.OpenFlags;
 import io.dbfs.client.handle.UnnamedFiles;
@@ -45,7 +46,8 @@ public final class FileOperations {
     private final NameOperations names;
     private final AttributeService stats;
     private final FileTable files;
-    private final KernelView kernel;
+    private final KernelPages kernelPages;
+    private final EofPageGuard eofPages;
     private final StatfsCache statistics;
     private final FileLocks locks;
     private final XattrOperations xattrs;
@@ -58,7 +60,8 @@ public final class FileOperations {
             NameOperations names,
             AttributeService stats,
             FileTable files,
-            KernelView kernel,
+            KernelPages kernelPages,
+            EofPageGuard eofPages,
             StatfsCache statistics,
             FileLocks locks,
             XattrOperations xattrs,
@@ -67,7 +70,8 @@ public final class FileOperations {
         this.names = names;
         this.stats = stats;
         this.files = files;
-        this.kernel = kernel;
+        this.kernelPages = kernelPages;
+        this.eofPages = eofPages;
         this.statistics = statistics;
         this.locks = locks;
         this.xattrs = xattrs;
@@ -165,7 +169,7 @@ public final class FileOperations {
     private void revalidate(OpenFile file, OpenFlags flags) {
         ContentsAttributes known = flags.writes() ? null : stats.certainContents(file.inode());
         if (known != null
-                && (known.sizeBytes() == 0 || kernel.pages().wasOpenedAt(file.inode(), known.version()))
+                && (known.sizeBytes() == 0 || kernelPages.wasOpenedAt(file.inode(), known.version()))
                 && stats.certainMap(file.inode()) == null) {
             // Probably no read will reach this daemon.
             file.openedWithoutMap(known);
@@ -189,11 +193,10 @@ public final class FileOperations {
 
     private FileSystem.Opened opened(Intent intent, OpenFile file, OpenFlags flags, Reservation memory) {
         // Close-to-open consistency: the opener must see everything committed before.
-        kernel.eofPages().free(file);
-        boolean keepCache = kernel.pages().keepAt(file.inode(), file.contents().version());
+        eofPages.free(file);
+        boolean keepCache = kernelPages.keepAt(file.inode(), file.contents().version());
         // The kernel would split appends at page boundaries, and cache them at the file size that it last saw.
-        boolean direct =
-                (flags.appends() && flags.writes()) || kernel.eofPages().isReadPastPages(file);
+        boolean direct = (flags.appends() && flags.writes()) || eofPages.isReadPastPages(file);
         HandleId handle = handles.add(
                 intent,
                 new FileHandle(
@@ -360,14 +363,14 @@ public final class FileOperations {
             file.writer().extend(caller.intent(), allocation.end());
         }
         if (!allocation.keepsSize()) {
-            kernel.eofPages().extendedHere(file, allocation.end());
+            eofPages.extendedHere(file, allocation.end());
         }
     }
 
     /** Truncates or extends a file for a local program. */
     void resize(Intent intent, OpenFile file, ContentsChange change, long size) {
         file.writer().change(intent, change);
-        kernel.eofPages().extendedHere(file, size);
+        eofPages.extendedHere(file, size);
     }
 
     /** Commits written data and reports write-back errors. */

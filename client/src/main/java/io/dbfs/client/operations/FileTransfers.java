@@ -1,10 +1,12 @@
 package io.dbfs.client.operations;
 
 import io.dbfs.client.attributes.AttributeService;
+import io.dbfs.client.coherence.KernelNotices;
+import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.client.coherence.Span;
 import io.dbfs.client.file.WriteMode;
+import io.dbfs.client.handle.EofPageGuard;
 import io.dbfs.client.handle.FileHandle;
-import io.dbfs.client.handle.KernelView;
 import io.dbfs.client.handle.OpenFile;
 import io.dbfs.client.handle.OpenFlags;
 import io.dbfs.client.kept.KeptBatch;
@@ -27,15 +29,25 @@ public final class FileTransfers {
 
     private final FileOperations files;
     private final AttributeService stats;
-    private final KernelView kernel;
+    private final KernelPages kernelPages;
+    private final KernelNotices notices;
+    private final EofPageGuard eofPages;
     private final FileLocks locks;
     private final FileQuotas quotas;
 
     public FileTransfers(
-            FileOperations files, AttributeService stats, KernelView kernel, FileLocks locks, FileQuotas quotas) {
+            FileOperations files,
+            AttributeService stats,
+            KernelPages kernelPages,
+            KernelNotices notices,
+            EofPageGuard eofPages,
+            FileLocks locks,
+            FileQuotas quotas) {
         this.files = files;
         this.stats = stats;
-        this.kernel = kernel;
+        this.kernelPages = kernelPages;
+        this.notices = notices;
+        this.eofPages = eofPages;
         this.locks = locks;
         this.quotas = quotas;
     }
@@ -47,7 +59,7 @@ public final class FileTransfers {
             files.loadMap(handle.file());
         }
         // A handle for direct I/O also fills pages if it is mapped.
-        kernel.notices().pagesUsed(handle.file().inode());
+        notices.pagesUsed(handle.file().inode());
         int count = handle.usesPages(handle.flags())
                 ? readPages(handle, offset, target)
                 : readCurrent(handle, offset, target);
@@ -62,7 +74,7 @@ public final class FileTransfers {
         OpenFile file = handle.file();
         int start = target.position();
         long wanted = offset + target.remaining();
-        kernel.notices().gate().reading(file.inode(), wanted);
+        notices.gate().reading(file.inode(), wanted);
         int changesBefore = file.remoteChanges();
         int changes;
         long end = offset;
@@ -79,9 +91,9 @@ public final class FileTransfers {
                 count = readCurrent(handle, offset, target);
             }
             end += count;
-        } while (end < wanted && !kernel.eofPages().endsAt(file, end, wanted, changes));
+        } while (end < wanted && !eofPages.endsAt(file, end, wanted, changes));
         if (end < wanted) {
-            kernel.eofPages().answerShort(file, offset, end, wanted, changesBefore);
+            eofPages.answerShort(file, offset, end, wanted, changesBefore);
         }
         return (int) (end - offset);
     }
@@ -102,8 +114,8 @@ public final class FileTransfers {
                 admitAndWrite(caller, handle, offset, source, flags);
             } catch (FsException failure) {
                 if (handle.usesPages(flags)) {
-                    kernel.pages().lost(file.inode());
-                    kernel.notices().dropRefused(file.inode(), new Span(offset, count));
+                    kernelPages.lost(file.inode());
+                    notices.dropRefused(file.inode(), new Span(offset, count));
                 }
                 throw failure;
             }
@@ -124,15 +136,13 @@ public final class FileTransfers {
         files.dropCapability(caller, file);
         if (!handle.usesPages(flags)) {
             write(caller.intent(), handle, offset, source, flags.appends() ? WriteMode.APPEND : WriteMode.POSITIONED);
-            kernel.eofPages().extendedPastPages(file);
+            eofPages.extendedPastPages(file);
         } else if (flags.appends()) {
             appendThroughPages(caller.intent(), handle, offset, source);
         } else {
             write(caller.intent(), handle, offset, source, WriteMode.POSITIONED);
-            kernel.eofPages().extendedHere(file, offset + count);
-            handle.dropBehind()
-                    .wrote(offset, count)
-                    .ifPresent(span -> kernel.notices().unneeded(file.inode(), span));
+            eofPages.extendedHere(file, offset + count);
+            handle.dropBehind().wrote(offset, count).ifPresent(span -> notices.unneeded(file.inode(), span));
         }
     }
 
@@ -142,10 +152,10 @@ public final class FileTransfers {
         long end = offset + source.remaining();
         boolean mayBeSplit = offset % MemoryPages.BYTES != 0 && end % MemoryPages.BYTES == 0;
         write(intent, handle, offset, source, mayBeSplit ? WriteMode.APPEND_FIRST_PART : WriteMode.APPEND_LAST_PART);
-        kernel.eofPages().extendedHere(file, end);
-        kernel.pages().lost(file.inode());
+        eofPages.extendedHere(file, end);
+        kernelPages.lost(file.inode());
         if (file.contents().sizeBytes() != end) {
-            CompletableFuture<Void> unused = kernel.notices().contents(file.inode());
+            CompletableFuture<Void> unused = notices.contents(file.inode());
         }
     }
 
@@ -159,7 +169,7 @@ public final class FileTransfers {
     }
 
     private void write(Intent intent, FileHandle handle, long offset, ByteBuffer source, WriteMode mode) {
-        kernel.notices().pagesUsed(handle.file().inode());
+        notices.pagesUsed(handle.file().inode());
         locks.requireKept(handle.file());
         handle.file().errors().reportToWrite(handle.errors());
         handle.file().writer().write(intent, offset, source, mode);

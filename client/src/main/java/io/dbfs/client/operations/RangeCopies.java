@@ -1,7 +1,7 @@
 package io.dbfs.client.operations;
 
+import io.dbfs.client.handle.EofPageGuard;
 import io.dbfs.client.handle.FileHandle;
-import io.dbfs.client.handle.KernelView;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.PastFile;
 import io.dbfs.client.quota.FileQuotas;
@@ -16,12 +16,12 @@ import io.dbfs.common.kept.Intent;
 /** Copies ranges of files by sharing their chunks. Thread-safe; blocks. */
 public final class RangeCopies {
     private final FileOperations files;
-    private final KernelView kernel;
+    private final EofPageGuard eofPages;
     private final FileQuotas quotas;
 
-    public RangeCopies(FileOperations files, KernelView kernel, FileQuotas quotas) {
+    public RangeCopies(FileOperations files, EofPageGuard eofPages, FileQuotas quotas) {
         this.files = files;
-        this.kernel = kernel;
+        this.eofPages = eofPages;
         this.quotas = quotas;
     }
 
@@ -71,7 +71,7 @@ public final class RangeCopies {
         FileHandle to = files.loaded(target.handle());
         FileOperations.commit(to);
         long copied = to.file().writer().copyFrom(intent, source, epoch, offset, target.offset(), length);
-        kernel.eofPages().extendedPastPages(to.file());
+        eofPages.extendedPastPages(to.file());
         return copied;
     }
 }

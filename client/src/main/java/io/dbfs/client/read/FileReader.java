@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,9 @@ public final class FileReader {
     private final FileState file;
     private final HomeCluster home;
     private final Extents extents;
-    private final ReadServices services;
+    private final BlockCache blocks;
+    private final ReadSources sources;
+    private final Consumer<InodeId> outdatedMaps;
     private final PlacementRenewal renewal;
     private volatile long windowBytes = WINDOW_BYTES;
 
@@ -57,18 +60,22 @@ public final class FileReader {
         FileExtents fetch(InodeId inode, long offset, long length, int extentsMax);
     }
 
-    public FileReader(
+    FileReader(
             InodeId inode,
             FileState file,
             HomeCluster home,
             Extents extents,
-            ReadServices services,
+            BlockCache blocks,
+            ReadSources sources,
+            Consumer<InodeId> outdatedMaps,
             LongSupplier nanoTime) {
         this.inode = inode;
         this.file = file;
         this.home = home;
         this.extents = extents;
-        this.services = services;
+        this.blocks = blocks;
+        this.sources = sources;
+        this.outdatedMaps = outdatedMaps;
         this.renewal = new PlacementRenewal(nanoTime);
     }
 
@@ -98,7 +105,7 @@ public final class FileReader {
                 return part.limit() < target.limit() && plan.length() == part.remaining();
             } catch (FsException e) {
                 if (ChunkTransport.isUnreachable(e)) {
-                    deadline = deadline == null ? home.sender().deadline() : deadline;
+                    deadline = deadline == null ? home.deadline() : deadline;
                     deadline.backOff(waits++, e);
                     forgetPlacement();
                     continue;
@@ -167,19 +174,19 @@ public final class FileReader {
         for (ReadPlan.Part part : plan.parts()) {
             ByteBuffer slice = target.slice(target.position() + part.at(), part.length());
             if (readAhead.read(part, slice)) {
-                services.sources().readAhead().add(part.length());
+                sources.readAhead().add(part.length());
                 continue;
             }
             if (part.length() > CACHED_PART_BYTES_MAX) {
                 fetches.add(home.transport()
                         .read(part.source().chunk(), part.source().from(), slice));
-                services.sources().nodes().add(part.length());
+                sources.nodes().add(part.length());
             } else if (home.transport()
                     .readHere(part.source().chunk(), part.source().from(), slice)) {
-                services.sources().files().add(part.length());
+                sources.files().add(part.length());
             } else {
-                services.sources().blocks().add(part.length());
-                services.blocks().read(home, part.source(), part.length(), slice);
+                sources.blocks().add(part.length());
+                blocks.read(home, part.source(), part.length(), slice);
             }
         }
         // Wait for all, even if one has failed, because they write into the caller's buffer.
@@ -197,7 +204,7 @@ public final class FileReader {
     }
 
     private void forgetPlacement() {
-        services.outdatedMaps().accept(inode);
+        outdatedMaps.accept(inode);
         file.forgetExtents();
     }
 

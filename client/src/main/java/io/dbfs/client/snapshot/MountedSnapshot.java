@@ -1,6 +1,7 @@
 package io.dbfs.client.snapshot;
 
 import io.dbfs.client.codec.SnapshotCalls;
+import io.dbfs.client.connection.SnapshotClient;
 import io.dbfs.client.kept.SnapshotViewRecords;
 import io.dbfs.client.snapshot.SnapshotNodes.Node;
 import io.dbfs.client.snapshot.SnapshotNodes.View;
@@ -8,21 +9,23 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.kept.KeptRecord;
+import io.dbfs.common.kept.KeptStore;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The numbering of a mount that shows nothing but one snapshot. Inodes have their live numbers, which incremental backups compare. */
 record MountedSnapshot(View view) implements SnapshotNumbering {
     /** Finds a snapshot by its name or time. A takeover continues with the same one, even if the reference now selects another. */
-    static MountedSnapshot find(SnapshotServices services, InodeId root, String reference) {
-        SnapshotViewRecords records = new SnapshotViewRecords(services.store());
+    static MountedSnapshot find(
+            SnapshotClient client, InstantSource clock, KeptStore store, InodeId root, String reference) {
+        SnapshotViewRecords records = new SnapshotViewRecords(store);
         List<Long> inherited = new ArrayList<>();
         records.claim((numbered, record) -> inherited.add(numbered.epoch()));
         if (!inherited.isEmpty()) {
             return new MountedSnapshot(new View(inherited.get(0), root, reference));
         }
-        long epoch = services.client()
-                .call(SnapshotCalls.find(root, reference, services.clock().instant()))
+        long epoch = client.call(SnapshotCalls.find(root, reference, clock.instant()))
                 .orElseThrow(() -> new FsException(
                         Errno.ENOENT,
                         "there is no snapshot " + reference

@@ -16,6 +16,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.kept.KeptStore;
 import org.jspecify.annotations.Nullable;
 
 /** The open files in snapshots. Their handles are negative, and so differ from those of live files. Thread-safe. */
@@ -60,11 +61,11 @@ final class OpenSnapshotFiles {
         }
     }
 
-    OpenSnapshotFiles(SnapshotServices services) {
-        this.client = services.client();
-        this.factory = services.factory();
-        HandleRecords records = HandleRecords.ofSnapshots(services.store());
-        this.handles = new Handles<>(services.budget(), HANDLE, records);
+    OpenSnapshotFiles(SnapshotClient client, FileFactory factory, HeapBudget budget, KeptStore store) {
+        this.client = client;
+        this.factory = factory;
+        HandleRecords records = HandleRecords.ofSnapshots(store);
+        this.handles = new Handles<>(budget, HANDLE, records);
         for (HandleRecords.Inherited inherited : records.claim()) {
             handles.restore(inherited, () -> new Slot(inherited.target(), null), handle -> release(negated(handle)));
         }

@@ -3,6 +3,8 @@ package io.dbfs.client.snapshot;
 import io.dbfs.client.handle.OpenFlags;
 import io.dbfs.client.model.EntryName;
 import io.dbfs.client.model.Identity;
+import io.dbfs.client.operations.FileOperations;
+import io.dbfs.client.operations.RangeCopies;
 import io.dbfs.client.snapshot.SnapshotNodes.Node;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
@@ -24,7 +26,7 @@ import io.dbfs.proto.FileRange;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
 /**
  * Adds an unlisted, read-only directory of snapshots to the directories of a live filesystem. Thread-safe.
@@ -32,49 +34,40 @@ import java.util.concurrent.ThreadLocalRandom;
  * <p>It exists only in directories that some snapshot contains, and a real entry with its name takes precedence. Programs that create
  * such an entry themselves, as in a newly cloned repository, therefore keep working.
  */
-public final class SnapshotFileSystem extends ReadOnlySnapshots {
+final class SnapshotFileSystem extends ReadOnlySnapshots {
     private final Optional<Name> listingName;
-    private final SnapshotServices services;
-
     private final SnapshotInodes inodes;
     private final SnapshotTree tree;
     private final OpenSnapshotFiles files;
     private final SmallNumbersFeature smallNumbers;
+    private final ObjectAccess objects;
+    private final FileOperations liveFiles;
+    private final RangeCopies copies;
+    private final Supplier<SnapshotAccess.Temporary> temporarySnapshots;
 
-    /**
-     * @param listingName the name of the directory of snapshots; empty for none
-     * @param hidesPrivileges whether files in snapshots lose their set-ID bits and capabilities
-     */
-    public SnapshotFileSystem(
-            FileSystem live, SnapshotServices services, Optional<Name> listingName, boolean hidesPrivileges) {
-        this(
-                live,
-                services,
-                new SnapshotNodes(ThreadLocalRandom.current().nextLong(), services.store()),
-                listingName,
-                hidesPrivileges);
-    }
-
-    /** Returns a filesystem that consists of the snapshot with this name or time; ENOENT if there is none. */
-    public static FileSystem ofOne(FileSystem live, SnapshotServices services, String reference) {
-        return new SnapshotFileSystem(
-                live, services, MountedSnapshot.find(services, live.root(), reference), Optional.empty(), false);
-    }
-
-    private SnapshotFileSystem(
+    /** @param listingName the name of the directory of snapshots; empty for none */
+    SnapshotFileSystem(
             FileSystem live,
-            SnapshotServices services,
             SnapshotNumbering nodes,
             Optional<Name> listingName,
-            boolean hidesPrivileges) {
+            SnapshotInodes inodes,
+            SnapshotTree tree,
+            OpenSnapshotFiles files,
+            SmallNumbersFeature smallNumbers,
+            ObjectAccess objects,
+            FileOperations liveFiles,
+            RangeCopies copies,
+            Supplier<SnapshotAccess.Temporary> temporarySnapshots) {
         super(live, nodes);
         this.listingName = listingName;
-        this.services = services;
-
-        this.inodes = new SnapshotInodes(services.client());
-        this.tree = new SnapshotTree(services.client(), nodes, inodes, services.clock(), hidesPrivileges);
-        this.files = new OpenSnapshotFiles(services);
-        this.smallNumbers = new SmallNumbersFeature(services.client(), services.clock());
+        this.inodes = inodes;
+        this.tree = tree;
+        this.files = files;
+        this.smallNumbers = smallNumbers;
+        this.objects = objects;
+        this.liveFiles = liveFiles;
+        this.copies = copies;
+        this.temporarySnapshots = temporarySnapshots;
     }
 
     /** Changes of live inodes must not invalidate a mounted snapshot, which has the same numbers. */
@@ -189,7 +182,7 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
             return super.copyRange(caller, source, target, lengthBytes);
         }
         OpenSnapshotFiles.Open open = files.get(source.handle());
-        return services.copies().copyRange(caller, open.file(), open.reader(), source.offset(), target, lengthBytes);
+        return copies.copyRange(caller, open.file(), open.reader(), source.offset(), target, lengthBytes);
     }
 
     @Override
@@ -244,7 +237,7 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
 
     @Override
     public ObjectAccess objects() {
-        return new SnapshotObjects(services.objects(), services.client(), nodes, inodes, tree, files);
+        return objects;
     }
 
     @Override
@@ -279,17 +272,16 @@ public final class SnapshotFileSystem extends ReadOnlySnapshots {
             if (!nodes.contains(source) || !identity(nodes.node(source)).isRegular()) {
                 throw new FsException(Errno.EINVAL, source + " is not a regular file in a snapshot");
             }
-            return services.files()
-                    .createIn(
-                            caller,
-                            new EntryName(parent, name),
-                            mode,
-                            identity(nodes.node(source)).home());
+            return liveFiles.createIn(
+                    caller,
+                    new EntryName(parent, name),
+                    mode,
+                    identity(nodes.node(source)).home());
         }
 
         @Override
         public Temporary takeTemporary() {
-            return new TemporarySnapshot(services, tree);
+            return temporarySnapshots.get();
         }
     }
 }

@@ -9,6 +9,8 @@ import io.dbfs.common.fs.SnapshotAccess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -27,17 +29,13 @@ final class TemporarySnapshot implements SnapshotAccess.Temporary {
     private final ScheduledFuture<?> renewal;
 
     /** Takes the snapshot. */
-    TemporarySnapshot(SnapshotServices services, SnapshotTree tree) {
-        this.client = services.client();
+    TemporarySnapshot(SnapshotClient client, ScheduledExecutorService timer, Executor workers, SnapshotTree tree) {
+        this.client = client;
         this.tree = tree;
         this.snapshot = client.call(SnapshotCalls.keepTemporary(
                 0, LIFETIME, ThreadLocalRandom.current().nextLong()));
-        this.renewal = services.timer()
-                .scheduleWithFixedDelay(
-                        () -> services.workers().execute(() -> keep(LIFETIME)),
-                        RENEWAL_MINUTES,
-                        RENEWAL_MINUTES,
-                        TimeUnit.MINUTES);
+        this.renewal = timer.scheduleWithFixedDelay(
+                () -> workers.execute(() -> keep(LIFETIME)), RENEWAL_MINUTES, RENEWAL_MINUTES, TimeUnit.MINUTES);
     }
 
     @Override

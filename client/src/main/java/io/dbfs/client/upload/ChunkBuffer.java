@@ -31,12 +31,12 @@ public final class ChunkBuffer {
     public final ChunkUploader delivery;
 
     /** {@code capacity}: maximum length in bytes, a multiple of 64 KiB. {@code firstSegmentBytes}: size of the first segment. */
-    public ChunkBuffer(int capacity, int firstSegmentBytes, UploadContext sender, KeptBatch.Chunk kept) {
+    public ChunkBuffer(int capacity, int firstSegmentBytes, HomeCluster home, KeptBatch.Chunk kept) {
         this.kept = kept;
         this.capacity = capacity;
         this.firstSegmentBytes = firstSegmentBytes;
         this.segments = new ByteBuffer[2 + capacity / LARGE_SEGMENT_BYTES];
-        this.delivery = new ChunkUploader(this, sender);
+        this.delivery = new ChunkUploader(this, home);
     }
 
     public int length() {

@@ -34,7 +34,7 @@ public final class ChunkUploader {
     private static final int EAGER_CHAINS_MAX = 6;
 
     private final ChunkBuffer log;
-    private final UploadContext sender;
+    private final HomeCluster home;
     private final LongSupplier nanoTime;
     private final Set<NodeId> avoid = new HashSet<>();
     /** Nodes that recently had no space. */
@@ -55,10 +55,10 @@ public final class ChunkUploader {
     private volatile boolean synced;
     private volatile @Nullable ChunkPlacement stored;
 
-    ChunkUploader(ChunkBuffer log, UploadContext sender) {
+    ChunkUploader(ChunkBuffer log, HomeCluster home) {
         this.log = log;
-        this.sender = sender;
-        this.nanoTime = sender.nanoTime();
+        this.home = home;
+        this.nanoTime = home.nanoTime();
     }
 
     /** Whether an upload has started. */
@@ -88,7 +88,7 @@ public final class ChunkUploader {
      * @throws FsException ETIMEDOUT, after which the upload can be continued; or a refusal of the cluster
      */
     public void send(int until) {
-        send(until, sender.deadline());
+        send(until, home.deadline());
     }
 
     private synchronized void send(int until, CallDeadline deadline) {
@@ -130,7 +130,7 @@ public final class ChunkUploader {
             started = true;
             int bytesMax = log.lengthMax();
             ChunkPlacement next = place(bytesMax);
-            current = sender.transport().open(next, bytesMax, sender.stalls().limit(broken));
+            current = home.transport().open(next, bytesMax, home.stalls().limit(broken));
             placement = next;
             upload = current;
         }
@@ -142,14 +142,14 @@ public final class ChunkUploader {
             Set<NodeId> unwanted = new HashSet<>(avoid);
             unwanted.addAll(full);
             try {
-                return sender.placements().take(bytesMax, unwanted);
+                return home.placements().take(bytesMax, unwanted);
             } catch (FsException e) {
                 if (e.errno() != Errno.ENOSPC || full.isEmpty() || isFullForLong()) {
                     throw e;
                 }
                 // Space of deleted files is released in the background, so these nodes may have space again.
                 full.clear();
-                sender.placements().discardAll();
+                home.placements().discardAll();
             }
         }
     }
@@ -175,10 +175,10 @@ public final class ChunkUploader {
         failure.failedNode().ifPresent(node -> {
             boolean stalled = failure.errno() == Errno.ETIMEDOUT;
             avoid.add(node);
-            sender.placements().discard(node, stalled);
+            home.placements().discard(node, stalled);
             if (stalled) {
                 // Counts the attempt; the remaining budget determines the next stall timeout.
-                boolean unused = sender.stalls().spend();
+                boolean unused = home.stalls().spend();
             }
         });
         broken++;
@@ -200,7 +200,7 @@ public final class ChunkUploader {
 
     /** A full node is not a failure: tries other nodes, and then all of them again, as long as space may be released. */
     private void leaveFull(ChunkUploadException failure) {
-        sender.placements().discardAll();
+        home.placements().discardAll();
         failure.failedNode().ifPresent(full::add);
         if (isFullForLong()) {
             throw new FsException(Errno.ENOSPC, "no nodes with space for a chunk; last: " + failure.getMessage());
@@ -216,7 +216,7 @@ public final class ChunkUploader {
      * @return completes when the chunk is stored, or exceptionally when the chain failed
      */
     public CompletableFuture<StoredChunk> seal(boolean sync) {
-        return seal(sync, sender.deadline());
+        return seal(sync, home.deadline());
     }
 
     private synchronized CompletableFuture<StoredChunk> seal(boolean sync, CallDeadline deadline) {
@@ -231,7 +231,7 @@ public final class ChunkUploader {
             if (open != null && chain != null) {
                 long sealedNanos = nanoTime.getAsLong();
                 result = open.seal(sync).thenApply(chunk -> {
-                    sender.stalls().stored(nanoTime.getAsLong() - sealedNanos);
+                    home.stalls().stored(nanoTime.getAsLong() - sealedNanos);
                     checksum = chunk.checksum();
                     stored = holders(chain, chunk);
                     return chunk;
@@ -268,7 +268,7 @@ public final class ChunkUploader {
      */
     public ChunkPlacement await() {
         ThreadOperation operation = ThreadOperation.current();
-        CallDeadline deadline = sender.deadline();
+        CallDeadline deadline = home.deadline();
         while (true) {
             CompletableFuture<StoredChunk> result = seal(true, deadline);
             boolean wasDone = result.isDone();
@@ -337,7 +337,7 @@ public final class ChunkUploader {
     private void releasePlacement() {
         ChunkPlacement left = placement;
         if (left != null) {
-            sender.abandoned().add(left);
+            home.abandoned().add(left);
         }
         placement = null;
     }

@@ -2,19 +2,35 @@ package io.dbfs.client.upload;
 
 import io.dbfs.client.chunk.ChunkTransport;
 import io.dbfs.client.connection.ContentsClient;
+import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.CallDeadline;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
+import java.util.function.LongSupplier;
 
-/** The cluster that owns a file's contents, with the clients to read and write there. */
-public record HomeCluster(ClusterId id, ContentsClient contents, UploadContext sender) {
-    /** Transport to its nodes. */
-    public ChunkTransport transport() {
-        return sender.transport();
+/**
+ * The cluster that owns a file's contents, with the clients to read and write there.
+ *
+ * @param placements belong to one storage class, as does {@code contents}
+ * @param timeout the operation timeout
+ */
+public record HomeCluster(
+        ClusterId id,
+        ContentsClient contents,
+        ChunkTransport transport,
+        PlacementPool placements,
+        StallPolicy stalls,
+        AbandonedChunks abandoned,
+        Duration timeout,
+        LongSupplier nanoTime) {
+    /** Returns the deadline of the calling thread's operation. */
+    public CallDeadline deadline() {
+        return ThreadOperation.current().deadline(timeout, nanoTime);
     }
 
     /**
@@ -24,10 +40,10 @@ public record HomeCluster(ClusterId id, ContentsClient contents, UploadContext s
      */
     public ByteBuffer readBack(ChunkPlacement chunk, int length) {
         ByteBuffer bytes = ByteBuffer.allocateDirect(length);
-        CallDeadline deadline = sender.deadline();
+        CallDeadline deadline = deadline();
         for (int attempt = 0; ; attempt++) {
             try {
-                transport().read(chunk, 0, bytes).join();
+                transport.read(chunk, 0, bytes).join();
                 return bytes.rewind();
             } catch (CompletionException e) {
                 if (!(e.getCause() instanceof FsException failure)

@@ -32,7 +32,7 @@ public final class HomeClusters {
      *
      * @param releasing returns whether contents of deleted files are still being released
      * @param later runs a task, which may block, after a short delay
-     * @param timeout see {@link UploadContext#timeout}
+     * @param timeout the operation timeout
      */
     public HomeClusters(
             Clusters clusters,
@@ -63,17 +63,15 @@ public final class HomeClusters {
 
     private HomeCluster classify(HomeCluster usual, int replicas) {
         ContentsClient contents = usual.contents().withReplicas(replicas);
-        UploadContext shared = usual.sender();
         return new HomeCluster(
                 usual.id(),
                 contents,
-                new UploadContext(
-                        shared.transport(),
-                        placements(contents, shared.abandoned()),
-                        shared.stalls(),
-                        shared.abandoned(),
-                        timeout,
-                        time.monotonic()));
+                usual.transport(),
+                placements(contents, usual.abandoned()),
+                usual.stalls(),
+                usual.abandoned(),
+                timeout,
+                time.monotonic());
     }
 
     private PlacementPool placements(ContentsClient contents, AbandonedChunks abandoned) {
@@ -88,17 +86,16 @@ public final class HomeClusters {
         return new HomeCluster(
                 id,
                 contents,
-                new UploadContext(
-                        transports.apply(id),
-                        placements(contents, abandoned),
-                        new StallPolicy(() -> ThreadLocalRandom.current().nextLong()),
-                        abandoned,
-                        timeout,
-                        time.monotonic()));
+                transports.apply(id),
+                placements(contents, abandoned),
+                new StallPolicy(() -> ThreadLocalRandom.current().nextLong()),
+                abandoned,
+                timeout,
+                time.monotonic());
     }
 
     /** Has all clusters delete uncommitted chunks. Called when the mount closes. */
     public void releaseAbandoned() {
-        connected.values().forEach(home -> home.sender().abandoned().flush());
+        connected.values().forEach(home -> home.abandoned().flush());
     }
 }

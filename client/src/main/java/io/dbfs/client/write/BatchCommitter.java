@@ -2,8 +2,10 @@ package io.dbfs.client.write;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.dbfs.client.file.BatchCommit;
+import io.dbfs.client.file.ContentsCache;
 import io.dbfs.client.file.FileState;
 import io.dbfs.client.file.WriteBatch;
+import io.dbfs.client.file.WriteLimits;
 import io.dbfs.client.inflight.ThreadOperation;
 import io.dbfs.client.kept.InheritedBatch;
 import io.dbfs.client.model.ChunkPlacement;
@@ -17,6 +19,8 @@ import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.TimeSource;
+import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.kept.Intent;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * Commits a file's batches to its cluster, one at a time, oldest first, and in order with truncations and similar changes.
  * Thread-safe; blocks.
  */
-final class BatchCommitter {
+public final class BatchCommitter {
     private static final Logger LOG = LoggerFactory.getLogger(BatchCommitter.class);
     /** Maximum length of one hole, since lengths are ints in the protocol. */
     private static final int HOLE_BYTES_MAX = 1 << 30;
@@ -41,7 +45,11 @@ final class BatchCommitter {
     private final InodeId inode;
     private final FileState file;
     private final HomeCluster home;
-    private final WriteServices services;
+    private final LockFences fences;
+    private final ContentsCache cache;
+    private final HeapBudget budget;
+    private final WriteLimits limits;
+    private final TimeSource time;
     /**
      * Held across requests: one change of the file's contents at a time. Fair, for group commit: threads whose data was committed while
      * they waited return before the next commit begins.
@@ -59,13 +67,25 @@ final class BatchCommitter {
     /** @param stamp was taken before the first attempt */
     private record Sent(WriteBatch batch, BatchCommit commit, long stamp, Supplier<ContentsOutcome> request) {}
 
-    BatchCommitter(InodeId inode, FileState file, HomeCluster home, WriteServices services) {
+    public BatchCommitter(
+            InodeId inode,
+            FileState file,
+            HomeCluster home,
+            DurableVersions versions,
+            LockFences fences,
+            ContentsCache cache,
+            HeapBudget budget,
+            WriteLimits limits,
+            TimeSource time) {
         this.inode = inode;
         this.file = file;
         this.home = home;
-        this.services = services;
-        this.durability = new FileDurability(
-                inode, file, home, services.durable(), services.time().monotonic());
+        this.fences = fences;
+        this.cache = cache;
+        this.budget = budget;
+        this.limits = limits;
+        this.time = time;
+        this.durability = new FileDurability(inode, file, home, versions, time.monotonic());
     }
 
     /**
@@ -126,7 +146,7 @@ final class BatchCommitter {
     @CanIgnoreReturnValue
     private <T> T inOrder(Supplier<T> action) {
         WriteBatch oldest = file.commits().oldest();
-        home.sender().deadline().await("earlier commits of the file", order::tryLock);
+        home.deadline().await("earlier commits of the file", order::tryLock);
         try {
             if (oldest != null && oldest.done().isDone()) {
                 ThreadOperation.current().progressed();
@@ -138,7 +158,7 @@ final class BatchCommitter {
         } finally {
             durable = durability.isComplete();
             order.unlock();
-            services.files().budget().evictExcess();
+            budget.evictExcess();
         }
     }
 
@@ -156,7 +176,7 @@ final class BatchCommitter {
                 throw refused;
             }
             LOG.info("data written to {} is being stored again: {}", inode, refused.getMessage());
-            home.sender().placements().expire();
+            home.placements().expire();
             for (ChunkBuffer log : file.commits().freeze(batch)) {
                 ChunkPlacement before = log.delivery.stored();
                 if (before != null) {
@@ -306,15 +326,13 @@ final class BatchCommitter {
     /** See {@link BatchRecovery#commitAll}. */
     void recover(List<InheritedBatch> batches) {
         inOrder(() -> BatchRecovery.commitAll(
-                batches,
-                batch -> new BatchRecovery(batch, home, durability, services.limits(), this::prepare),
-                file.errors()));
+                batches, batch -> new BatchRecovery(batch, home, durability, limits, this::prepare), file.errors()));
     }
 
     /** Changes size, times or flags in order with the commits. A truncation also applies to uncommitted data. */
     void change(Intent intent, ContentsChange change) {
         inOrder(() -> {
-            long now = services.time().epochNanos();
+            long now = time.epochNanos();
             long stamp = stamp();
             ContentsAttributes before = file.committed();
             ContentsAttributes after = execute(intent, change.toCommand(now)).attributes();
@@ -342,8 +360,7 @@ final class BatchCommitter {
             }
             ContentsCommand commit = new ContentsCommand.Commit(
                     inode,
-                    new ContentsCommand.NewData(
-                            List.of(), holes, services.time().epochNanos(), ContentsCommand.Durability.NONE),
+                    new ContentsCommand.NewData(List.of(), holes, time.epochNanos(), ContentsCommand.Durability.NONE),
                     minSize,
                     OptionalLong.empty(),
                     OptionalLong.empty());
@@ -361,15 +378,7 @@ final class BatchCommitter {
             long stamp = stamp();
             // The source's chunks are unknown here; the returned attributes tell whether they are durable.
             ContentsOutcome outcome = execute(
-                    intent,
-                    new ContentsCommand.Clone(
-                            source,
-                            sourceEpoch,
-                            from,
-                            inode,
-                            to,
-                            length,
-                            services.time().epochNanos()));
+                    intent, new ContentsCommand.Clone(source, sourceEpoch, from, inode, to, length, time.epochNanos()));
             if (outcome.clonedBytes() > 0) {
                 file.commits().changedUnknown(outcome.attributes(), stamp);
             }
@@ -379,18 +388,18 @@ final class BatchCommitter {
 
     /** Version stamp: take it before a request that changes the file's attributes. */
     private long stamp() {
-        return services.files().contents().stamp(home.id());
+        return cache.stamp(home.id());
     }
 
     /** Executes a command, unless the data was written under a lock that was lost. */
     private ContentsOutcome execute(Intent intent, ContentsCommand command) {
         return home.contents()
-                .execute(intent, command, services.fences().of(home.id(), inode).orElse(null));
+                .execute(intent, command, fences.of(home.id(), inode).orElse(null));
     }
 
     /** As {@link #execute}, for a command that is repeated after a timeout. */
     private Supplier<ContentsOutcome> prepare(Intent intent, ContentsCommand command) {
         return home.contents()
-                .prepare(intent, command, services.fences().of(home.id(), inode).orElse(null));
+                .prepare(intent, command, fences.of(home.id(), inode).orElse(null));
     }
 }

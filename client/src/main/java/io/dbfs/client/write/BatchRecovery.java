@@ -15,7 +15,6 @@ import io.dbfs.client.model.ExtentSource;
 import io.dbfs.client.model.StoredChunk;
 import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.client.upload.HomeCluster;
-import io.dbfs.client.upload.UploadContext;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -49,7 +48,6 @@ final class BatchRecovery {
     private final InheritedBatch batch;
     private final BiFunction<Intent, ContentsCommand, Supplier<ContentsOutcome>> cluster;
     private final HomeCluster home;
-    private final UploadContext sender;
     private final FileDurability durability;
     private final WriteLimits limits;
 
@@ -78,7 +76,6 @@ final class BatchRecovery {
         this.cluster = cluster;
         this.batch = batch;
         this.home = home;
-        this.sender = home.sender();
         this.durability = durability;
         this.limits = limits;
     }
@@ -121,7 +118,7 @@ final class BatchRecovery {
                     throw e;
                 }
                 LOG.warn("the takeover is waiting for the cluster of {}: {}", batch.inode(), e.getMessage());
-                sender.deadline().backOff(attempt, e);
+                home.deadline().backOff(attempt, e);
             }
         }
     }
@@ -134,7 +131,7 @@ final class BatchRecovery {
             if (!BatchCommitter.mayConcernChunks(refused)) {
                 throw refused;
             }
-            sender.placements().expire();
+            home.placements().expire();
             commit(/* keepsChunks= */ false);
         }
     }
@@ -223,9 +220,9 @@ final class BatchRecovery {
         List<Extent> stored = new ArrayList<>();
         Deque<Extent> rest = new ArrayDeque<>(inMemory);
         while (!rest.isEmpty()) {
-            int capacity = untilAnswered(sender.placements()::chunkSizeBytes);
+            int capacity = untilAnswered(home.placements()::chunkSizeBytes);
             KeptBatch.Chunk unkept = new KeptBatch(KeptStore.NONE, batch.inode(), false).addChunk(capacity);
-            ChunkBuffer buffer = new ChunkBuffer(capacity, ChunkBuffer.LARGE_SEGMENT_BYTES, sender, unkept);
+            ChunkBuffer buffer = new ChunkBuffer(capacity, ChunkBuffer.LARGE_SEGMENT_BYTES, home, unkept);
             RangeMap pieces = fill(buffer, rest);
             buffer.freeze();
             ChunkPlacement chunk = untilAnswered(buffer.delivery::await);

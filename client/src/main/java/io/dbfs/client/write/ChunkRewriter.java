@@ -63,11 +63,11 @@ final class ChunkRewriter {
         }
         Set<NodeId> avoid = new HashSet<>(unresponsive);
         avoid.addAll(avoided);
-        Duration limit = home.sender().stalls().limit(attempt++);
+        Duration limit = home.stalls().limit(attempt++);
         Map<ChunkId, CompletableFuture<StoredChunk>> uploads = new LinkedHashMap<>();
         read(chunks.stream().map(chunk -> without(chunk, unresponsive)).toList(), referenced)
                 .forEach((chunk, bytes) -> {
-                    ChunkPlacement target = home.sender().placements().take(bytes.capacity(), avoid);
+                    ChunkPlacement target = home.placements().take(bytes.capacity(), avoid);
                     uploads.put(chunk, send(home.transport().open(target, bytes.capacity(), limit), bytes));
                 });
         Map<ChunkId, StoredChunk> stored = new HashMap<>();
@@ -75,8 +75,7 @@ final class ChunkRewriter {
             try {
                 stored.put(
                         upload.getKey(),
-                        upload.getValue()
-                                .get(home.sender().deadline().remaining().toNanos(), TimeUnit.NANOSECONDS));
+                        upload.getValue().get(home.deadline().remaining().toNanos(), TimeUnit.NANOSECONDS));
             } catch (ExecutionException | TimeoutException e) {
                 failed(upload.getKey(), e.getCause() == null ? e : e.getCause());
             }
@@ -102,7 +101,7 @@ final class ChunkRewriter {
         }
         for (Map.Entry<ChunkId, CompletableFuture<Void>> read : reads.entrySet()) {
             try {
-                read.getValue().get(home.sender().deadline().remaining().toNanos(), TimeUnit.NANOSECONDS);
+                read.getValue().get(home.deadline().remaining().toNanos(), TimeUnit.NANOSECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 LOG.warn("reading chunk {} to store it again failed: {}", read.getKey(), e.getMessage());
                 buffers.remove(read.getKey());
@@ -128,7 +127,7 @@ final class ChunkRewriter {
         if (failure instanceof ChunkUploadException broken) {
             broken.failedNode().ifPresent(node -> {
                 avoided.add(node);
-                home.sender().placements().discard(node, broken.errno() == Errno.ETIMEDOUT);
+                home.placements().discard(node, broken.errno() == Errno.ETIMEDOUT);
             });
         }
     }

@@ -151,7 +151,7 @@ public final class FileDurability {
      * @throws FsException ETIMEDOUT; or EIO if one of them is lost, after which none of them is pending
      */
     void awaitOneReplica(List<ChunkId> chunks) {
-        CallDeadline deadline = home.sender().deadline();
+        CallDeadline deadline = home.deadline();
         for (int attempt = 0; chunks.stream().anyMatch(this::isOnNoDisk); attempt++) {
             if (attempt > 0) {
                 SyncRequests syncs = Objects.requireNonNull(requests);
@@ -244,10 +244,10 @@ public final class FileDurability {
         }
         SyncRequests syncs = requests == null ? new SyncRequests(home.transport(), nanoTime) : requests;
         long confirmedBefore = syncs.confirmations();
-        syncs.require(Math.max(minReplicas, home.sender().placements().minReplicas()));
+        syncs.require(Math.max(minReplicas, home.placements().minReplicas()));
         syncs.ask(pending.values());
         try {
-            stallNanos = home.sender().stalls().limit(0).toNanos();
+            stallNanos = home.stalls().limit(0).toNanos();
             syncs.await(stallNanos);
         } catch (InterruptedException e) {
             throw interrupted();
@@ -266,7 +266,7 @@ public final class FileDurability {
     /** Drops placements on unresponsive nodes. Returns these nodes. */
     private Set<NodeId> avoidUnresponsive(SyncRequests syncs) {
         Set<NodeId> unresponsive = syncs.unresponsiveFor(stallNanos);
-        unresponsive.forEach(node -> home.sender().placements().discard(node, true));
+        unresponsive.forEach(node -> home.placements().discard(node, true));
         return unresponsive;
     }
 
@@ -279,7 +279,7 @@ public final class FileDurability {
         SyncRequests syncs = Objects.requireNonNull(requests);
         requests = null;
         ChunkRewriter rewriter = new ChunkRewriter(inode, home);
-        CallDeadline deadline = home.sender().deadline();
+        CallDeadline deadline = home.deadline();
         String lastError = "nodes are not responding";
         int failures = 0;
         while (!pending.isEmpty()) {
@@ -335,7 +335,7 @@ public final class FileDurability {
         referenced.chunks().forEach(pending::replace);
         syncs.ask(pending.values());
         removeConfirmed(syncs);
-        StallPolicy stalls = home.sender().stalls();
+        StallPolicy stalls = home.stalls();
         Set<NodeId> unresponsive = avoidUnresponsive(syncs);
         Set<NodeId> stopped = syncs.unresponsiveFor(StallPolicy.stoppedAfterNanos());
         List<ChunkPlacement> chunks = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.dbfs.client.write;
 
 import io.dbfs.client.file.FileState;
 import io.dbfs.client.file.WriteBatch;
+import io.dbfs.client.file.WriteLimits;
 import io.dbfs.client.file.WriteMode;
 import io.dbfs.client.file.WriteResult;
 import io.dbfs.client.inflight.ThreadOperation;
@@ -12,9 +13,11 @@ import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.TimeSource;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.concurrent.CallDeadline;
 import io.dbfs.common.kept.Intent;
+import io.dbfs.common.kept.KeptStore;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
@@ -41,16 +44,33 @@ public final class FileWriter {
     private final InodeId inode;
     private final FileState file;
     private final HomeCluster home;
-    private final WriteServices services;
+    private final Flusher flusher;
+    private final BufferPool pool;
+    private final WriteLimits limits;
+    private final TimeSource time;
+    private final KeptStore store;
     private final BatchCommitter committer;
     private final WriteBacklog backlog = new WriteBacklog();
 
-    public FileWriter(InodeId inode, FileState file, HomeCluster home, WriteServices services) {
+    public FileWriter(
+            InodeId inode,
+            FileState file,
+            HomeCluster home,
+            BatchCommitter committer,
+            Flusher flusher,
+            BufferPool pool,
+            WriteLimits limits,
+            TimeSource time,
+            KeptStore store) {
         this.inode = inode;
         this.file = file;
         this.home = home;
-        this.services = services;
-        this.committer = new BatchCommitter(inode, file, home, services);
+        this.flusher = flusher;
+        this.pool = pool;
+        this.limits = limits;
+        this.time = time;
+        this.store = store;
+        this.committer = committer;
     }
 
     /** Writes all of {@code source}. */
@@ -68,19 +88,19 @@ public final class FileWriter {
 
     private void writePart(Intent intent, long offset, ByteBuffer part, WriteMode mode, long knownErrors) {
         // The first call sends a request.
-        int chunkSizeBytes = home.sender().placements().chunkSizeBytes();
-        CallDeadline deadline = home.sender().deadline();
-        if (isStalled() && services.files().pool().isHalfFull()) {
+        int chunkSizeBytes = home.placements().chunkSizeBytes();
+        CallDeadline deadline = home.deadline();
+        if (isStalled() && pool.isHalfFull()) {
             // The other half is for files whose servers are available.
             flush(false);
         }
         while (true) {
             WriteResult result = file.writes().write(intent, mode, offset, part, chunkSizeBytes, knownErrors);
             if (result.isCommitDue()) {
-                services.flusher().commitSoon(this);
+                flusher.commitSoon(this);
             }
             if (result instanceof WriteResult.Accepted accepted) {
-                services.flusher().dirty(this);
+                flusher.dirty(this);
                 if (!isStalled()) {
                     send(accepted);
                 }
@@ -100,7 +120,7 @@ public final class FileWriter {
                 }
                 deadline.awaitDone("earlier commits of the file", queue.oldest().done());
             } else if (refused instanceof WriteResult.BufferFull buffer) {
-                deadline.await("room in the write buffer", (time, unit) -> awaitRoom(buffer, unit.toNanos(time)));
+                deadline.await("room in the write buffer", (timeout, unit) -> awaitRoom(buffer, unit.toNanos(timeout)));
             }
         } finally {
             operation.proceed();
@@ -108,7 +128,6 @@ public final class FileWriter {
     }
 
     private boolean awaitRoom(WriteResult.BufferFull refused, long leftNanos) throws InterruptedException {
-        BufferPool pool = services.files().pool();
         // A commit ends the chunk that is being filled, so a writer that is only faster than the nodes waits for these
         // first.
         long patience = refused.isReleasing() ? Math.min(leftNanos, RELEASE_NANOS_MAX) : 0;
@@ -116,7 +135,7 @@ public final class FileWriter {
             return true;
         }
         // Otherwise data of files that are never flushed would keep the memory full.
-        services.flusher().commitAll();
+        flusher.commitAll();
         return pool.awaitRoom(refused.requiredBytes(), leftNanos - patience);
     }
 
@@ -125,9 +144,8 @@ public final class FileWriter {
             try {
                 buffer.delivery.send(buffer.frozen());
                 if (buffer.isFull()) {
-                    CompletableFuture<Void> unused = buffer.delivery
-                            .seal(false)
-                            .thenAccept(stored -> services.flusher().release(file, buffer));
+                    CompletableFuture<Void> unused =
+                            buffer.delivery.seal(false).thenAccept(stored -> flusher.release(file, buffer));
                 }
             } catch (FsException e) {
                 if (e.isUnanswered()) {
@@ -143,7 +161,7 @@ public final class FileWriter {
 
     /** Whether contents of this size would wait in the mount, under a directory lease. */
     public boolean canDefer(long sizeBytes) {
-        return sizeBytes <= services.limits().inlineBytes() && home.contents().canDefer(inode);
+        return sizeBytes <= limits.inlineBytes() && home.contents().canDefer(inode);
     }
 
     /** Adds times to a pending commit; false when there is none. */
@@ -191,7 +209,7 @@ public final class FileWriter {
             LOG.warn("data written to {} is kept in memory until the servers respond: {}", inode, timeout.getMessage());
         }
         backlog.addAll(file.writes());
-        services.flusher().dirty(this);
+        flusher.dirty(this);
     }
 
     /** Returns a future that completes when the data of all flushes that have timed out is committed or refused. */
@@ -230,9 +248,7 @@ public final class FileWriter {
     /** Changes size, times or flags at the cluster, in order with this file's commits. */
     public void change(Intent intent, ContentsChange change) {
         // A successor could not tell whether a truncation came before or after the writes that it inherits.
-        if (file.writes().hasAppended()
-                || change.sizeBytes().isEmpty()
-                || services.files().store().isKept()) {
+        if (file.writes().hasAppended() || change.sizeBytes().isEmpty() || store.isKept()) {
             flush(false);
         }
         committer.change(intent, change);
@@ -256,10 +272,9 @@ public final class FileWriter {
      * @return copied bytes; fewer than requested at the end of the source, or after the timeout
      */
     public long copyFrom(Intent intent, InodeId source, long sourceEpoch, long from, long to, long length) {
-        long deadline =
-                services.time().monotonicNanos() + services.limits().timeout().toNanos();
+        long deadline = time.monotonicNanos() + limits.timeout().toNanos();
         long done = 0;
-        while (done < length && (done == 0 || services.time().monotonicNanos() - deadline < 0)) {
+        while (done < length && (done == 0 || time.monotonicNanos() - deadline < 0)) {
             ContentsOutcome step =
                     committer.copyFrom(intent, source, sourceEpoch, from + done, to + done, length - done);
             done += step.clonedBytes();

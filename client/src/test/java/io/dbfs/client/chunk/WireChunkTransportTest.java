@@ -99,7 +99,11 @@ class WireChunkTransportTest {
         write(nodes.placement(9, 2), bytes);
         Deque<Runnable> attempts = new ArrayDeque<>();
         AtomicReference<ReplicatedRead> hedged = new AtomicReference<>();
-        ReplicaAccess access = new ReplicaAccess(
+        ByteBuffer target = ByteBuffer.allocateDirect(CHUNK_BYTES);
+        ReplicatedRead read = new ReplicatedRead(
+                nodes.placement(9, 1, 2),
+                0,
+                target,
                 replica ->
                         new ChunkRead(nodes.channels.wire(), replica.node(), replica.address(), Duration.ofMinutes(1)),
                 attempts::add,
@@ -107,8 +111,6 @@ class WireChunkTransportTest {
                 new ReplicaOrder(Set.of(), System::nanoTime),
                 new UnusableReplicas(System::nanoTime),
                 (chunk, node, missing) -> Objects.requireNonNull(hedged.get()).readNext());
-        ByteBuffer target = ByteBuffer.allocateDirect(CHUNK_BYTES);
-        ReplicatedRead read = new ReplicatedRead(nodes.placement(9, 1, 2), 0, target, access);
         hedged.set(read);
 
         read.readNext();
