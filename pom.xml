@@ -38,6 +38,7 @@
     <module>host</module>
     <module>cli</module>
     <module>test</module>
+    <module>bench</module>
   </modules>
 
   <properties>

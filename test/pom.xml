@@ -13,7 +13,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-services</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><scope>test</scope></dependency>

@@ -145,6 +145,17 @@ missing_packages() {
         command -v zip >/dev/null || echo zip
         command -v unzip >/dev/null || echo unzip
         ;;
+      glusterfs)
+        command -v ip >/dev/null || echo iproute2
+        command -v glusterd >/dev/null || echo glusterfs-server
+        command -v glusterfs >/dev/null || echo glusterfs-client
+        ;;
+      moosefs)
+        command -v ip >/dev/null || echo iproute2
+        command -v mfsmaster >/dev/null || echo moosefs-master
+        command -v mfschunkserver >/dev/null || echo moosefs-chunkserver
+        command -v mfsmount >/dev/null || echo moosefs-client
+        ;;
       bench)
         command -v fusermount3 >/dev/null || echo fuse3
         has_libfuse2 || echo libfuse2

@@ -45,7 +45,8 @@ public final class ServerProcess implements AutoCloseable {
     public void start() {
         ProcessBuilder builder =
                 command.get().redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        hasKeeper = builder.command().contains(KEEPER_CLASS);
+        hasKeeper =
+                builder.command().contains(KEEPER_CLASS) || builder.command().contains("--keeper");
         try {
             process = builder.start();
         } catch (IOException e) {

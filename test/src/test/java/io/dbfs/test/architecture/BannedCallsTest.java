@@ -16,11 +16,11 @@ final class BannedCallsTest {
     @ArchTest
     static final ArchRule theWallClockIsInjected = noClasses().should().callMethod(System.class, "currentTimeMillis");
 
-    /** Except in the benchmark and in the deadlines of tests. */
+    /** Except in the deadlines of tests. */
     @ArchTest
     static final ArchRule theMonotonicClockIsInjected = noClasses()
             .that()
-            .resideOutsideOfPackages("io.dbfs.test.bench..", "io.dbfs.test.harness", "io.dbfs.testing")
+            .resideOutsideOfPackages("io.dbfs.test.harness", "io.dbfs.testing")
             .should()
             .callMethod(System.class, "nanoTime");
 

@@ -1,0 +1,67 @@
+package io.dbfs.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.dbfs.bench.MeasuredSystem.Layout;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class BenchOptionsTest {
+    private static BenchOptions parse(String line) {
+        return new BenchOptions(List.of(line.split(" ", -1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --fast                          | unknown argument
+            . .                             | one directory
+            --rounds                        | the value is missing
+            --rounds 0                      | expected: 1 to
+            --files 99999999999             | expected: 1 to
+            --supernodes 6                  | expected: 1 to 5
+            --only access,                  | unknown experiment
+            --peers nfs                     | expected: glusterfs or moosefs
+            --baseline src                  | expected: a checkout
+            --data missing                  | not a writable directory
+            --json missing/figures.json     | not a writable directory
+            --json /                        | expected: a file
+            --only readme .                 | omit the directory
+            --only failover --supernodes 1  | omit --supernodes
+            --only failover --peers moosefs | only on DBFS
+            --only tls --baseline ..        | only on this build
+            """)
+    void badInputIsRefusedInOneLine(String line, String expected) {
+        String message = String.valueOf(
+                assertThrows(IllegalArgumentException.class, () -> parse(line)).getMessage());
+        assertTrue(message.contains(expected), message);
+        assertEquals(1, message.lines().count());
+    }
+
+    @Test
+    void theReadmeFiguresUseTlsAndThreeSupernodeProcesses() {
+        BenchOptions options = parse("--only readme");
+        assertEquals(Set.of(Experiment.HEADLINE, Experiment.FAILOVER), options.experiments);
+        assertTrue(Layout.of(options).tls());
+        assertEquals(3, Layout.of(options).supernodes());
+    }
+
+    @Test
+    void anExistingMountGetsTheExperimentsThatNeedOnlyADirectory() {
+        assertEquals(EnumSet.range(Experiment.TRANSFER, Experiment.SMALLCLIENTS), parse(".").experiments);
+    }
+
+    @Test
+    void explicitNumbersOverrideTheQuickDefaults() {
+        BenchOptions options = parse("--rounds 4 --quick --megabytes 7");
+        assertEquals(4, options.rounds());
+        assertEquals(10, options.files(10, 20));
+        assertEquals(
+                7_000_000, options.size(FileSize.GIBIBYTE, FileSize.LARGEST).bytes());
+    }
+}

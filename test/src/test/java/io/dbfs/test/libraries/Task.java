@@ -1,7 +1,0 @@
-package io.dbfs.test.libraries;
-
-/** One operation, whose latency is measured. Called by as many threads as its {@link PairedTask} has callers. */
-@FunctionalInterface
-interface Task {
-    void run() throws Exception;
-}
