@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 public final class KeeperLink {
     private static final Logger LOG = LoggerFactory.getLogger(KeeperLink.class);
 
-    /** EX_SOFTWARE of sysexits(3). */
-    private static final int CRASHED = 70;
+    /** The exit status for an internal error; see sysexits(3). */
+    private static final int EX_SOFTWARE = 70;
 
     private final @Nullable KeeperSocket socket;
     private final Optional<Run.KeeperAddress> address;
@@ -222,6 +222,6 @@ public final class KeeperLink {
     public void abort(Exception failure) {
         LOG.error("this daemon cannot take the mount over: {}", failure.getMessage(), failure);
         failed(failure);
-        Runtime.getRuntime().halt(CRASHED);
+        Runtime.getRuntime().halt(EX_SOFTWARE);
     }
 }

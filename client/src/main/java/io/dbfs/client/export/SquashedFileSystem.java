@@ -32,8 +32,8 @@ import java.util.Set;
  * them to the anonymous user wherever no request reaches the supernode, which checks every change of names and attributes.
  */
 public final class SquashedFileSystem extends ForwardingFileSystem {
-    private static final int TRUNCATE = 01000;
-    private static final int EXCLUSIVE = 0200;
+    private static final int O_TRUNC = 01000;
+    private static final int O_EXCL = 0200;
     /** Limits how long a cached name outlives the permission to search its directory. */
     private static final long NAME_VALID_NANOS_MAX = 1_000_000_000;
 
@@ -130,7 +130,7 @@ public final class SquashedFileSystem extends ForwardingFileSystem {
     @Override
     public Opened open(Caller caller, InodeId inode, int flags) {
         require(caller, inode, AccessRules.wantedByOpen(flags));
-        if ((flags & TRUNCATE) != 0) {
+        if ((flags & O_TRUNC) != 0) {
             clearSetId(caller, inode, Optional.empty());
         }
         return super.open(caller, inode, flags);
@@ -145,7 +145,7 @@ public final class SquashedFileSystem extends ForwardingFileSystem {
 
     /** An existing file is opened as by {@link #open}; the supernode checks the creation of a new one. */
     private Created openOrCreate(Caller caller, InodeId parent, Name name, int mode, int flags) {
-        if (!tree.isSquashed(caller) || (flags & EXCLUSIVE) != 0) {
+        if (!tree.isSquashed(caller) || (flags & O_EXCL) != 0) {
             return super.create(caller, parent, name, mode, flags);
         }
         while (true) {
@@ -156,7 +156,7 @@ public final class SquashedFileSystem extends ForwardingFileSystem {
             }
             try {
                 // Exclusive, so that a file that another user has just created is not opened unchecked.
-                return super.create(caller, parent, name, mode, flags | EXCLUSIVE);
+                return super.create(caller, parent, name, mode, flags | O_EXCL);
             } catch (FsException e) {
                 if (e.errno() != Errno.EEXIST) {
                     throw e;

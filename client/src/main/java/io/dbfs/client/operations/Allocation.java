@@ -11,9 +11,9 @@ import io.dbfs.common.FsException;
  * @param end end of the range
  */
 record Allocation(boolean zeroes, boolean keepsSize, long end) {
-    private static final int KEEP_SIZE = 0x01;
-    private static final int PUNCH_HOLE = 0x02;
-    private static final int ZERO_RANGE = 0x10;
+    private static final int FALLOC_FL_KEEP_SIZE = 0x01;
+    private static final int FALLOC_FL_PUNCH_HOLE = 0x02;
+    private static final int FALLOC_FL_ZERO_RANGE = 0x10;
     /** The clusters' maximum file size, like s_maxbytes in Linux. */
     private static final long FILE_SIZE_BYTES_MAX = 1L << 44;
 
@@ -24,9 +24,9 @@ record Allocation(boolean zeroes, boolean keepsSize, long end) {
      *     FALLOC_FL_KEEP_SIZE), EINVAL for an invalid range, EFBIG if it ends beyond the maximum file size
      */
     static Allocation of(int mode, long offset, long length) {
-        boolean keepsSize = (mode & KEEP_SIZE) != 0;
-        int rest = mode & ~KEEP_SIZE;
-        boolean supported = rest == 0 || rest == ZERO_RANGE || (rest == PUNCH_HOLE && keepsSize);
+        boolean keepsSize = (mode & FALLOC_FL_KEEP_SIZE) != 0;
+        int rest = mode & ~FALLOC_FL_KEEP_SIZE;
+        boolean supported = rest == 0 || rest == FALLOC_FL_ZERO_RANGE || (rest == FALLOC_FL_PUNCH_HOLE && keepsSize);
         if (!supported) {
             throw new FsException(Errno.EOPNOTSUPP, "fallocate mode " + mode);
         }

@@ -92,7 +92,7 @@ public final class FileOperations {
     public FileSystem.Created createIn(Caller caller, EntryName entry, int mode, ClusterId home) {
         return handles.opening(
                 caller,
-                memory -> create(caller, NameCommand.Create.fileIn(entry, mode, home), OpenFlags.READ_WRITE, memory));
+                memory -> create(caller, NameCommand.Create.fileIn(entry, mode, home), OpenFlags.O_RDWR, memory));
     }
 
     private FileSystem.Created create(Caller caller, NameCommand.Create command, OpenFlags flags, Reservation memory) {
@@ -118,7 +118,7 @@ public final class FileOperations {
 
     /** Creates an unnamed file, and opens it for reading and writing. */
     FileSystem.Created createUnnamed(Caller caller, NameCommand.CreateUnnamed command) {
-        return handles.opening(caller, memory -> createUnnamed(caller, command, OpenFlags.READ_WRITE, memory));
+        return handles.opening(caller, memory -> createUnnamed(caller, command, OpenFlags.O_RDWR, memory));
     }
 
     private FileSystem.Created createUnnamed(

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 
 /** Decides which quotas an operation on names adds to, and by how much. Thread-safe. */
 public final class NameQuotas {
-    private static final int SET_GID = 02000;
+    private static final int S_ISGID = 02000;
 
     private final QuotaLedger ledger;
     private final NamesClient names;
@@ -87,7 +87,7 @@ public final class NameQuotas {
         if (ledger.kinds().groups()) {
             Identity directory = stats.identity(parent);
             int own = squashed ? tree.anonymousGid() : caller.gid();
-            quotas.add(Subject.group((directory.mode() & SET_GID) != 0 ? directory.gid() : own));
+            quotas.add(Subject.group((directory.mode() & S_ISGID) != 0 ? directory.gid() : own));
         }
         return quotas;
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Gives a new file the contents of a file in a snapshot, and counts the bytes. Thread-safe. */
 final class ContentsClone {
-    private static final int READ_ONLY = 0;
+    private static final int O_RDONLY = 0;
     private static final int COPY_BYTES = 256 << 10;
 
     private final FileSystem fileSystem;
@@ -42,8 +42,7 @@ final class ContentsClone {
         if (source.sizeBytes() == 0) {
             return;
         }
-        HandleId handle =
-                fileSystem.open(Caller.ROOT, source.inode(), READ_ONLY).handle();
+        HandleId handle = fileSystem.open(Caller.ROOT, source.inode(), O_RDONLY).handle();
         try {
             FileRange from = new FileRange(source.inode(), handle, 0);
             FileRange to = new FileRange(target, targetHandle, 0);

@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends cache invalidations to the kernel ({@code enum fuse_notify_code}), which are encoded like replies without a request. */
 final class DeviceKernelCache implements KernelCache {
-    private static final int INVALIDATE_INODE = 2;
-    private static final int INVALIDATE_ENTRY = 3;
+    private static final int FUSE_NOTIFY_INVAL_INODE = 2;
+    private static final int FUSE_NOTIFY_INVAL_ENTRY = 3;
     private static final int MAX_NOTICE_BYTES = 512;
     /** An offset that selects attributes only, no pages. */
     private static final long ATTRIBUTES_ALONE = -1;
 
-    private static final int EXPIRE_ONLY = 1;
+    private static final int FUSE_EXPIRE_ONLY = 1;
     /**
-     * Without {@link #EXPIRE_ONLY}. An expired entry stays in the kernel's dentry tree. If its directory was moved remotely, and
+     * Without {@link #FUSE_EXPIRE_ONLY}. An expired entry stays in the kernel's dentry tree. If its directory was moved remotely, and
      * the kernel next looks it up as the last component of a rename between directories, it cannot move the dentry and fails with
      * ESTALE. A dropped entry is re-created in its new place; programs that work in the directory can continue, but cannot
      * determine its path until then.
@@ -74,7 +74,7 @@ final class DeviceKernelCache implements KernelCache {
 
     @Override
     public boolean mapsDirectFiles() {
-        return agreed.test(Negotiation.Flag.DIRECT_IO_ALLOW_MMAP);
+        return agreed.test(Negotiation.Flag.FUSE_DIRECT_IO_ALLOW_MMAP);
     }
 
     @Override
@@ -98,7 +98,7 @@ final class DeviceKernelCache implements KernelCache {
     public void invalidateInode(InodeId inode, long offset, long lengthBytes) {
         send(
                 offset == ATTRIBUTES_ALONE ? outlet : blockingOutlet,
-                notice -> notice.begin(INVALIDATE_INODE)
+                notice -> notice.begin(FUSE_NOTIFY_INVAL_INODE)
                         .putLong(nodes.node(inode))
                         .putLong(offset)
                         .putLong(lengthBytes));
@@ -111,8 +111,8 @@ final class DeviceKernelCache implements KernelCache {
 
     @Override
     public void expireEntry(InodeId parent, Name name) {
-        if (agreed.test(Negotiation.Flag.HAS_EXPIRE_ONLY)) {
-            sendEntry(parent, name, EXPIRE_ONLY);
+        if (agreed.test(Negotiation.Flag.FUSE_HAS_EXPIRE_ONLY)) {
+            sendEntry(parent, name, FUSE_EXPIRE_ONLY);
         }
     }
 
@@ -120,7 +120,7 @@ final class DeviceKernelCache implements KernelCache {
     private void sendEntry(InodeId parent, Name name, int flags) {
         send(
                 blockingOutlet,
-                notice -> notice.begin(INVALIDATE_ENTRY)
+                notice -> notice.begin(FUSE_NOTIFY_INVAL_ENTRY)
                         .putLong(nodes.node(parent))
                         .putInt(name.length())
                         .putInt(flags)

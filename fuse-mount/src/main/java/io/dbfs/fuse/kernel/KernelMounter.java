@@ -136,7 +136,7 @@ public final class KernelMounter {
                 operations,
                 new SplittableRandom().nextLong());
         ChangedPermissions permissions =
-                new ChangedPermissions(fileSystem, () -> beginning.agreed(Negotiation.Flag.POSIX_ACL));
+                new ChangedPermissions(fileSystem, () -> beginning.agreed(Negotiation.Flag.FUSE_POSIX_ACL));
         DeviceKernelCache cache = new DeviceKernelCache(
                 device, channel.store().isKept() ? senders : device, beginning::agreed, nodes, requests, permissions);
         fileSystem.attach(cache);

@@ -20,12 +20,11 @@ public final class LibC {
     private static final int O_RDONLY = 0;
     private static final int O_WRONLY = 1;
     private static final int O_APPEND = 0x400;
-    /** PROT_READ | PROT_WRITE. */
-    private static final int READ_WRITE = 3;
-    /** MAP_PRIVATE | MAP_ANONYMOUS. */
-    private static final int OWN_MEMORY = 0x22;
-    /** MADV_DONTNEED. */
-    private static final int NOT_NEEDED = 4;
+    private static final int PROT_READ = 1;
+    private static final int PROT_WRITE = 2;
+    private static final int MAP_PRIVATE = 0x02;
+    private static final int MAP_ANONYMOUS = 0x20;
+    private static final int MADV_DONTNEED = 4;
 
     /** The same on all architectures. The C library has a function for it only since version 2.34. */
     private static final long SYS_CLOSE_RANGE = 436;
@@ -137,15 +136,16 @@ public final class LibC {
      * to the system, which free(3) may not.
      */
     public static long map(long bytes) {
-        long address =
-                FUNCTIONS.mmap(null, bytes, READ_WRITE, OWN_MEMORY, -1, 0).address();
+        long address = FUNCTIONS
+                .mmap(null, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0)
+                .address();
         requireDone("mmap", address == -1 ? -1 : 0);
         return address;
     }
 
     /** Releases the pages of mapped memory, which stays usable and reads as zero. */
     public static void clear(long address, long bytes) {
-        requireDone("madvise", FUNCTIONS.madvise(address, bytes, NOT_NEEDED));
+        requireDone("madvise", FUNCTIONS.madvise(address, bytes, MADV_DONTNEED));
     }
 
     /** Unmaps memory from {@link #map}. */

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PrintedErrors {
     private static final Logger LOG = LoggerFactory.getLogger(PrintedErrors.class);
-    private static final int STANDARD_ERROR = 2;
+    private static final int STDERR_FILENO = 2;
     /** Lines of fusermount, fusermount3 and libfuse start with their names. */
     private static final String PREFIX = "fuse";
 
@@ -48,13 +48,13 @@ public final class PrintedErrors {
 
     private static <T> T redirected(Path file, Supplier<T> attempt) {
         int printed = LibC.openToAppend(file.toString());
-        int saved = LibC.duplicate(STANDARD_ERROR);
-        boolean redirected = printed >= 0 && saved >= 0 && LibC.duplicate(printed, STANDARD_ERROR) >= 0;
+        int saved = LibC.duplicate(STDERR_FILENO);
+        boolean redirected = printed >= 0 && saved >= 0 && LibC.duplicate(printed, STDERR_FILENO) >= 0;
         try {
             return attempt.get();
         } finally {
             if (redirected) {
-                LibC.duplicate(saved, STANDARD_ERROR);
+                LibC.duplicate(saved, STDERR_FILENO);
             }
             LibC.close(saved);
             LibC.close(printed);

@@ -17,8 +17,8 @@ public final class Device implements Outlet {
     /** Returned by {@link #receive} after the unmount. */
     static final int UNMOUNTED = -1;
 
-    /** FUSE_INT_REQ_BIT: set in the number of the INTERRUPT for a request. */
-    private static final long INTERRUPT_BIT = 1;
+    /** This bit is set in the number of the INTERRUPT for a request. */
+    private static final long FUSE_INT_REQ_BIT = 1;
 
     private static final int REPLY_HEADER_BYTES = 16;
 
@@ -59,7 +59,7 @@ public final class Device implements Outlet {
      * request's INTERRUPT, without any effect, for exactly as long.
      */
     boolean awaitsReply(long unique) {
-        return (unique & INTERRUPT_BIT) == 0 && answerInterrupt(unique, 0);
+        return (unique & FUSE_INT_REQ_BIT) == 0 && answerInterrupt(unique, 0);
     }
 
     /** Makes the kernel send the INTERRUPT for a request again. It refuses that if the program has not received a signal. */
@@ -69,7 +69,7 @@ public final class Device implements Outlet {
 
     private boolean answerInterrupt(long unique, int error) {
         ByteBuffer header = ByteBuffer.allocateDirect(REPLY_HEADER_BYTES).order(ByteOrder.nativeOrder());
-        header.putInt(REPLY_HEADER_BYTES).putInt(error).putLong(unique | INTERRUPT_BIT);
+        header.putInt(REPLY_HEADER_BYTES).putInt(error).putLong(unique | FUSE_INT_REQ_BIT);
         try {
             return LibC.write(descriptor, MemoryIO.getInstance().getDirectBufferAddress(header), REPLY_HEADER_BYTES)
                     == REPLY_HEADER_BYTES;

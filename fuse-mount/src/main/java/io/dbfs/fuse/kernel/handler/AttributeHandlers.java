@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** Handles attributes of inodes and of the filesystem. */
 public final class AttributeHandlers {
-    private static final int GETATTR_HANDLE = 1;
+    private static final int FUSE_GETATTR_FH = 1;
 
     private static final int STATFS_SPARE_BYTES = 28;
 
@@ -44,7 +44,7 @@ public final class AttributeHandlers {
     }
 
     private void getAttributes(Request in, Reply reply) {
-        boolean byHandle = (in.u32() & GETATTR_HANDLE) != 0;
+        boolean byHandle = (in.u32() & FUSE_GETATTR_FH) != 0;
         in.skip(4);
         Optional<HandleId> handle = byHandle ? Optional.of(in.handle()) : Optional.empty();
         send(reply, fileSystem.getAttributes(in.caller(), in.inode(), handle));
@@ -52,7 +52,7 @@ public final class AttributeHandlers {
 
     /** As GETATTR, with the birth time. Returns all fields, whatever the mask requests. */
     private void statx(Request in, Reply reply) {
-        boolean byHandle = (in.u32() & GETATTR_HANDLE) != 0;
+        boolean byHandle = (in.u32() & FUSE_GETATTR_FH) != 0;
         in.skip(4);
         Optional<HandleId> handle = byHandle ? Optional.of(in.handle()) : Optional.empty();
         Attributes attributes = fileSystem.getAttributes(in.caller(), in.inode(), handle);

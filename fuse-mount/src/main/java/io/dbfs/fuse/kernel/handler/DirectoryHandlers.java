@@ -14,7 +14,7 @@ import io.dbfs.fuse.kernel.protocol.RequestMemory;
 
 /** Handles open directories. */
 public final class DirectoryHandlers {
-    private static final int FSYNC_DATA_ONLY = 1;
+    private static final int FUSE_FSYNC_FDATASYNC = 1;
 
     private final FileSystem fileSystem;
     private final AttributesWire wire;
@@ -66,7 +66,7 @@ public final class DirectoryHandlers {
 
     private void fsync(Request in, Reply reply) {
         HandleId handle = in.handle();
-        fileSystem.fsyncDirectory(in.caller(), in.inode(), handle, (in.u32() & FSYNC_DATA_ONLY) != 0);
+        fileSystem.fsyncDirectory(in.caller(), in.inode(), handle, (in.u32() & FUSE_FSYNC_FDATASYNC) != 0);
         reply.send();
     }
 }

@@ -26,14 +26,14 @@ import java.util.OptionalInt;
 
 /** Handles open files: open, read, write and release. */
 public final class FileHandlers {
-    private static final int FSYNC_DATA_ONLY = 1;
-    /** FUSE_WRITE_CACHE: written back from the page cache, with a handle chosen by the kernel. */
-    private static final int WRITE_CACHED_PAGES = 1;
+    private static final int FUSE_FSYNC_FDATASYNC = 1;
+    /** The data is written back from the page cache, with a handle chosen by the kernel. */
+    private static final int FUSE_WRITE_CACHE = 1;
 
-    private static final int WRITE_KILL_PRIVILEGES = 1 << 2;
-    private static final int OPEN_KILL_PRIVILEGES = 1;
-    private static final int ACCESS_MODE_MASK = 3;
-    private static final int READ_ONLY = 0;
+    private static final int FUSE_WRITE_KILL_SUIDGID = 1 << 2;
+    private static final int FUSE_OPEN_KILL_SUIDGID = 1;
+    private static final int O_ACCMODE = 3;
+    private static final int O_RDONLY = 0;
     private static final int SEEK_DATA = 3;
     private static final int SEEK_HOLE = 4;
     private static final long COPY_BYTES_MAX = 0xffff_f000L;
@@ -109,7 +109,7 @@ public final class FileHandlers {
 
     private void open(Request in, Reply reply) {
         int flags = in.u32();
-        boolean killsPrivileges = (in.u32() & OPEN_KILL_PRIVILEGES) != 0;
+        boolean killsPrivileges = (in.u32() & FUSE_OPEN_KILL_SUIDGID) != 0;
         permissions.require(in.caller(), in.inode(), AccessRules.wantedByOpen(flags));
         if (killsPrivileges) {
             clearPrivileges(in.caller(), in.inode(), Optional.empty());
@@ -123,7 +123,7 @@ public final class FileHandlers {
     }
 
     private static boolean readsOnly(int flags) {
-        return (flags & ACCESS_MODE_MASK) == READ_ONLY;
+        return (flags & O_ACCMODE) == O_RDONLY;
     }
 
     private void read(Request in, Reply reply) {
@@ -146,10 +146,10 @@ public final class FileHandlers {
         in.skip(8);
         int flags = in.u32();
         in.skip(4);
-        if ((writeFlags & WRITE_KILL_PRIVILEGES) != 0) {
+        if ((writeFlags & FUSE_WRITE_KILL_SUIDGID) != 0) {
             clearPrivileges(in.caller(), in.inode(), Optional.of(handle));
         }
-        if ((writeFlags & WRITE_CACHED_PAGES) != 0) {
+        if ((writeFlags & FUSE_WRITE_CACHE) != 0) {
             fileSystem.writePages(in.caller(), in.inode(), handle, offset, in.data(size));
         } else {
             fileSystem.write(in.caller(), in.inode(), handle, offset, in.data(size), OptionalInt.of(flags));
@@ -189,7 +189,7 @@ public final class FileHandlers {
 
     private void fsync(Request in, Reply reply) {
         HandleId handle = in.handle();
-        fileSystem.fsync(in.inode(), handle, (in.u32() & FSYNC_DATA_ONLY) != 0);
+        fileSystem.fsync(in.inode(), handle, (in.u32() & FUSE_FSYNC_FDATASYNC) != 0);
         reply.send();
     }
 

@@ -17,20 +17,20 @@ import io.dbfs.natives.ProcessUser;
  * caller is the owner, and has CAP_LINUX_IMMUTABLE for these flags.
  */
 public final class FlagHandlers {
-    /** FS_IOC_GETFLAGS and FS_IOC_SETFLAGS of {@code linux/fs.h}, with an int. */
-    private static final int GET_FLAGS = 0x80086601;
+    /** This command of {@code linux/fs.h} and the next one take an int. */
+    private static final int FS_IOC_GETFLAGS = 0x80086601;
 
-    private static final int SET_FLAGS = 0x40086602;
+    private static final int FS_IOC_SETFLAGS = 0x40086602;
 
-    /** FS_IOC_FSGETXATTR and FS_IOC_FSSETXATTR, with a {@code struct fsxattr}, which uses different bits. */
-    private static final int GET_ATTRIBUTES = 0x801c581f;
+    /** This command and the next one take a {@code struct fsxattr}, which uses different bits. */
+    private static final int FS_IOC_FSGETXATTR = 0x801c581f;
 
-    private static final int SET_ATTRIBUTES = 0x401c5820;
-    private static final int IMMUTABLE = 0x8;
-    private static final int APPEND_ONLY = 0x10;
+    private static final int FS_IOC_FSSETXATTR = 0x401c5820;
+    private static final int FS_XFLAG_IMMUTABLE = 0x8;
+    private static final int FS_XFLAG_APPEND = 0x10;
 
     /** FUSE 7.34 comes with Linux 5.14; before 5.13 the kernel checked no permissions. */
-    private static final int JUDGED_SINCE_MINOR = 34;
+    private static final int CHECKED_SINCE_MINOR = 34;
 
     private final FileSystem fileSystem;
     private final SessionHandlers session;
@@ -50,16 +50,16 @@ public final class FlagHandlers {
         int command = in.u32();
         in.skip(Long.BYTES + Integer.BYTES);
         int outBytes = in.u32();
-        if (command != MountControl.EVICT_CACHES && !session.speaks(JUDGED_SINCE_MINOR)) {
+        if (command != MountControl.EVICT_CACHES && !session.speaks(CHECKED_SINCE_MINOR)) {
             throw new FsException(Errno.ENOTTY);
         }
         reply.zeros(4 * Integer.BYTES);
         int before = reply.payloadBytes();
         switch (command) {
-            case GET_FLAGS -> reply.u32(fileSystem.getFlags(in.inode()).bits());
-            case GET_ATTRIBUTES -> reply.u32(toAttributes(fileSystem.getFlags(in.inode())));
-            case SET_FLAGS -> fileSystem.setFlags(in.caller(), in.inode(), new InodeFlags(in.u32()));
-            case SET_ATTRIBUTES -> fileSystem.setFlags(in.caller(), in.inode(), ofAttributes(in));
+            case FS_IOC_GETFLAGS -> reply.u32(fileSystem.getFlags(in.inode()).bits());
+            case FS_IOC_FSGETXATTR -> reply.u32(toAttributes(fileSystem.getFlags(in.inode())));
+            case FS_IOC_SETFLAGS -> fileSystem.setFlags(in.caller(), in.inode(), new InodeFlags(in.u32()));
+            case FS_IOC_FSSETXATTR -> fileSystem.setFlags(in.caller(), in.inode(), ofAttributes(in));
             case MountControl.EVICT_CACHES -> evictCaches(in.caller());
             default -> throw new FsException(Errno.ENOTTY);
         }
@@ -75,8 +75,8 @@ public final class FlagHandlers {
     }
 
     private static int toAttributes(InodeFlags flags) {
-        return (flags.has(InodeFlags.IMMUTABLE) ? IMMUTABLE : 0)
-                | (flags.has(InodeFlags.APPEND_ONLY) ? APPEND_ONLY : 0);
+        return (flags.has(InodeFlags.IMMUTABLE) ? FS_XFLAG_IMMUTABLE : 0)
+                | (flags.has(InodeFlags.APPEND_ONLY) ? FS_XFLAG_APPEND : 0);
     }
 
     /** The extent size hints and project ids that follow the bits are not supported. */
@@ -86,10 +86,13 @@ public final class FlagHandlers {
         in.skip(Integer.BYTES);
         int project = in.u32();
         int copyExtentBytes = in.u32();
-        if ((bits & ~(IMMUTABLE | APPEND_ONLY)) != 0 || extentBytes != 0 || project != 0 || copyExtentBytes != 0) {
+        if ((bits & ~(FS_XFLAG_IMMUTABLE | FS_XFLAG_APPEND)) != 0
+                || extentBytes != 0
+                || project != 0
+                || copyExtentBytes != 0) {
             throw new FsException(Errno.EOPNOTSUPP, "struct fsxattr with more than immutable and append-only");
         }
-        return new InodeFlags(((bits & IMMUTABLE) != 0 ? InodeFlags.IMMUTABLE.bits() : 0)
-                | ((bits & APPEND_ONLY) != 0 ? InodeFlags.APPEND_ONLY.bits() : 0));
+        return new InodeFlags(((bits & FS_XFLAG_IMMUTABLE) != 0 ? InodeFlags.IMMUTABLE.bits() : 0)
+                | ((bits & FS_XFLAG_APPEND) != 0 ? InodeFlags.APPEND_ONLY.bits() : 0));
     }
 }

@@ -26,14 +26,12 @@ import org.slf4j.LoggerFactory;
 public final class LockHandlers {
     private static final Logger LOG = LoggerFactory.getLogger(LockHandlers.class);
 
-    /** fcntl.h. */
-    private static final int READ_LOCK = 0;
+    private static final int F_RDLCK = 0;
 
-    private static final int WRITE_LOCK = 1;
-    private static final int UNLOCK = 2;
+    private static final int F_WRLCK = 1;
+    private static final int F_UNLCK = 2;
 
-    /** FUSE_LK_FLOCK. */
-    private static final int OF_FLOCK = 1;
+    private static final int FUSE_LK_FLOCK = 1;
 
     private final FileSystem fileSystem;
 
@@ -57,11 +55,11 @@ public final class LockHandlers {
             long end = in.u64();
             int type = in.u32();
             int pid = in.u32();
-            boolean flock = (in.u32() & OF_FLOCK) != 0;
-            if (type < READ_LOCK || type > UNLOCK || start < 0 || end < start) {
+            boolean flock = (in.u32() & FUSE_LK_FLOCK) != 0;
+            if (type < F_RDLCK || type > F_UNLCK || start < 0 || end < start) {
                 throw new FsException(Errno.EINVAL, "lock of type " + type + ", bytes " + start + " to " + end);
             }
-            Lock lock = new Lock(flock, type == WRITE_LOCK, start, end, pid);
+            Lock lock = new Lock(flock, type == F_WRLCK, start, end, pid);
             return new Wish(new LockOwner(in.inode(), handle, owner), type, lock);
         }
     }
@@ -70,17 +68,17 @@ public final class LockHandlers {
         Wish wish = Wish.read(in);
         Optional<Lock> conflict = fileSystem.testLock(wish.owner(), wish.lock());
         Lock reported = conflict.orElse(wish.lock());
-        int held = reported.exclusive() ? WRITE_LOCK : READ_LOCK;
+        int held = reported.exclusive() ? F_WRLCK : F_RDLCK;
         reply.u64(reported.start())
                 .u64(reported.end())
-                .u32(conflict.isPresent() ? held : UNLOCK)
+                .u32(conflict.isPresent() ? held : F_UNLCK)
                 .u32(conflict.isPresent() ? reported.pid() : 0)
                 .send();
     }
 
     private void setLock(Request in, Reply reply, boolean waits) {
         Wish wish = Wish.read(in);
-        if (wish.type() == UNLOCK) {
+        if (wish.type() == F_UNLCK) {
             fileSystem.unlock(wish.owner(), wish.lock());
             reply.send();
             return;

@@ -30,11 +30,11 @@ public final class SessionHandlers {
         this.maxBackground = options.maxBackground();
         Set<Negotiation.Flag> refused = EnumSet.noneOf(Negotiation.Flag.class);
         if (!options.defaultPermissions() || fileSystem.checksPermissions()) {
-            refused.add(Negotiation.Flag.POSIX_ACL);
+            refused.add(Negotiation.Flag.FUSE_POSIX_ACL);
         }
         if (!fileSystem.keepsLocks()) {
-            refused.add(Negotiation.Flag.POSIX_LOCKS);
-            refused.add(Negotiation.Flag.FLOCK_LOCKS);
+            refused.add(Negotiation.Flag.FUSE_POSIX_LOCKS);
+            refused.add(Negotiation.Flag.FUSE_FLOCK_LOCKS);
         }
         this.unwanted = refused;
     }
@@ -72,7 +72,7 @@ public final class SessionHandlers {
         return negotiated.isCompletedExceptionally() ? null : negotiated.getNow(null);
     }
 
-    /** Only sent if {@link Negotiation.Flag#HAS_SYNCFS} was negotiated. */
+    /** Only sent if {@link Negotiation.Flag#FUSE_HAS_SYNCFS} was negotiated. */
     private void syncFilesystem(Request in, Reply reply) {
         fileSystem.sync(in.caller());
         reply.send();

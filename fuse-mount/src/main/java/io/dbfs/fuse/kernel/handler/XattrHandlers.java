@@ -15,7 +15,7 @@ import io.dbfs.fuse.kernel.protocol.Request;
 
 /** Handles extended attributes. */
 public final class XattrHandlers {
-    private static final int KILL_SET_GROUP_ID = 1;
+    private static final int FUSE_SETXATTR_ACL_KILL_SGID = 1;
 
     private final FileSystem fileSystem;
     private final Privileges privileges;
@@ -61,7 +61,7 @@ public final class XattrHandlers {
         int size = in.u32();
         XattrMode mode = Xattrs.mode(in.u32());
         int more = 0;
-        if (session.agreed(Flag.SETXATTR_EXT)) {
+        if (session.agreed(Flag.FUSE_SETXATTR_EXT)) {
             more = in.u32();
             in.skip(4);
         }
@@ -70,7 +70,7 @@ public final class XattrHandlers {
         in.data(size).get(value);
         fileSystem.setXattr(in.caller(), in.inode(), name, value, mode);
         // The kernel sets the flag for default ACLs too, which do not change the mode.
-        if ((more & KILL_SET_GROUP_ID) != 0 && XattrRules.ACCESS_ACL.equals(ByteString.copyFrom(name))) {
+        if ((more & FUSE_SETXATTR_ACL_KILL_SGID) != 0 && XattrRules.ACCESS_ACL.equals(ByteString.copyFrom(name))) {
             privileges.clearSetGroupId(in.caller(), in.inode());
         }
         reply.send();
@@ -79,7 +79,7 @@ public final class XattrHandlers {
     /** ACLs are only accepted if the kernel enforces them. */
     private byte[] name(Request in) {
         byte[] name = in.text();
-        return Xattrs.isAccessList(name) && session.agreed(Flag.POSIX_ACL) ? name : Xattrs.requireSupported(name);
+        return Xattrs.isAccessList(name) && session.agreed(Flag.FUSE_POSIX_ACL) ? name : Xattrs.requireSupported(name);
     }
 
     private void remove(Request in, Reply reply) {

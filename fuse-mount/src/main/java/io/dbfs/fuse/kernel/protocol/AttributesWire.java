@@ -110,17 +110,17 @@ public final class AttributesWire {
      * @param clearsPrivileges set-user-id and set-group-id must be cleared, as after every write by a user
      */
     public record Change(AttributeChange change, Optional<HandleId> handle, boolean clearsPrivileges, boolean empty) {
-        private static final int MODE = 1;
-        private static final int UID = 1 << 1;
-        private static final int GID = 1 << 2;
-        private static final int SIZE = 1 << 3;
-        private static final int ATIME = 1 << 4;
-        private static final int MTIME = 1 << 5;
-        private static final int HANDLE = 1 << 6;
-        private static final int ATIME_NOW = 1 << 7;
-        private static final int MTIME_NOW = 1 << 8;
-        private static final int LOCK_OWNER = 1 << 9;
-        private static final int KILL_PRIVILEGES = 1 << 11;
+        private static final int FATTR_MODE = 1;
+        private static final int FATTR_UID = 1 << 1;
+        private static final int FATTR_GID = 1 << 2;
+        private static final int FATTR_SIZE = 1 << 3;
+        private static final int FATTR_ATIME = 1 << 4;
+        private static final int FATTR_MTIME = 1 << 5;
+        private static final int FATTR_FH = 1 << 6;
+        private static final int FATTR_ATIME_NOW = 1 << 7;
+        private static final int FATTR_MTIME_NOW = 1 << 8;
+        private static final int FATTR_LOCKOWNER = 1 << 9;
+        private static final int FATTR_KILL_SUIDGID = 1 << 11;
 
         /** Reads {@code struct fuse_setattr_in}. */
         public static Change read(Request in) {
@@ -140,15 +140,15 @@ public final class AttributesWire {
             int uid = in.u32();
             int gid = in.u32();
             AttributeChange change = AttributeChange.NONE;
-            change = has(valid, MODE) ? change.withMode(mode) : change;
-            change = has(valid, UID) ? change.withUid(uid) : change;
-            change = has(valid, GID) ? change.withGid(gid) : change;
-            change = has(valid, SIZE) ? change.withSizeBytes(size) : change;
-            change = change.withAtime(time(has(valid, ATIME), has(valid, ATIME_NOW), atime, atimeNanos));
-            change = change.withMtime(time(has(valid, MTIME), has(valid, MTIME_NOW), mtime, mtimeNanos));
-            boolean clears = has(valid, KILL_PRIVILEGES) || has(valid, UID | GID);
-            boolean empty = (valid & ~(HANDLE | LOCK_OWNER)) == 0;
-            return new Change(change, has(valid, HANDLE) ? Optional.of(handle) : Optional.empty(), clears, empty);
+            change = has(valid, FATTR_MODE) ? change.withMode(mode) : change;
+            change = has(valid, FATTR_UID) ? change.withUid(uid) : change;
+            change = has(valid, FATTR_GID) ? change.withGid(gid) : change;
+            change = has(valid, FATTR_SIZE) ? change.withSizeBytes(size) : change;
+            change = change.withAtime(time(has(valid, FATTR_ATIME), has(valid, FATTR_ATIME_NOW), atime, atimeNanos));
+            change = change.withMtime(time(has(valid, FATTR_MTIME), has(valid, FATTR_MTIME_NOW), mtime, mtimeNanos));
+            boolean clears = has(valid, FATTR_KILL_SUIDGID) || has(valid, FATTR_UID | FATTR_GID);
+            boolean empty = (valid & ~(FATTR_FH | FATTR_LOCKOWNER)) == 0;
+            return new Change(change, has(valid, FATTR_FH) ? Optional.of(handle) : Optional.empty(), clears, empty);
         }
 
         private static TimeChange time(boolean given, boolean now, long seconds, int nanos) {

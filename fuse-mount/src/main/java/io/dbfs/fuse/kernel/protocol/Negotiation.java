@@ -29,47 +29,47 @@ public record Negotiation(int minor, long flags, int maxReadaheadBytes, int maxB
     /** The supported flags of INIT; the number is the bit. */
     public enum Flag {
         /** Concurrent reads of a file. */
-        ASYNC_READ(0),
+        FUSE_ASYNC_READ(0),
         /** The filesystem implements fcntl locks. */
-        POSIX_LOCKS(1),
+        FUSE_POSIX_LOCKS(1),
         /** O_TRUNC is passed to open. */
-        ATOMIC_O_TRUNC(3),
+        FUSE_ATOMIC_O_TRUNC(3),
         /** Evicted inodes are looked up by number, as "." and "..", which keeps file handles valid. */
-        EXPORT_SUPPORT(4),
+        FUSE_EXPORT_SUPPORT(4),
         /** Writes of more than a page. */
-        BIG_WRITES(5),
+        FUSE_BIG_WRITES(5),
         /** The filesystem applies the umask, since a default ACL replaces it. */
-        DONT_MASK(6),
+        FUSE_DONT_MASK(6),
         /** The filesystem implements flock locks. */
-        FLOCK_LOCKS(10),
+        FUSE_FLOCK_LOCKS(10),
         /** Pages are dropped if size or mtime has changed. */
-        AUTO_INVAL_DATA(12),
+        FUSE_AUTO_INVAL_DATA(12),
         /** Listings include attributes. */
-        DO_READDIRPLUS(13),
+        FUSE_DO_READDIRPLUS(13),
         /** Listings include attributes only if the program seems to use them. */
-        READDIRPLUS_AUTO(14),
+        FUSE_READDIRPLUS_AUTO(14),
         /** Concurrent direct reads and writes of a file. */
-        ASYNC_DIO(15),
+        FUSE_ASYNC_DIO(15),
         /** Concurrent lookups and listings of a directory. */
-        PARALLEL_DIROPS(18),
+        FUSE_PARALLEL_DIROPS(18),
         /** The kernel reads and enforces ACLs; implies default_permissions. */
-        POSIX_ACL(20),
+        FUSE_POSIX_ACL(20),
         /** Requests of more than 32 pages. */
-        MAX_PAGES(22),
+        FUSE_MAX_PAGES(22),
         /** The kernel caches the targets of symlinks, which never change. */
-        CACHE_SYMLINKS(23),
+        FUSE_CACHE_SYMLINKS(23),
         /** The filesystem clears set-user-id and set-group-id; otherwise the kernel reads an xattr before every write. */
-        HANDLE_KILLPRIV_V2(28),
+        FUSE_HANDLE_KILLPRIV_V2(28),
         /** setxattr indicates whether an ACL clears set-group-id. */
-        SETXATTR_EXT(29),
+        FUSE_SETXATTR_EXT(29),
         /** More than 32 flags. */
-        INIT_EXT(30),
+        FUSE_INIT_EXT(30),
         /** Names can be marked for revalidation without being dropped. */
-        HAS_EXPIRE_ONLY(35),
+        FUSE_HAS_EXPIRE_ONLY(35),
         /** Files opened for direct I/O can be mapped. */
-        DIRECT_IO_ALLOW_MMAP(36),
+        FUSE_DIRECT_IO_ALLOW_MMAP(36),
         /** syncfs(2) and sync(2) reach the filesystem. Only offered to privileged daemons. */
-        HAS_SYNCFS(43);
+        FUSE_HAS_SYNCFS(43);
 
         private final long bit;
 

@@ -12,16 +12,16 @@ public record NodeIds(InodeId root) {
     /** The root directory is mounted. */
     public static final NodeIds SAME = new NodeIds(InodeId.ROOT);
 
-    private static final long ROOT = 1;
+    private static final long FUSE_ROOT_ID = 1;
 
     /** The inode of a node id. */
     public InodeId inode(long node) {
-        return node == ROOT ? root : new InodeId(node);
+        return node == FUSE_ROOT_ID ? root : new InodeId(node);
     }
 
     /** The node id of an inode. */
     public long node(InodeId inode) {
-        return isRoot(inode) ? ROOT : inode.value();
+        return isRoot(inode) ? FUSE_ROOT_ID : inode.value();
     }
 
     boolean isRoot(InodeId inode) {

@@ -4,10 +4,10 @@ import io.dbfs.common.Attributes;
 
 /** {@code struct fuse_statx}: attributes with the birth time, which {@code fuse_attr} lacks. */
 final class StatxWire {
-    /** STATX_BASIC_STATS: all fields of stat(2). */
-    private static final int BASIC = 0x7ff;
+    /** Selects all fields of stat(2). */
+    private static final int STATX_BASIC_STATS = 0x7ff;
 
-    private static final int BIRTH = 0x800;
+    private static final int STATX_BTIME = 0x800;
     private static final int MAJOR_MASK = 0xfff;
     private static final int MINOR_LOW_MASK = 0xff;
     private static final int MINOR_HIGH_MASK = 0xfff00;
@@ -18,7 +18,7 @@ final class StatxWire {
     private StatxWire() {}
 
     static Reply put(Reply reply, Attributes attributes) {
-        reply.u32(BASIC | (attributes.birthNanos() == 0 ? 0 : BIRTH))
+        reply.u32(STATX_BASIC_STATS | (attributes.birthNanos() == 0 ? 0 : STATX_BTIME))
                 .u32(AttributesWire.PREFERRED_IO_BYTES)
                 .u64(0)
                 .u32(attributes.linkCount())

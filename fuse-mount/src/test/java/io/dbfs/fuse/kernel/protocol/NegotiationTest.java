@@ -14,7 +14,7 @@ final class NegotiationTest {
         Negotiation none = Negotiation.of(31, 0, 131_072, 64, Set.of());
         assertEquals(31, none.minor());
         assertEquals(0, none.flags());
-        assertFalse(none.has(Flag.MAX_PAGES));
+        assertFalse(none.has(Flag.FUSE_MAX_PAGES));
     }
 
     @Test
@@ -42,8 +42,8 @@ final class NegotiationTest {
 
     @Test
     void whatIsNotWantedIsNotAskedFor() {
-        Negotiation agreed = Negotiation.of(38, -1, 131_072, 64, Set.of(Flag.POSIX_ACL));
-        assertFalse(agreed.has(Flag.POSIX_ACL));
+        Negotiation agreed = Negotiation.of(38, -1, 131_072, 64, Set.of(Flag.FUSE_POSIX_ACL));
+        assertFalse(agreed.has(Flag.FUSE_POSIX_ACL));
         assertEquals(Flag.values().length - 1, Long.bitCount(agreed.flags()));
     }
 
