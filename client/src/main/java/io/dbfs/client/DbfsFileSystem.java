@@ -71,6 +71,7 @@ import io.dbfs.common.fs.OwnerIndex;
 import io.dbfs.common.fs.QuotaAccess;
 import io.dbfs.common.fs.RequestOrder;
 import io.dbfs.common.fs.SnapshotNames;
+import io.dbfs.common.fs.Whence;
 import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.kept.RecordKind;
 import io.dbfs.common.metrics.Metrics;
@@ -589,8 +590,8 @@ public final class DbfsFileSystem implements FileSystem {
     }
 
     @Override
-    public long seek(InodeId inode, HandleId handle, long offset, boolean data) {
-        return files.seek(handle, offset, data);
+    public long seek(InodeId inode, HandleId handle, long offset, Whence whence) {
+        return files.seek(handle, offset, whence);
     }
 
     @Override

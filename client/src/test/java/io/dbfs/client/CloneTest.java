@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.Errno;
+import io.dbfs.common.fs.Whence;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -128,12 +129,12 @@ final class CloneTest {
         Fd file = mount.create("file");
         mount.truncate(file, 1 << 20);
         mount.write(file, 4096, "data");
-        assertEquals(4096, mount.seek(file, 0, true));
-        assertEquals(0, mount.seek(file, 0, false));
-        assertEquals(4100, mount.seek(file, 4096, false));
-        TestMount.assertErrno(Errno.ENXIO, () -> mount.seek(file, 4100, true));
-        assertEquals(1 << 19, mount.seek(file, 1 << 19, false));
-        TestMount.assertErrno(Errno.ENXIO, () -> mount.seek(file, 1 << 20, false));
+        assertEquals(4096, mount.seek(file, 0, Whence.SEEK_DATA));
+        assertEquals(0, mount.seek(file, 0, Whence.SEEK_HOLE));
+        assertEquals(4100, mount.seek(file, 4096, Whence.SEEK_HOLE));
+        TestMount.assertErrno(Errno.ENXIO, () -> mount.seek(file, 4100, Whence.SEEK_DATA));
+        assertEquals(1 << 19, mount.seek(file, 1 << 19, Whence.SEEK_HOLE));
+        TestMount.assertErrno(Errno.ENXIO, () -> mount.seek(file, 1 << 20, Whence.SEEK_HOLE));
         mount.close(file);
     }
 }

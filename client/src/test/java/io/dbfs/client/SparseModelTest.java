@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.dbfs.client.TestMount.Fd;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.fs.Whence;
 import io.dbfs.testing.Seeds;
 import java.io.IOException;
 import java.util.Arrays;
@@ -142,13 +143,13 @@ final class SparseModelTest {
 
         private void seek(int file) {
             int offset = random.nextInt(models[file].bytes.length + 10);
-            assertEquals(models[file].seek(offset, true), sought(file, offset, true));
-            assertEquals(models[file].seek(offset, false), sought(file, offset, false));
+            assertEquals(models[file].seek(offset, Whence.SEEK_DATA), sought(file, offset, Whence.SEEK_DATA));
+            assertEquals(models[file].seek(offset, Whence.SEEK_HOLE), sought(file, offset, Whence.SEEK_HOLE));
         }
 
-        private long sought(int file, int offset, boolean data) {
+        private long sought(int file, int offset, Whence whence) {
             try {
-                return mount.seek(files[file], offset, data);
+                return mount.seek(files[file], offset, whence);
             } catch (FsException e) {
                 assertEquals(Errno.ENXIO, e.errno());
                 return -1;
@@ -194,11 +195,13 @@ final class SparseModelTest {
         }
 
         /** -1: ENXIO. */
-        int seek(int offset, boolean wanted) {
+        int seek(int offset, Whence whence) {
             if (offset >= bytes.length) {
                 return -1;
             }
-            return wanted ? data.nextSetBit(offset) : Math.min(bytes.length, data.nextClearBit(offset));
+            return whence == Whence.SEEK_DATA
+                    ? data.nextSetBit(offset)
+                    : Math.min(bytes.length, data.nextClearBit(offset));
         }
     }
 }

@@ -12,6 +12,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.fs.Whence;
 import io.dbfs.common.kept.Intent;
 import io.dbfs.rpc.RpcCounter;
 import io.dbfs.rpc.invalidation.WatchTimes;
@@ -213,8 +214,8 @@ public final class TestMount {
         fileSystem.allocate(caller, fd.inode(), fd.handle(), mode, offset, length);
     }
 
-    long seek(Fd fd, long offset, boolean data) {
-        return fileSystem.seek(fd.inode(), fd.handle(), offset, data);
+    long seek(Fd fd, long offset, Whence whence) {
+        return fileSystem.seek(fd.inode(), fd.handle(), offset, whence);
     }
 
     long copy(Fd source, long from, Fd target, long to, long length) {

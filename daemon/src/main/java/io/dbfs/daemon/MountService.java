@@ -104,7 +104,7 @@ public final class MountService {
         TransportSecurity security = protection.identified();
         keeper.createStore(plan);
         SupernodeAddresses supernodes = new SupernodeAddresses(plan.config().supernodes());
-        WaitingMount mount = newWaitingMount(supernodes, security, own, true);
+        WaitingMount mount = newWaitingMount(supernodes, security, own, /* persistent= */ true);
         mount.start(() -> connectWithStatistics(security, own));
         return register(mount, supernodes);
     }

@@ -136,7 +136,7 @@ public final class WaitingMount implements AutoCloseable {
     }
 
     private Mounted mount(MountTraits traits) {
-        DeferredFileSystem fileSystem = new DeferredFileSystem(traits, false, plan.config());
+        DeferredFileSystem fileSystem = new DeferredFileSystem(traits, /* inUse= */ false, plan.config());
         MountOptions options = traits.readOnly() ? plan.options().asReadOnly() : plan.options();
         Mount mount = Mounts.mountPersistently(fileSystem, plan.mountPoint(), options, operations, keeper.store());
         keeper.keep(mount, plan.mountPoint(), traits);

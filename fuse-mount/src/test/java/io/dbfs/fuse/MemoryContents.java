@@ -1,5 +1,6 @@
 package io.dbfs.fuse;
 
+import io.dbfs.common.fs.Whence;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -74,7 +75,8 @@ final class MemoryContents {
     }
 
     /** The first data (or hole) at or after {@code offset}; the size if there is none. */
-    long seek(long offset, boolean data) {
+    long seek(long offset, Whence whence) {
+        boolean data = whence == Whence.SEEK_DATA;
         for (long position = offset; position < sizeBytes; position = (position / PAGE_BYTES + 1) * PAGE_BYTES) {
             if (pages.containsKey(position / PAGE_BYTES) == data) {
                 return position;

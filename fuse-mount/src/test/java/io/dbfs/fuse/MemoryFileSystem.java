@@ -13,6 +13,7 @@ import io.dbfs.common.fs.DirectorySink;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.KernelCache;
+import io.dbfs.common.fs.Whence;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -331,10 +332,10 @@ public final class MemoryFileSystem implements FileSystem {
     }
 
     @Override
-    public synchronized long seek(InodeId inode, HandleId handle, long offset, boolean data) {
+    public synchronized long seek(InodeId inode, HandleId handle, long offset, Whence whence) {
         MemoryContents contents = opened(handle).node.contents;
-        long found = contents.seek(offset, data);
-        if (offset >= contents.sizeBytes() || (data && found == contents.sizeBytes())) {
+        long found = contents.seek(offset, whence);
+        if (offset >= contents.sizeBytes() || (whence == Whence.SEEK_DATA && found == contents.sizeBytes())) {
             throw new FsException(Errno.ENXIO);
         }
         return found;

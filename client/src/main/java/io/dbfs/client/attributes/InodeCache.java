@@ -147,7 +147,7 @@ public final class InodeCache implements ContentsCache {
 
     /** Caches what the supernode returned to a request made at {@code stamp}. Returns the newest identity. */
     public Identity update(Identity received, long stamp) {
-        return update(received, stamp, false);
+        return update(received, stamp, /* indexed= */ false);
     }
 
     /**
@@ -155,7 +155,7 @@ public final class InodeCache implements ContentsCache {
      * changes, so {@link #identity} does not return its result.
      */
     Identity updateFromIndex(Identity received, long stamp) {
-        return update(received, stamp, true);
+        return update(received, stamp, /* indexed= */ true);
     }
 
     private Identity update(Identity received, long stamp, boolean indexed) {

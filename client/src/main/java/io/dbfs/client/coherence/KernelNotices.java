@@ -231,7 +231,7 @@ public final class KernelNotices {
     public void dropNow(InodeId inode) {
         KernelCache cache = kernel;
         if (cache != null) {
-            boolean unused = gate.trySend(inode, true, () -> dropPages(cache, inode, Span.ALL));
+            boolean unused = gate.trySend(inode, /* overdue= */ true, () -> dropPages(cache, inode, Span.ALL));
             gate.awaitSent(inode);
         }
     }

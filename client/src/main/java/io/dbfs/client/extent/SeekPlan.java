@@ -1,6 +1,7 @@
 package io.dbfs.client.extent;
 
 import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.common.fs.Whence;
 
 /**
  * The result of lseek(2) with SEEK_DATA or SEEK_HOLE, as far as it follows from cached extents.
@@ -38,7 +39,8 @@ public record SeekPlan(long offset, long missingFrom) {
         }
 
         /** The first byte of data, or of a hole, at or after {@code offset}; the end of the file counts as a hole. */
-        public SeekPlan from(long offset, boolean data) {
+        public SeekPlan from(long offset, Whence whence) {
+            boolean data = whence == Whence.SEEK_DATA;
             long position = offset;
             while (position < size) {
                 Span dirty = overlay.spanAt(position);

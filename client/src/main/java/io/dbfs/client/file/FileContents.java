@@ -9,6 +9,7 @@ import io.dbfs.client.model.FileExtents;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.MirrorVersions;
+import io.dbfs.common.fs.Whence;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -160,8 +161,8 @@ final class FileContents {
                 : new ReadPlanner(overlay, extents, attributes, offset, target).plan((int) length);
     }
 
-    SeekPlan seek(long offset, boolean data) {
-        return new SeekPlan.Search(overlay, extents, attributes, size).from(offset, data);
+    SeekPlan seek(long offset, Whence whence) {
+        return new SeekPlan.Search(overlay, extents, attributes, size).from(offset, whence);
     }
 
     /** Committed extents in [from, to), as far as they are cached. */

@@ -15,6 +15,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.buffer.HeapBudget;
+import io.dbfs.common.fs.Whence;
 import io.dbfs.common.kept.KeptStore;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -154,12 +155,12 @@ public final class FileState {
      *
      * @throws FsException ENXIO at or beyond the end of the file
      */
-    public SeekPlan seek(long offset, boolean data) {
+    public SeekPlan seek(long offset, Whence whence) {
         synchronized (lock) {
             if (offset < 0 || offset >= contents.size()) {
                 throw new FsException(Errno.ENXIO);
             }
-            return contents.seek(offset, data);
+            return contents.seek(offset, whence);
         }
     }
 

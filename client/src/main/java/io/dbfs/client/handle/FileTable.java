@@ -108,7 +108,7 @@ public final class FileTable {
             return;
         }
         try {
-            file.writer().flush(true);
+            file.writer().sync();
         } catch (FsException e) {
             LOG.warn("{} is on fewer disks than min_replicas requires: {}", file.inode(), e.getMessage());
             file.errors().add(new FsException(Errno.EIO, e.explanation(), e));
@@ -130,7 +130,7 @@ public final class FileTable {
         try {
             // The chunks that were pending are forgotten, so the sync must ask the cluster for them.
             file.contentsChangedRemotely();
-            file.writer().flush(true);
+            file.writer().sync();
             unsynced.remove(inode);
         } finally {
             close(file);

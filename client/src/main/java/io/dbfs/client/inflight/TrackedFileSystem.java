@@ -13,6 +13,7 @@ import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.ForwardingFileSystem;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.fs.Whence;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -262,10 +263,10 @@ public final class TrackedFileSystem extends ForwardingFileSystem {
     }
 
     @Override
-    public long seek(InodeId inode, HandleId handle, long offset, boolean data) {
+    public long seek(InodeId inode, HandleId handle, long offset, Whence whence) {
         ThreadOperation operation = operations.begin("lseek", inode, handle);
         try {
-            return super.seek(inode, handle, offset, data);
+            return super.seek(inode, handle, offset, whence);
         } finally {
             operation.end();
         }

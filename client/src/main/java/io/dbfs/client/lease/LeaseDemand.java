@@ -48,14 +48,14 @@ final class LeaseDemand {
         if (run == null || !run.refused()) {
             long granted = needsPartial(directory.sizeBytes()) ? 0 : directory.sizeBytes();
             long missing = run == null ? RUN_MIN + granted / ENTRIES_PER_CHANGE : run.missing();
-            put(directory.inode(), missing - 1, false, gapNanos);
+            put(directory.inode(), missing - 1, /* refused= */ false, gapNanos);
         }
     }
 
     /** The first change will want the lease: this mount has made the directory, or has the lease of its parent. */
     void expect(InodeId directory) {
         if (!wasRefused(directory)) {
-            put(directory, 0, false, EXPECTED_NANOS);
+            put(directory, 0, /* refused= */ false, EXPECTED_NANOS);
         }
     }
 
@@ -64,7 +64,7 @@ final class LeaseDemand {
     }
 
     void refused(InodeId lease) {
-        put(lease, RUN_MIN, true, REFUSED_NANOS);
+        put(lease, RUN_MIN, /* refused= */ true, REFUSED_NANOS);
     }
 
     boolean wants(InodeId directory) {

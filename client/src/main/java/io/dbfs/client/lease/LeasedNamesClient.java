@@ -126,13 +126,13 @@ record LeasedNamesClient(
 
     @Override
     public DirectoryPage readDirectory(Caller caller, InodeId directory, long afterCookie, int limit) {
-        return page(directory, afterCookie, limit, true)
+        return page(directory, afterCookie, limit, /* withInodes= */ true)
                 .orElseGet(() -> flushed().readDirectory(caller, directory, afterCookie, limit));
     }
 
     @Override
     public DirectoryPage readNames(InodeId directory, long afterCookie, int limit, long watcher) {
-        return page(directory, afterCookie, limit, false)
+        return page(directory, afterCookie, limit, /* withInodes= */ false)
                 .orElseGet(() -> flushed().readNames(directory, afterCookie, limit, watcher));
     }
 

@@ -164,7 +164,7 @@ final class ClusterLocks {
             if (e.isUnanswered() || e.errno() == Errno.EIO) {
                 undoRequest(owner, request.lock());
             } else {
-                ledger.end(owner, false);
+                ledger.end(owner, /* granted= */ false);
             }
             throw e;
         }

@@ -160,7 +160,7 @@ public final class FileLocks {
 
     public void unlock(OpenFile file, LockOwner owner, Lock lock) {
         try {
-            file.writer().flush(false);
+            file.writer().flush();
         } finally {
             owners.unlock(owner, lock);
         }
@@ -207,7 +207,7 @@ public final class FileLocks {
         public void commit() {
             // The cluster grants a lock with the file's attributes, so it must have what was deferred under a lease.
             home.contents().storeDeferred(file.inode());
-            file.writer().flush(false);
+            file.writer().flush();
         }
 
         @Override

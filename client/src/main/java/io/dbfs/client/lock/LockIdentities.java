@@ -206,7 +206,7 @@ final class LockIdentities {
      * The owner closes a descriptor (FLUSH), which releases its locks on the file, whatever handle they were requested through.
      */
     synchronized List<Identity> closing(LockOwner owner) {
-        List<Identity> closed = List.copyOf(byKey.getOrDefault(key(owner, false), List.of()));
+        List<Identity> closed = List.copyOf(byKey.getOrDefault(key(owner, /* flock= */ false), List.of()));
         for (Identity identity : closed) {
             // A pending request came through another descriptor, and may be granted after this one is closed.
             if (identity.pending == 0) {

@@ -78,7 +78,7 @@ final class LockLedger {
     private synchronized void restore(LockRecords.InheritedHold hold) {
         Owner owner = new Owner(hold.inode(), hold.number());
         owners.begin(owner);
-        owners.end(owner, true);
+        owners.end(owner, /* granted= */ true);
         owners.ranges(owner).ifPresent(ranges -> ranges.add(HeldRanges.WHOLE_FILE));
         holds.restore(owner, hold);
     }
@@ -177,7 +177,7 @@ final class LockLedger {
      * that lets a successor release it.
      */
     synchronized Optional<KeptRecord> endUnanswered(Owner owner) {
-        end(owner, true);
+        end(owner, /* granted= */ true);
         if (owners.grants(owner) != 1 || owners.hasPending(owner)) {
             return Optional.empty();
         }
@@ -320,7 +320,7 @@ final class LockLedger {
     private synchronized @Nullable LockWait granted(LockNews.Grant grant) {
         LockWait wait = waits.removeGranted(grant);
         if (wait != null) {
-            owners.end(wait.owner(), true);
+            owners.end(wait.owner(), /* granted= */ true);
             owners.ranges(wait.owner()).ifPresent(ranges -> ranges.add(wait.lock()));
             holds.update(wait.owner(), owners, lease);
         }
@@ -338,7 +338,7 @@ final class LockLedger {
     }
 
     private void fail(LockWait wait, FsException failure) {
-        end(wait.owner(), false);
+        end(wait.owner(), /* granted= */ false);
         wait.granted().completeExceptionally(failure);
     }
 

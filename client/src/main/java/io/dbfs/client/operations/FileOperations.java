@@ -36,6 +36,7 @@ import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.fs.Whence;
 import io.dbfs.common.kept.Intent;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -245,7 +246,7 @@ public final class FileOperations {
             if (file.isDirty()) {
                 names.beginSync(file.inode());
             }
-            file.writer().flush(true);
+            file.writer().sync();
             namesSync.run();
             file.errors().reportToSync(errors);
         } catch (FsException e) {
@@ -292,7 +293,7 @@ public final class FileOperations {
         FileHandle handle = handles.get(id);
         if (handle.flags().writes()) {
             try {
-                handle.file().writer().flush(false);
+                handle.file().writer().flush();
             } finally {
                 // The release of the handle is asynchronous, and can follow the sync of a directory.
                 files.rememberIfUnsynced(handle.file());
@@ -335,10 +336,10 @@ public final class FileOperations {
         }
     }
 
-    public long seek(HandleId id, long offset, boolean data) {
+    public long seek(HandleId id, long offset, Whence whence) {
         OpenFile file = loaded(id).file();
         stats.renew(file);
-        return file.reader().seek(offset, data);
+        return file.reader().seek(offset, whence);
     }
 
     /**
@@ -375,7 +376,7 @@ public final class FileOperations {
 
     /** Commits written data and reports write-back errors. */
     static void commit(FileHandle handle) {
-        handle.file().writer().flush(false);
+        handle.file().writer().flush();
         handle.file().errors().reportToWrite(handle.errors());
     }
 }

@@ -55,7 +55,7 @@ public final class TreeSync {
     /** Implements syncfs(2). Fails like {@link #syncClosed}. */
     public void syncAll() {
         List<Runnable> steps = new ArrayList<>();
-        files.forEach(file -> steps.add(() -> file.writer().flush(true)));
+        files.forEach(file -> steps.add(() -> file.writer().sync()));
         steps.add(names.syncOf(InodeId.ROOT));
         steps.add(() -> syncClosed(root));
         runAll(steps);

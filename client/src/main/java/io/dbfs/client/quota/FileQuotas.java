@@ -12,6 +12,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem.Statistics;
 import io.dbfs.common.fs.QuotaAccess;
+import io.dbfs.common.fs.Whence;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,14 +37,14 @@ public final class FileQuotas {
         }
         List<Subject> quotas = of(file);
         if (!ledger.tryCharge(quotas, Amount.ofBytes(atMost))) {
-            ledger.require(quotas, Amount.ofBytes(length - allocated(file.reader(), offset, length)), true);
+            ledger.admit(quotas, Amount.ofBytes(length - allocated(file.reader(), offset, length)));
         }
     }
 
     /** As {@link #admitWrite}, for a write at the end of the file. */
     public void admitAppend(OpenFile file, long length) {
         if (ledger.kinds().any()) {
-            ledger.require(of(file), Amount.ofBytes(length), true);
+            ledger.admit(of(file), Amount.ofBytes(length));
         }
     }
 
@@ -62,20 +63,20 @@ public final class FileQuotas {
         List<Subject> quotas = of(target);
         if (!ledger.tryCharge(quotas, Amount.ofBytes(length))) {
             long growth = allocated(source, sourceOffset, length) - allocated(target.reader(), offset, length);
-            ledger.require(quotas, Amount.ofBytes(Math.max(0, growth)), true);
+            ledger.admit(quotas, Amount.ofBytes(Math.max(0, growth)));
         }
     }
 
     /** Fails with EDQUOT if a range could not be written now. Nothing is reserved. */
     public void requireRoom(OpenFile file, long offset, long length) {
         if (ledger.kinds().any()) {
-            ledger.require(of(file), Amount.ofBytes(length - allocated(file.reader(), offset, length)), false);
+            ledger.requireRoom(of(file), Amount.ofBytes(length - allocated(file.reader(), offset, length)));
         }
     }
 
     /** Fails with EDQUOT if the quotas of a directory have no room for some bytes now. Nothing is reserved. */
     public void requireRoom(InodeId directory, long bytes) {
-        ledger.require(ledger.above(directory), Amount.ofBytes(bytes), false);
+        ledger.requireRoom(ledger.above(directory), Amount.ofBytes(bytes));
     }
 
     public QuotaAccess access() {
@@ -99,8 +100,8 @@ public final class FileQuotas {
         long end = offset + length;
         long bytes = 0;
         try {
-            for (long at = file.seek(offset, true); at < end; at = file.seek(at, true)) {
-                long hole = file.seek(at, false);
+            for (long at = file.seek(offset, Whence.SEEK_DATA); at < end; at = file.seek(at, Whence.SEEK_DATA)) {
+                long hole = file.seek(at, Whence.SEEK_HOLE);
                 bytes += Math.min(hole, end) - at;
                 at = hole;
             }

@@ -31,7 +31,7 @@ record LedgerAccess(QuotaLedger ledger) implements QuotaAccess {
     @Override
     public void requireOwnerRoom(int uid, int gid, long bytes) {
         if (ledger.kinds().users() || ledger.kinds().groups()) {
-            ledger.require(List.of(Subject.user(uid), Subject.group(gid)), Amount.ofBytes(bytes), false);
+            ledger.requireRoom(List.of(Subject.user(uid), Subject.group(gid)), Amount.ofBytes(bytes));
         }
     }
 
@@ -63,6 +63,6 @@ record LedgerAccess(QuotaLedger ledger) implements QuotaAccess {
 
     private void requireGrowth(Subject owner, Attributes file, Optional<Attributes> freed) {
         Amount before = freed.map(old -> new Amount(old.allocatedBytes(), 1)).orElse(Amount.NONE);
-        ledger.require(List.of(owner), new Amount(file.allocatedBytes(), 1).beyond(before), false);
+        ledger.requireRoom(List.of(owner), new Amount(file.allocatedBytes(), 1).beyond(before));
     }
 }

@@ -58,7 +58,7 @@ public final class NameQuotas {
             return outcome;
         }
         if (command instanceof NameCommand.CreateUnnamed create) {
-            ledger.require(ofNewInode(caller, create.parent()), Amount.INODE, true);
+            ledger.admit(ofNewInode(caller, create.parent()), Amount.INODE);
         } else if (command instanceof NameCommand.Link link) {
             admitLink(link);
         } else if (command instanceof NameCommand.SetIdentity change) {
@@ -74,7 +74,7 @@ public final class NameQuotas {
         // A name that exists already is opened, or refused with EEXIST.
         if (!ledger.tryCharge(quotas, Amount.INODE)
                 && find(caller, create.entry()).isEmpty()) {
-            ledger.require(quotas, Amount.INODE, true);
+            ledger.admit(quotas, Amount.INODE);
         }
     }
 
@@ -128,7 +128,7 @@ public final class NameQuotas {
     private void admitArrival(List<Subject> quotas, Identity arriving, Optional<Identity> leaving) {
         if (!quotas.isEmpty()) {
             Amount freed = leaving.map(inode -> usage(inode, quotas)).orElse(Amount.NONE);
-            ledger.require(quotas, usage(arriving, quotas).beyond(freed), true);
+            ledger.admit(quotas, usage(arriving, quotas).beyond(freed));
         }
     }
 
@@ -155,7 +155,7 @@ public final class NameQuotas {
             quotas.add(Subject.group(change.gid().getAsInt()));
         }
         if (!quotas.isEmpty()) {
-            ledger.require(quotas, own(inode), true);
+            ledger.admit(quotas, own(inode));
         }
     }
 

@@ -129,7 +129,8 @@ public final class QuotaLedger {
     private Optional<Headroom> locate(InodeId directory) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return ask(QuotaCalls.headroom(Optional.of(directory), List.of(), false, Optional.empty()));
+                return ask(
+                        QuotaCalls.headroom(Optional.of(directory), List.of(), /* fresh= */ false, Optional.empty()));
             } catch (FsException refused) {
                 if (refused.errno() != Errno.ENOENT) {
                     throw refused;
@@ -170,7 +171,7 @@ public final class QuotaLedger {
     /** Charges some growth to quotas if it fits into their estimates, and otherwise charges nothing. */
     boolean tryCharge(List<Subject> subjects, Amount growth) {
         refresh(subjects);
-        return chargeIfAllowed(subjects, growth, true).isEmpty();
+        return chargeIfAllowed(subjects, growth, /* charges= */ true).isEmpty();
     }
 
     /** Charges growth that cannot be refused. */
@@ -178,12 +179,17 @@ public final class QuotaLedger {
         known(subjects).forEach(account -> account.charge(growth));
     }
 
-    /**
-     * Fails with EDQUOT if some growth exceeds a quota. Before that, this mount's changes are flushed and counted exactly.
-     *
-     * @param charges whether the growth is about to happen, or is only asked about
-     */
-    void require(List<Subject> subjects, Amount growth, boolean charges) {
+    /** Fails with EDQUOT if some growth exceeds a quota. Before that, this mount's changes are flushed and counted exactly. */
+    void requireRoom(List<Subject> subjects, Amount growth) {
+        require(subjects, growth, /* charges= */ false);
+    }
+
+    /** Checks growth that is about to happen as {@link #requireRoom} does, and charges it. */
+    void admit(List<Subject> subjects, Amount growth) {
+        require(subjects, growth, /* charges= */ true);
+    }
+
+    private void require(List<Subject> subjects, Amount growth, boolean charges) {
         refresh(subjects);
         Optional<Subject> full = chargeIfAllowed(subjects, growth, charges);
         Recounts.Wait wait = recounts.begin();
@@ -269,7 +275,7 @@ public final class QuotaLedger {
 
     private void refresh(List<Subject> subjects) {
         if (isOutdated(subjects)) {
-            ask(QuotaCalls.headroom(Optional.empty(), subjects, false, Optional.empty()))
+            ask(QuotaCalls.headroom(Optional.empty(), subjects, /* fresh= */ false, Optional.empty()))
                     .ifPresent(this::update);
         }
     }
@@ -318,7 +324,7 @@ public final class QuotaLedger {
         }
         mount.flushContents();
         mount.flushNames();
-        Headroom reply = mount.ask(QuotaCalls.headroom(Optional.empty(), subjects, true, moved));
+        Headroom reply = mount.ask(QuotaCalls.headroom(Optional.empty(), subjects, /* fresh= */ true, moved));
         pausedUntilNanos = nanoTime.getAsLong();
         synchronized (this) {
             update(reply);

@@ -11,6 +11,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.concurrent.CallDeadline;
+import io.dbfs.common.fs.Whence;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,9 +147,9 @@ public final class FileReader {
      *
      * @throws FsException ENXIO at or beyond the end of the file, or when no data follows
      */
-    public long seek(long offset, boolean data) {
+    public long seek(long offset, Whence whence) {
         for (int page = 0; page < SEEK_PAGES_MAX; page++) {
-            SeekPlan plan = file.seek(offset, data);
+            SeekPlan plan = file.seek(offset, whence);
             if (!plan.isMissing()) {
                 if (plan.offset() == SeekPlan.NONE) {
                     throw new FsException(Errno.ENXIO);

@@ -9,6 +9,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.FileRange;
 import io.dbfs.common.fs.HandleId;
+import io.dbfs.common.fs.Whence;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -79,7 +80,7 @@ final class ContentsClone {
     private void copy(FileRange from, FileRange to, long size) {
         ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(COPY_BYTES, size));
         for (long offset = nextData(from, size); offset < size; offset = nextData(at(from, offset), size)) {
-            long hole = fileSystem.seek(from.inode(), from.handle(), offset, false);
+            long hole = fileSystem.seek(from.inode(), from.handle(), offset, Whence.SEEK_HOLE);
             while (offset < hole) {
                 requireRunning.run();
                 buffer.clear().limit((int) Math.min(buffer.capacity(), hole - offset));
@@ -99,13 +100,13 @@ final class ContentsClone {
         }
         fileSystem.setAttributes(
                 Caller.ROOT, to.inode(), Optional.of(to.handle()), AttributeChange.NONE.withSizeBytes(size));
-        fileSystem.fsync(to.inode(), to.handle(), false);
+        fileSystem.fsync(to.inode(), to.handle(), /* dataOnly= */ false);
     }
 
     /** Returns the offset of the next data, or the size if only a hole follows. */
     private long nextData(FileRange from, long size) {
         try {
-            return fileSystem.seek(from.inode(), from.handle(), from.offset(), true);
+            return fileSystem.seek(from.inode(), from.handle(), from.offset(), Whence.SEEK_DATA);
         } catch (FsException e) {
             if (e.errno() == Errno.ENXIO) {
                 return size;

@@ -73,7 +73,7 @@ public final class TreeClone implements AutoCloseable {
             if (top.type() == InodeType.DIRECTORY) {
                 addTree(top, parent, name);
             } else {
-                workers.submit(fileTask(top, parent, name, true));
+                workers.submit(fileTask(top, parent, name, /* top= */ true));
                 workers.await();
             }
         } catch (RuntimeException e) {
@@ -91,7 +91,7 @@ public final class TreeClone implements AutoCloseable {
         inodes.setFlags();
         HandleId handle = fileSystem.openDirectory(Caller.ROOT, parent);
         try {
-            fileSystem.fsyncDirectory(Caller.ROOT, parent, handle, false);
+            fileSystem.fsyncDirectory(Caller.ROOT, parent, handle, /* dataOnly= */ false);
         } finally {
             fileSystem.releaseDirectory(parent, handle);
         }
@@ -102,7 +102,7 @@ public final class TreeClone implements AutoCloseable {
     }
 
     private void addTree(Attributes source, InodeId parent, Name name) {
-        Directory top = makeDirectory(source, parent, name, true);
+        Directory top = makeDirectory(source, parent, name, /* top= */ true);
         Deque<Directory> open = new ArrayDeque<>(List.of(top));
         DirectoryWalk walk = new DirectoryWalk(fileSystem, source, 0);
         for (Optional<Child> next = walk.next(); next.isPresent() || !walk.isAtTop(); next = walk.next()) {
@@ -119,10 +119,10 @@ public final class TreeClone implements AutoCloseable {
             }
             Directory directory = open.getFirst();
             if (child.attributes().type() == InodeType.DIRECTORY) {
-                open.push(makeDirectory(child.attributes(), directory.clone.inode(), child.name(), false));
+                open.push(makeDirectory(child.attributes(), directory.clone.inode(), child.name(), /* top= */ false));
                 walk.enter(child);
             } else {
-                Runnable task = fileTask(child.attributes(), directory.clone.inode(), child.name(), false);
+                Runnable task = fileTask(child.attributes(), directory.clone.inode(), child.name(), /* top= */ false);
                 directory.holders.incrementAndGet();
                 workers.submit(() -> {
                     task.run();

@@ -22,6 +22,7 @@ import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.KernelCache;
 import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.common.fs.SnapshotAccess;
+import io.dbfs.common.fs.Whence;
 import io.dbfs.proto.FileRange;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -169,10 +170,10 @@ final class SnapshotFileSystem extends ReadOnlySnapshots {
     }
 
     @Override
-    public long seek(InodeId inode, HandleId handle, long offset, boolean data) {
+    public long seek(InodeId inode, HandleId handle, long offset, Whence whence) {
         return OpenSnapshotFiles.contains(handle)
-                ? files.get(handle).reader().seek(offset, data)
-                : super.seek(inode, handle, offset, data);
+                ? files.get(handle).reader().seek(offset, whence)
+                : super.seek(inode, handle, offset, whence);
     }
 
     @Override

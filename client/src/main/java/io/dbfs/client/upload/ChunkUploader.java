@@ -245,7 +245,7 @@ public final class ChunkUploader {
 
     /** Starts {@link #seal} with a sync; {@link #await} must follow. */
     public void startSeal() {
-        if (seal(true).isCancelled()) {
+        if (seal(/* sync= */ true).isCancelled()) {
             throw new FsException(Errno.ECANCELED);
         }
     }
@@ -270,7 +270,7 @@ public final class ChunkUploader {
         ThreadOperation operation = ThreadOperation.current();
         CallDeadline deadline = home.deadline();
         while (true) {
-            CompletableFuture<StoredChunk> result = seal(true, deadline);
+            CompletableFuture<StoredChunk> result = seal(/* sync= */ true, deadline);
             boolean wasDone = result.isDone();
             operation.waitFor(chain(), null);
             try {

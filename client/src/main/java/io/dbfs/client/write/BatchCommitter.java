@@ -64,6 +64,14 @@ public final class BatchCommitter {
     /** The commit that was sent and has no outcome yet. It is repeated unchanged before anything else. Guarded by {@link #order}. */
     private @Nullable Sent unanswered;
 
+    /** The state that a commit must reach. */
+    enum Goal {
+        /** Other mounts see the data. */
+        VISIBLE,
+        /** All committed data is also durable, including that of other mounts. */
+        DURABLE
+    }
+
     /** @param stamp was taken before the first attempt */
     private record Sent(WriteBatch batch, BatchCommit commit, long stamp, Supplier<ContentsOutcome> request) {}
 
@@ -93,19 +101,18 @@ public final class BatchCommitter {
      * commits. A batch that is refused is dropped, and its error is recorded.
      *
      * @param last null: everything is committed
-     * @param sync also makes all committed data durable, including that of other mounts
      * @throws FsException after a timeout, which keeps the remaining batches; or if committed data cannot be made durable
      */
-    void commit(@Nullable WriteBatch last, boolean sync) {
-        if (last == null && !sync) {
+    void commit(@Nullable WriteBatch last, Goal goal) {
+        if (last == null && goal == Goal.VISIBLE) {
             return;
         }
 
         inOrder(() -> {
             if (last != null) {
-                commitUpTo(last, sync);
+                commitUpTo(last, goal);
             }
-            if (sync) {
+            if (goal == Goal.DURABLE) {
                 durability.sync();
             }
         });
@@ -116,7 +123,7 @@ public final class BatchCommitter {
         return durable;
     }
 
-    private void commitUpTo(WriteBatch last, boolean sync) {
+    private void commitUpTo(WriteBatch last, Goal goal) {
         file.writes().close(last);
         while (!last.done().isDone()) {
             WriteBatch next = file.commits().oldest();
@@ -125,7 +132,7 @@ public final class BatchCommitter {
             }
             try {
 
-                commitOrRenew(next, sync);
+                commitOrRenew(next, goal);
             } catch (FsException e) {
                 if (e.isUnanswered()) {
                     throw e;
@@ -152,7 +159,7 @@ public final class BatchCommitter {
                 ThreadOperation.current().progressed();
             }
             if (unanswered != null) {
-                commitUpTo(unanswered.batch(), false);
+                commitUpTo(unanswered.batch(), Goal.VISIBLE);
             }
             return action.get();
         } finally {
@@ -168,9 +175,9 @@ public final class BatchCommitter {
     }
 
     /** Writes the chunks again if the cluster does not accept them. */
-    private void commitOrRenew(WriteBatch batch, boolean sync) {
+    private void commitOrRenew(WriteBatch batch, Goal goal) {
         try {
-            commitOne(batch, sync);
+            commitOne(batch, goal);
         } catch (FsException refused) {
             if (!mayConcernChunks(refused)) {
                 throw refused;
@@ -185,11 +192,11 @@ public final class BatchCommitter {
                             file.commits().copyOf(log).orElseGet(() -> home.readBack(before, log.length())));
                 }
             }
-            commitOne(batch, sync);
+            commitOne(batch, goal);
         }
     }
 
-    private void commitOne(WriteBatch batch, boolean sync) {
+    private void commitOne(WriteBatch batch, Goal goal) {
         if (unanswered != null) {
             send(unanswered);
             return;
@@ -201,7 +208,7 @@ public final class BatchCommitter {
         if (!inline) {
             store(batch);
         }
-        if (sync) {
+        if (goal == Goal.DURABLE) {
             // Chunks that could not be synced now are synced after the commit, when the cluster knows them.
             syncEarly(durability::trySync);
         }

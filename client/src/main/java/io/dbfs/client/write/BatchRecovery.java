@@ -221,7 +221,8 @@ final class BatchRecovery {
         Deque<Extent> rest = new ArrayDeque<>(inMemory);
         while (!rest.isEmpty()) {
             int capacity = untilAnswered(home.placements()::chunkSizeBytes);
-            KeptBatch.Chunk unkept = new KeptBatch(KeptStore.NONE, batch.inode(), false).addChunk(capacity);
+            KeptBatch.Chunk unkept =
+                    new KeptBatch(KeptStore.NONE, batch.inode(), /* appended= */ false).addChunk(capacity);
             ChunkBuffer buffer = new ChunkBuffer(capacity, ChunkBuffer.LARGE_SEGMENT_BYTES, home, unkept);
             RangeMap pieces = fill(buffer, rest);
             buffer.freeze();

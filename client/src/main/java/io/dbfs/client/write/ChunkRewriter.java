@@ -115,7 +115,7 @@ final class ChunkRewriter {
             for (int from = 0; from < bytes.capacity(); from += SLICE_BYTES) {
                 upload.append(bytes.slice(from, Math.min(SLICE_BYTES, bytes.capacity() - from)));
             }
-            return upload.seal(true);
+            return upload.seal(/* sync= */ true);
         } catch (ChunkUploadException e) {
             upload.cancel();
             return CompletableFuture.failedFuture(e);

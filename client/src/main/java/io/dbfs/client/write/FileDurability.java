@@ -266,7 +266,7 @@ public final class FileDurability {
     /** Drops placements on unresponsive nodes. Returns these nodes. */
     private Set<NodeId> avoidUnresponsive(SyncRequests syncs) {
         Set<NodeId> unresponsive = syncs.unresponsiveFor(stallNanos);
-        unresponsive.forEach(node -> home.placements().discard(node, true));
+        unresponsive.forEach(node -> home.placements().discard(node, /* stalled= */ true));
         return unresponsive;
     }
 

@@ -10,6 +10,7 @@ import io.dbfs.client.kept.InheritedBatch;
 import io.dbfs.client.model.ContentsOutcome;
 import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.client.upload.HomeCluster;
+import io.dbfs.client.write.BatchCommitter.Goal;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
@@ -92,7 +93,7 @@ public final class FileWriter {
         CallDeadline deadline = home.deadline();
         if (isStalled() && pool.isHalfFull()) {
             // The other half is for files whose servers are available.
-            flush(false);
+            flush();
         }
         while (true) {
             WriteResult result = file.writes().write(intent, mode, offset, part, chunkSizeBytes, knownErrors);
@@ -145,7 +146,7 @@ public final class FileWriter {
                 buffer.delivery.send(buffer.frozen());
                 if (buffer.isFull()) {
                     CompletableFuture<Void> unused =
-                            buffer.delivery.seal(false).thenAccept(stored -> flusher.release(file, buffer));
+                            buffer.delivery.seal(/* sync= */ false).thenAccept(stored -> flusher.release(file, buffer));
                 }
             } catch (FsException e) {
                 if (e.isUnanswered()) {
@@ -170,12 +171,21 @@ public final class FileWriter {
     }
 
     /**
-     * Commits everything written before; with {@code sync} also makes it durable. Losses are recorded in the {@link FileState}.
+     * Commits everything written before. Losses are recorded in the {@link FileState}.
+     *
+     * @throws FsException after a timeout
+     */
+    public void flush() {
+        commit(file.writes().newest(), Goal.VISIBLE);
+    }
+
+    /**
+     * Flushes the file and makes all its committed data durable.
      *
      * @throws FsException after a timeout, or if committed data cannot be made durable
      */
-    public void flush(boolean sync) {
-        commit(file.writes().newest(), sync);
+    public void sync() {
+        commit(file.writes().newest(), Goal.DURABLE);
     }
 
     /** Commits everything written before, or else adds it to the {@link #backlog}. Does not wait if the file is already stalled. */
@@ -185,7 +195,7 @@ public final class FileWriter {
             return;
         }
         try {
-            flush(false);
+            flush();
         } catch (FsException e) {
             if (!e.isUnanswered()) {
                 throw e;
@@ -193,9 +203,9 @@ public final class FileWriter {
         }
     }
 
-    private void commit(@Nullable WriteBatch last, boolean sync) {
+    private void commit(@Nullable WriteBatch last, Goal goal) {
         try {
-            committer.commit(last, sync);
+            committer.commit(last, goal);
         } catch (FsException e) {
             if (e.isUnanswered() && file.writes().isDirty()) {
                 stall(e);
@@ -237,32 +247,32 @@ public final class FileWriter {
 
     /** Like {@link #flush}, called by the timer. */
     void commitInBackground() {
-        commit(file.writes().newestComplete(), false);
+        commit(file.writes().newestComplete(), Goal.VISIBLE);
     }
 
     /** Commits only the batches that are closed to writes. */
     void commitClosed() {
-        commit(file.writes().newestClosed(), false);
+        commit(file.writes().newestClosed(), Goal.VISIBLE);
     }
 
     /** Changes size, times or flags at the cluster, in order with this file's commits. */
     public void change(Intent intent, ContentsChange change) {
         // A successor could not tell whether a truncation came before or after the writes that it inherits.
         if (file.writes().hasAppended() || change.sizeBytes().isEmpty() || store.isKept()) {
-            flush(false);
+            flush();
         }
         committer.change(intent, change);
     }
 
     /** Makes a range a hole, in order with this file's commits. Extends the file unless {@code keepsSize}. */
     public void zero(Intent intent, long offset, long length, boolean keepsSize) {
-        flush(false);
+        flush();
         committer.zero(intent, offset, length, keepsSize ? 0 : offset + length);
     }
 
     /** Extends the file to at least this length. */
     public void extend(Intent intent, long end) {
-        flush(false);
+        flush();
         committer.zero(intent, end, 0, end);
     }
 

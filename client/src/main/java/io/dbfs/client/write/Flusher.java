@@ -185,7 +185,7 @@ public final class Flusher {
                 continue;
             }
             try {
-                writer.flush(false);
+                writer.flush();
             } catch (FsException e) {
                 LOG.error(
                         "data written to {} is lost because the commit at unmount failed: {}",

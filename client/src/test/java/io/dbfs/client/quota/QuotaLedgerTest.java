@@ -91,25 +91,24 @@ final class QuotaLedgerTest implements QuotaLedger.Mount {
         usedBytes = 0;
         partialCounts = 100;
 
-        ledger.require(List.of(USER), Amount.ofBytes(60), true);
+        ledger.admit(List.of(USER), Amount.ofBytes(60));
         assertEquals(2, exactCounts);
     }
 
     @Test
     void aRefusalNeedsAnExactCountEvenAfterATimeout() {
         usedBytes = 0;
-        ledger.require(List.of(USER), Amount.ofBytes(60), true);
+        ledger.admit(List.of(USER), Amount.ofBytes(60));
         nowNanos += Duration.ofSeconds(2).toNanos();
         timeouts = 1;
 
-        ledger.require(List.of(USER), Amount.ofBytes(60), true);
+        ledger.admit(List.of(USER), Amount.ofBytes(60));
         assertEquals(1, exactCounts);
     }
 
     private int countsBeforeRefusal() {
         exactCounts = 0;
-        FsException refusal =
-                assertThrows(FsException.class, () -> ledger.require(List.of(USER), Amount.ofBytes(1), true));
+        FsException refusal = assertThrows(FsException.class, () -> ledger.admit(List.of(USER), Amount.ofBytes(1)));
         assertEquals(Errno.EDQUOT, refusal.errno());
         return exactCounts;
     }

@@ -100,7 +100,7 @@ public final class Keeper {
         this.host = new HostKeeperLink(
                 command.hostKeeper(), custody, message -> events.add(() -> receivedFromHost(message)));
         this.counts = host.join();
-        this.current = start(command, true);
+        this.current = start(command, /* isFirst= */ true);
     }
 
     public static String socketPrefix(long keeperPid) {
@@ -161,7 +161,7 @@ public final class Keeper {
         if (message.verb() == Verb.RELOAD) {
             reload(peer, command.with(message.argument(0), message.argument(1)));
         } else if (message.verb() == Verb.UNMOUNT) {
-            stop(true);
+            stop(/* unmounts= */ true);
         } else if (daemon != null) {
             received(daemon, peer, message);
         } else if (message.verb() == Verb.HELLO) {
@@ -248,7 +248,7 @@ public final class Keeper {
                         null,
                         "the adapter fuse=jnr cannot hand a mount over; unmount it and mount it again");
             } else {
-                standby = start(next, false);
+                standby = start(next, /* isFirst= */ false);
                 reloader = peer;
             }
         } catch (IOException e) {
@@ -341,7 +341,7 @@ public final class Keeper {
         if (host.owns()) {
             // The host keeper has exited during the handover.
             leaving = false;
-            current = start(command, false);
+            current = start(command, /* isFirst= */ false);
         } else if (stopping) {
             exitStatus = OptionalInt.of(0);
         }
@@ -375,7 +375,7 @@ public final class Keeper {
         TimeUnit.NANOSECONDS.sleep(
                 backoff.multipliedBy(Math.max(0, failedStarts - 1)).toNanos());
         try {
-            current = start(command, false);
+            current = start(command, /* isFirst= */ false);
         } catch (IOException e) {
             // The next check finds the old daemon again, and counts a failed start.
             report("the mount's daemon cannot be started: " + e.getMessage());

@@ -225,7 +225,7 @@ public final class MountPoints {
             throw new MountException("mount point " + directory + ": permission denied (expected: a directory that the"
                     + " user who mounts can write to)");
         }
-        if (options.allowsOthers(false) && !othersAllowed()) {
+        if (options.allowsOthers(/* root= */ false) && !othersAllowed()) {
             throw new MountException("mount option allow_other: not permitted (expected: root, or user_allow_other in "
                     + FUSE_CONF + ")");
         }

@@ -29,8 +29,8 @@ public final class DirectoryHandlers {
     public void register(Dispatcher dispatcher) {
         dispatcher
                 .on(Opcode.OPENDIR, this::open)
-                .on(Opcode.READDIR, (in, reply) -> read(in, reply, false))
-                .on(Opcode.READDIRPLUS, (in, reply) -> read(in, reply, true))
+                .on(Opcode.READDIR, (in, reply) -> read(in, reply, /* plus= */ false))
+                .on(Opcode.READDIRPLUS, (in, reply) -> read(in, reply, /* plus= */ true))
                 .on(Opcode.RELEASEDIR, this::release)
                 .on(Opcode.FSYNCDIR, this::fsync);
     }

@@ -13,6 +13,7 @@ import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.Opened;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.KernelCache;
+import io.dbfs.common.fs.Whence;
 import io.dbfs.fuse.Privileges;
 import io.dbfs.fuse.kernel.protocol.AttributesWire;
 import io.dbfs.fuse.kernel.protocol.Dispatcher;
@@ -210,12 +211,13 @@ public final class FileHandlers {
     private void seek(Request in, Reply reply) {
         HandleId handle = in.handle();
         long offset = in.u64();
-        int whence = in.u32();
-        if (whence != SEEK_DATA && whence != SEEK_HOLE) {
-            throw new FsException(Errno.EINVAL, "lseek whence " + whence);
-        }
-        reply.u64(fileSystem.seek(in.inode(), handle, offset, whence == SEEK_DATA))
-                .send();
+        int code = in.u32();
+        Whence whence = switch (code) {
+            case SEEK_DATA -> Whence.SEEK_DATA;
+            case SEEK_HOLE -> Whence.SEEK_HOLE;
+            default -> throw new FsException(Errno.EINVAL, "lseek whence " + code);
+        };
+        reply.u64(fileSystem.seek(in.inode(), handle, offset, whence)).send();
     }
 
     /** The reply has only 32 bits for the length: copies as much as fits, in whole pages. */

@@ -42,8 +42,8 @@ public final class LockHandlers {
     public void register(Dispatcher dispatcher) {
         dispatcher
                 .on(Opcode.GETLK, this::getLock)
-                .on(Opcode.SETLK, (request, reply) -> setLock(request, reply, false))
-                .on(Opcode.SETLKW, (request, reply) -> setLock(request, reply, true));
+                .on(Opcode.SETLK, (request, reply) -> setLock(request, reply, /* waits= */ false))
+                .on(Opcode.SETLKW, (request, reply) -> setLock(request, reply, /* waits= */ true));
     }
 
     /** The fields of a request. */

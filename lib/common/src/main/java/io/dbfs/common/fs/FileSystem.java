@@ -169,10 +169,10 @@ public interface FileSystem extends AutoCloseable {
     void allocate(Caller caller, InodeId inode, HandleId handle, int mode, long offset, long length);
 
     /**
-     * lseek(2) with SEEK_DATA ({@code data}) or SEEK_HOLE: the first such offset at or after {@code offset}; the end of the file
+     * lseek(2) with SEEK_DATA or SEEK_HOLE: the first such offset at or after {@code offset}; the end of the file
      * counts as a hole. ENXIO beyond the end, and if no data follows. After ENOSYS the kernel treats every file as all data.
      */
-    default long seek(InodeId inode, HandleId handle, long offset, boolean data) {
+    default long seek(InodeId inode, HandleId handle, long offset, Whence whence) {
         throw new FsException(Errno.ENOSYS);
     }
 

@@ -187,8 +187,8 @@ public abstract class ForwardingFileSystem implements FileSystem {
     }
 
     @Override
-    public long seek(InodeId inode, HandleId handle, long offset, boolean data) {
-        return delegate.get().seek(inode, handle, offset, data);
+    public long seek(InodeId inode, HandleId handle, long offset, Whence whence) {
+        return delegate.get().seek(inode, handle, offset, whence);
     }
 
     @Override
