@@ -18,7 +18,7 @@ import io.dbfs.supernode.gateway.CapabilityService;
 import io.dbfs.supernode.gateway.ExportsService;
 import io.dbfs.supernode.gateway.SecurityService;
 import io.dbfs.supernode.gateway.UsersService;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
@@ -48,23 +48,23 @@ final class SecurityParts {
             TransportSecurity security,
             AuditLog audit,
             InstantSource clock) {
-        Namespace namespace = supernode.namespace();
+        SupernodeState state = supernode.state();
         Optional<AuthorityFiles> files = directory.map(AuthorityFiles::new);
         AuthorityKeys keys = new AuthorityKeys(files);
-        SystemAuthority authority = new SystemAuthority(namespace, keys, clock);
+        SystemAuthority authority = new SystemAuthority(state, keys, clock);
 
         SharedSecrets secrets = new SharedSecrets(keys, clock);
-        upkeep = new AuthorityUpkeep(namespace, authority, files, secrets);
-        provisional = directory.map(own -> new ProvisionalCertificate(namespace, keys, own, security, clock));
+        upkeep = new AuthorityUpkeep(state, authority, files, secrets);
+        provisional = directory.map(own -> new ProvisionalCertificate(state, keys, own, security, clock));
         services = List.of(
                 new SecurityService(
-                        namespace, authority, keys, new TokenRequests(authority, supernode::addresses), secrets, audit),
-                new UsersService(namespace, authority, keys, audit, supernode.directories()::isEncrypted),
-                new ExportsService(namespace, authority, audit),
-                new CapabilityService(namespace, secrets));
-        capabilities = new CapabilityReplies(namespace, secrets);
+                        state, authority, keys, new TokenRequests(authority, supernode::addresses), secrets, audit),
+                new UsersService(state, authority, keys, audit, supernode.directories()::isEncrypted),
+                new ExportsService(state, authority, audit),
+                new CapabilityService(state, secrets));
+        capabilities = new CapabilityReplies(state, secrets);
         storageKeys = supernode.keyRing(keys::groupKey);
-        encryption = new EncryptionService(namespace.replies(), storageKeys, supernode.directories());
+        encryption = new EncryptionService(state.replies(), storageKeys, supernode.directories());
     }
 
     /** The audit log beside the authority's files; without them nothing is written. */

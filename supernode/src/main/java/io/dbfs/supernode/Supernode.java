@@ -52,7 +52,7 @@ import io.dbfs.supernode.registry.ServedHomes;
 import io.dbfs.supernode.release.ContentsDropper;
 import io.dbfs.supernode.release.MissedDeletions;
 import io.dbfs.supernode.release.ReleaseWorker;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.dbfs.supernode.session.MountProfiles;
 import io.dbfs.supernode.session.OrphanHolders;
 import io.dbfs.supernode.session.SessionKeeper;
@@ -88,7 +88,7 @@ final class Supernode implements AutoCloseable {
     private final Departure departure;
     private final GroupStatus status;
     private final DiskReserve disk;
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterRegistry registry;
     private final SessionLeases leases;
     private final MountProfiles profiles;
@@ -141,47 +141,46 @@ final class Supernode implements AutoCloseable {
             RandomGenerator random) {
         this.group = group;
         this.disk = figures.disk();
-        namespace = new Namespace(group, this::apiAddress, rootOwner);
-        systemId = new SystemIdKeeper(namespace, security.system(), UUID::randomUUID, failed);
-        rollbacks = new RollbackGuard(namespace);
-        membership = new Membership(namespace, group, () -> records(initial.get()), memberQuery, nanoTime);
-        promotion = new Promotion(namespace, group, () -> otherRecords(self.get()), memberQuery);
+        state = new SupernodeState(group, this::apiAddress, rootOwner);
+        systemId = new SystemIdKeeper(state, security.system(), UUID::randomUUID, failed);
+        rollbacks = new RollbackGuard(state);
+        membership = new Membership(state, group, () -> records(initial.get()), memberQuery, nanoTime);
+        promotion = new Promotion(state, group, () -> otherRecords(self.get()), memberQuery);
         departure = new Departure(() -> self.get().raftAddress(), () -> others(self.get()), memberQuery);
         status = new GroupStatus(group, self, joins, membership, departure, figures);
         registry = new ClusterRegistry(
                 nanoTime,
                 random,
-                () -> namespace.readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs())));
-        mirrors = new MirrorPairs(
-                namespace, registry, patience.cluster(), new TimeSource(InstantSource.system(), nanoTime));
+                () -> state.readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs())));
+        mirrors =
+                new MirrorPairs(state, registry, patience.cluster(), new TimeSource(InstantSource.system(), nanoTime));
         leases = new SessionLeases(patience.session(), new RunningClock(nanoTime));
         profiles = new MountProfiles(nanoTime);
         peers = new SupernodePeers(() -> others(self.get()), memberQuery, InstantSource.system());
-        orphans = new OrphanHolders(namespace);
+        orphans = new OrphanHolders(state);
         usage = countUsage.apply(this::addresses, orphans::isOpen);
-        quotas = new QuotaMonitor(namespace, usage);
+        quotas = new QuotaMonitor(state, usage);
         system = new SystemStatus(
-                namespace, registry, leases, status::list, peers, quotas::summary, security, InstantSource.system());
+                state, registry, leases, status::list, peers, quotas::summary, security, InstantSource.system());
         health = new HealthMonitor(system::snapshot);
         activity = new SystemActivity(system, leases);
         history = new ActivityHistory(InstantSource.system());
-        keeper = new SessionKeeper(namespace, leases);
-        releases = new ReleaseWorker(namespace, registry, dropper);
-        missedDeletions = new MissedDeletions(namespace, releases, dropper);
-        owners = new SessionOwners(namespace);
+        keeper = new SessionKeeper(state, leases);
+        releases = new ReleaseWorker(state, registry, dropper);
+        missedDeletions = new MissedDeletions(state, releases, dropper);
+        owners = new SessionOwners(state);
         subscribers = new InvalidationSubscribers(nanoTime);
-        directoryLeases =
-                new LeasesService(namespace, registry, subscribers, disk::refusesGrowth, InstantSource.system());
+        directoryLeases = new LeasesService(state, registry, subscribers, disk::refusesGrowth, InstantSource.system());
         watching = new WatchService(
                 subscribers,
                 session -> owners.require(session).thenCompose(own -> group.readBarrier()),
-                failure -> namespace.replies().refusal("watch", failure),
+                failure -> state.replies().refusal("watch", failure),
                 nanoTime);
-        changeLog = new ChangeLogService(group, namespace.replies());
-        backup = new BackupService(group, namespace.replies(), releases, nanoTime, this::isEncrypted);
+        changeLog = new ChangeLogService(group, state.replies());
+        backup = new BackupService(group, state.replies(), releases, nanoTime, this::isEncrypted);
         leaderContact = new LeaderContact(nanoTime);
-        upgrade = new UpgradeFinalizer(namespace, registry, () -> others(self.get()), memberQuery);
-        indexer = new NameIndexer(namespace);
+        upgrade = new UpgradeFinalizer(state, registry, () -> others(self.get()), memberQuery);
+        indexer = new NameIndexer(state);
         group.addListener(this::onLeadership);
     }
 
@@ -200,10 +199,9 @@ final class Supernode implements AutoCloseable {
      * already has a level is not new, even if it has no files, and waits for {@code dbfs upgrade finalize}.
      */
     private void beginAtNewestLevel() {
-        if (namespace.featureLevel() == FeatureLevel.FIRST
-                && namespace.readHere(NamesReader::namespace).getLastInode() == 0) {
-            CompletableFuture<Void> unused = namespace
-                    .raiseFeatureLevel(FeatureLevel.NEWEST)
+        if (state.featureLevel() == FeatureLevel.FIRST
+                && state.readHere(NamesReader::namespace).getLastInode() == 0) {
+            CompletableFuture<Void> unused = state.raiseFeatureLevel(FeatureLevel.NEWEST)
                     .handle((level, failure) -> {
                         if (failure != null) {
                             LOG.warn(
@@ -225,13 +223,13 @@ final class Supernode implements AutoCloseable {
                 .toList();
     }
 
-    Namespace namespace() {
-        return namespace;
+    SupernodeState state() {
+        return state;
     }
 
     /** Returns the keys of encryption at rest, which are sealed with this key. */
     KeyRing keyRing(Supplier<byte[]> groupKey) {
-        return new KeyRing(namespace, registry, new NodeKeys(groupKey));
+        return new KeyRing(state, registry, new NodeKeys(groupKey));
     }
 
     Usage usage() {
@@ -243,11 +241,11 @@ final class Supernode implements AutoCloseable {
     }
 
     SnapshotKeeper snapshotKeeper(Channels channels) {
-        return new SnapshotKeeper(group, namespace, registry, channels, disk::isLow, TimeSource.SYSTEM);
+        return new SnapshotKeeper(group, state, registry, channels, disk::isLow, TimeSource.SYSTEM);
     }
 
     private boolean isEncrypted() {
-        return !namespace.readHere(
+        return !state.readHere(
                 names -> names.security().encryption().getRecoveryKey().isEmpty());
     }
 
@@ -274,17 +272,17 @@ final class Supernode implements AutoCloseable {
     List<ServerServiceDefinition> services() {
         return List.of(
                 new ExportedNames(
-                                namespace,
-                                new NamesService(namespace, registry, orphans, subscribers, disk::refusesGrowth),
+                                state,
+                                new NamesService(state, registry, orphans, subscribers, disk::refusesGrowth),
                                 new ExportBackstop(usage)::admit)
                         .bindService(),
-                new QuotasService(namespace, usage).bindService(),
-                ServerInterceptors.intercept(watching, new ExportedStreams(namespace)),
+                new QuotasService(state, usage).bindService(),
+                ServerInterceptors.intercept(watching, new ExportedStreams(state)),
                 directoryLeases.bindService(),
                 changeLog.bindService(),
-                new SessionsService(namespace, leases, keeper, orphans, owners, profiles).bindService(),
+                new SessionsService(state, leases, keeper, orphans, owners, profiles).bindService(),
                 new RegistryService(
-                                namespace,
+                                state,
                                 registry,
                                 system,
                                 health,
@@ -293,17 +291,17 @@ final class Supernode implements AutoCloseable {
                                 leaderContact::lostMillis,
                                 upgrade,
                                 mirrors,
-                                new ClusterAdmission(namespace, systemId, rollbacks))
+                                new ClusterAdmission(state, systemId, rollbacks))
                         .bindService(),
-                new HealthChecksService(namespace, system, activity, history, profiles, health, InstantSource.system())
+                new HealthChecksService(state, system, activity, history, profiles, health, InstantSource.system())
                         .bindService(),
                 backup.bindService(),
-                new NamespaceChecksService(namespace, orphans, releases).bindService());
+                new NamespaceChecksService(state, orphans, releases).bindService());
     }
 
     /** Registers the metrics of the system, as its supernode knows them. */
     void describe(Metrics metrics) {
-        new SupernodeMetrics(namespace, registry, health::findings).describe(metrics);
+        new SupernodeMetrics(state, registry, health::findings).describe(metrics);
         quotas.describe(metrics);
         usage.describe(metrics);
     }
@@ -335,7 +333,7 @@ final class Supernode implements AutoCloseable {
         health.check();
         disk.observe(
                 health.checkedStatus().map(GetStatusReply::getSupernodesList).orElse(List.of()));
-        health.checkedStatus().ifPresent(checked -> history.add(namespace.readHere(activity::ofAllMounts), checked));
+        health.checkedStatus().ifPresent(checked -> history.add(state.readHere(activity::ofAllMounts), checked));
     }
 
     /** Ends the streams, which last as long as their clients. */

@@ -11,7 +11,7 @@ import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.Severity;
 import io.dbfs.supernode.registry.ClusterRegistry;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,13 +25,13 @@ import java.util.stream.Collectors;
  * up.
  */
 final class SupernodeMetrics {
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterRegistry registry;
     private final Supplier<List<HealthFinding>> findings;
 
     /** @param findings returns those of the health checks */
-    SupernodeMetrics(Namespace namespace, ClusterRegistry registry, Supplier<List<HealthFinding>> findings) {
-        this.namespace = namespace;
+    SupernodeMetrics(SupernodeState state, ClusterRegistry registry, Supplier<List<HealthFinding>> findings) {
+        this.state = state;
         this.registry = registry;
         this.findings = findings;
     }
@@ -68,16 +68,16 @@ final class SupernodeMetrics {
 
     private void counted(Metrics metrics, String name, String help, ToLongFunction<NamesReader> count) {
         metrics.gauges(name, help, values -> {
-            if (namespace.leads()) {
-                values.add(namespace.readHere(count::applyAsLong));
+            if (state.leads()) {
+                values.add(state.readHere(count::applyAsLong));
             }
         });
     }
 
     /** Does nothing on a follower. */
     private void clusters(Consumer<ClusterStatus> reader) {
-        if (namespace.leads()) {
-            for (RegisteredCluster cluster : namespace.readHere(NamesReader::clusters)) {
+        if (state.leads()) {
+            for (RegisteredCluster cluster : state.readHere(NamesReader::clusters)) {
                 reader.accept(registry.status(new ClusterId(cluster.getId()), cluster.getName()));
             }
         }

@@ -7,7 +7,7 @@ import io.dbfs.common.TimeSource;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.machine.ReplicatedGroup;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.raft.GroupNames;
 import io.dbfs.raft.StateScrub;
 import io.dbfs.raft.backup.BackupReader;
@@ -258,7 +258,7 @@ public final class SupernodeServer implements AutoCloseable {
             throws IOException {
         return new ReplicaSpec(
                 groupConfig(config, directory).withSecurity(security),
-                new NamesMachine(),
+                new SupernodeMachine(),
                 directory.resolve(STATE_FOLDER),
                 (state, damaged) -> RocksKvStore.open(state, RocksOptions.defaults(), damaged),
                 usableBytes(directory.path()),
@@ -342,11 +342,11 @@ public final class SupernodeServer implements AutoCloseable {
                         ServerInterceptors.intercept(audit.record(service, "names"), certification.capabilities())));
         ConsoleLinks links = new ConsoleLinks(InstantSource.system());
         WebConsoleService console =
-                resources.add(new WebConsoleService(supernode.namespace(), links, authority.map(AuditTail::new)));
+                resources.add(new WebConsoleService(supernode.state(), links, authority.map(AuditTail::new)));
         services.add(ServerInterceptors.intercept(audit.record(console.bindService(), "names"), console));
         services.add(search.bindService());
         SnapshotKeeper snapshots = resources.add(supernode.snapshotKeeper(channels));
-        services.add(audit.record(new SnapshotsService(supernode.namespace(), snapshots).bindService(), "names"));
+        services.add(audit.record(new SnapshotsService(supernode.state(), snapshots).bindService(), "names"));
         services.addAll(certification.services(audit));
         RpcServer server = resources.add(RpcServer.start(apiBind, services, List.of(), wire, audit, Runnable::run));
         resources.add(supernode);

@@ -6,7 +6,7 @@ import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The feature level of a namespace without files after a process of this release has become its leader. */
 final class InitialLevelTest {
     private static int levelAfterStart(int storedLevel) throws IOException {
-        LocalGroup group = new LocalGroup(new NamesMachine(), new MemoryKvStore(), InstantSource.system(), storedLevel);
+        LocalGroup group =
+                new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), InstantSource.system(), storedLevel);
         SupernodeServer server = MemorySupernode.start(group, "127.0.0.1:0", TransportSecurity.off(), Optional.empty());
         try (server) {
             return group.featureLevel();

@@ -5,7 +5,7 @@ import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.wire.WireServer;
 import java.io.IOException;
@@ -35,7 +35,7 @@ public final class MemorySupernode {
     public static SupernodeServer start(String apiBind, TransportSecurity security, Optional<Path> authority)
             throws IOException {
         return start(
-                new LocalGroup(new NamesMachine(), new MemoryKvStore(), InstantSource.system()),
+                new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), InstantSource.system()),
                 apiBind,
                 security,
                 authority);
@@ -43,7 +43,7 @@ public final class MemorySupernode {
 
     /** As {@link #start(String)}, for a system whose upgrade from an earlier feature level is not finalized. */
     public static SupernodeServer startAtLevel(String apiBind, int level) throws IOException {
-        LocalGroup group = new LocalGroup(new NamesMachine(), new MemoryKvStore(), InstantSource.system(), level);
+        LocalGroup group = new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), InstantSource.system(), level);
         return start(group, apiBind, TransportSecurity.off(), Optional.empty());
     }
 

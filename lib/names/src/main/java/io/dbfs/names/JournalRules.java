@@ -44,7 +44,7 @@ public final class JournalRules {
                         .setMirroredHomeCluster(decided.getHome().getMirrored())
                         .setNewInode(newInode))
                 .build();
-        return (NameOutcome) NamesMachine.decideFor(journal, state, command);
+        return NamespaceCommands.decide(journal, state, command);
     }
 
     /** The cluster that has the contents of the regular file that an operation has created; 0 for other operations. */

@@ -76,7 +76,7 @@ final class ReplayTransaction {
     /** Applies an operation; empty if it was refused. */
     Optional<NameOutcome> execute(StampedNameOperation.Builder operation) {
         Transaction own = new Transaction(state, state.at());
-        NameOutcome outcome = (NameOutcome) NamesMachine.decideFor(
+        NameOutcome outcome = NamespaceCommands.decide(
                 LeaseTable.NOBODY,
                 own,
                 NamesCommand.newBuilder().setOperation(operation).build());

@@ -1,6 +1,6 @@
 /**
- * Deterministic state machine of the namespace: dispatches commands and handles those on sessions and clusters. Pure: no clock,
- * no I/O except the state view.
+ * The supernode's deterministic state machine and its commands on the namespace. It uses no clock and performs no I/O.
+ * Start with {@link io.dbfs.names.SupernodeMachine}, which lists every command and the class that applies it.
  */
 @NullMarked
 package io.dbfs.names;

@@ -47,7 +47,7 @@ final class BatchTest {
 
     private static LocalGroup group(MemoryKvStore store) {
         LocalGroup group =
-                new LocalGroup(new NamesMachine(), store, () -> Instant.ofEpochSecond(0, 1), FeatureLevel.NEWEST);
+                new LocalGroup(new SupernodeMachine(), store, () -> Instant.ofEpochSecond(0, 1), FeatureLevel.NEWEST);
         group.propose(command(NamesCommand.newBuilder()
                         .setConfirmReleased(io.dbfs.proto.ConfirmReleasedCommand.getDefaultInstance())))
                 .join();

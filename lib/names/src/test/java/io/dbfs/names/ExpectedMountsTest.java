@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.dbfs.common.Errno;
 import io.dbfs.machine.StateView;
 import io.dbfs.names.state.NamesReader;
+import io.dbfs.names.system.ExpectedMounts;
 import io.dbfs.proto.ExpectMountCommand;
 import io.dbfs.proto.ExpectedMount;
 import io.dbfs.proto.NameOutcome;

@@ -48,7 +48,7 @@ final class NamesFixture implements AutoCloseable {
     static final long ROOT = 1;
     static final int HOME = 7;
 
-    private final NamesMachine machine = new NamesMachine();
+    private final SupernodeMachine machine = new SupernodeMachine();
     private final MemoryKvStore store = new MemoryKvStore();
     private final LocalGroup group;
     private final OrphanReleases releases = new OrphanReleases();

@@ -32,7 +32,7 @@ final class NamesTimelineTest {
     /** One of two identical states. */
     private final class Copy {
         final MemoryKvStore store = new MemoryKvStore();
-        final LocalGroup group = new LocalGroup(new NamesMachine(), store, () -> now);
+        final LocalGroup group = new LocalGroup(new SupernodeMachine(), store, () -> now);
 
         Copy() {
             assertTrue(session() > 0);

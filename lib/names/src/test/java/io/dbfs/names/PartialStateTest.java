@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 final class PartialStateTest {
     private static final int OPERATIONS = 20_000;
 
-    private final NamesMachine machine = new NamesMachine();
+    private final SupernodeMachine machine = new SupernodeMachine();
     private final MemoryKvStore store = new MemoryKvStore();
     private long index;
 

@@ -15,7 +15,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 final class RestoredNamesTest {
-    private final StateMachine machine = new NamesMachine();
+    private final StateMachine machine = new SupernodeMachine();
     private final MemoryKvStore store = new MemoryKvStore();
 
     @Test

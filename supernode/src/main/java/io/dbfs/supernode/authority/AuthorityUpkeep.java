@@ -3,14 +3,14 @@ package io.dbfs.supernode.authority;
 import com.google.protobuf.ByteString;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.NotLeaderException;
-import io.dbfs.names.security.Retention;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.names.state.SecurityTables;
+import io.dbfs.names.system.Retention;
 import io.dbfs.proto.CertificateRecord;
 import io.dbfs.proto.RemoveExpiredCommand;
 import io.dbfs.proto.SecurityCommand;
 import io.dbfs.supernode.authority.AuthorityFiles.Founded;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -32,7 +32,7 @@ public final class AuthorityUpkeep {
     /** Identities that one command removes; the others follow with the next. */
     private static final int REMOVED_MAX = 1000;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final SystemAuthority authority;
     private final Optional<AuthorityFiles> files;
     private final SharedSecrets secrets;
@@ -42,8 +42,8 @@ public final class AuthorityUpkeep {
 
     /** @param files of this process; empty if it has no directory for them */
     public AuthorityUpkeep(
-            Namespace namespace, SystemAuthority authority, Optional<AuthorityFiles> files, SharedSecrets secrets) {
-        this.namespace = namespace;
+            SupernodeState state, SystemAuthority authority, Optional<AuthorityFiles> files, SharedSecrets secrets) {
+        this.state = state;
         this.authority = authority;
         this.files = files;
         this.secrets = secrets;
@@ -51,10 +51,10 @@ public final class AuthorityUpkeep {
 
     /** Called about once a second, whether this process leads or not. */
     public void tick() {
-        if (!work.isDone() || namespace.featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
+        if (!work.isDone() || state.featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
             return;
         }
-        CompletableFuture<Void> begun = namespace.leads()
+        CompletableFuture<Void> begun = state.leads()
                 ? adopt().thenCompose(adopted -> removeExpired())
                         .thenCompose(removed -> rotateSecrets())
                         .thenCompose(rotated -> rotateAuthority())
@@ -120,7 +120,7 @@ public final class AuthorityUpkeep {
 
     private boolean isInState(CertificateAuthority found) {
         ByteString hash = SystemAuthority.keyHash(found.certificate().getPublicKey());
-        return namespace.readHere(names -> names.security().authorities()).stream()
+        return state.readHere(names -> names.security().authorities()).stream()
                 .flatMap(record -> record.getAuthoritiesList().stream())
                 .anyMatch(record -> record.getKeyHash().equals(hash));
     }
@@ -131,7 +131,7 @@ public final class AuthorityUpkeep {
             return CompletableFuture.completedFuture(null);
         }
         RemoveExpiredCommand.Builder command = RemoveExpiredCommand.newBuilder();
-        boolean due = namespace.readHere(names -> findExpired(
+        boolean due = state.readHere(names -> findExpired(
                 names.security(), new Retention(now, TimeUnit.NANOSECONDS.toSeconds(names.elapsedNanos())), command));
         if (command.getIdentitiesCount() < REMOVED_MAX) {
             expirySeconds = now;
@@ -144,15 +144,13 @@ public final class AuthorityUpkeep {
     }
 
     private CompletableFuture<Void> rotateSecrets() {
-        return namespace
-                .readHere(names -> secrets.rotation(names.security()))
+        return state.readHere(names -> secrets.rotation(names.security()))
                 .map(command -> authority.apply(command).thenAccept(done -> {}))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
     private CompletableFuture<Void> rotateAuthority() {
-        boolean due = namespace
-                .readHere(names -> names.security().authorities())
+        boolean due = state.readHere(names -> names.security().authorities())
                 .map(record -> Der.certificate(record.getAuthorities(0).getCertificate()))
                 .filter(issuer -> CertificateAuthority.isDueForRotation(issuer, Instant.ofEpochSecond(authority.now())))
                 .isPresent();
@@ -178,7 +176,7 @@ public final class AuthorityUpkeep {
     /** Below feature level 2, the state machine would also delete the expired record that a member needs in order to return. */
     private boolean canShorten(List<CertificateRecord> certificates, Retention retention) {
         return retention.kept(certificates).size() < certificates.size()
-                && (namespace.featureLevel() >= FeatureLevel.RELEASE_0_3
+                && (state.featureLevel() >= FeatureLevel.RELEASE_0_3
                         || certificates.get(certificates.size() - 1).getExpires() > retention.now());
     }
 }

@@ -7,7 +7,7 @@ import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.proto.SecurityRecord;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -31,7 +31,7 @@ public final class ProvisionalCertificate {
     private static final Duration LIFETIME = Duration.ofDays(1);
     private static final Duration REMAINING_MIN = Duration.ofHours(1);
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final AuthorityKeys keys;
     private final Path directory;
     private final TransportSecurity security;
@@ -43,8 +43,8 @@ public final class ProvisionalCertificate {
 
     /** @param directory contains the credentials that {@code security} uses */
     public ProvisionalCertificate(
-            Namespace namespace, AuthorityKeys keys, Path directory, TransportSecurity security, InstantSource clock) {
-        this.namespace = namespace;
+            SupernodeState state, AuthorityKeys keys, Path directory, TransportSecurity security, InstantSource clock) {
+        this.state = state;
         this.keys = keys;
         this.directory = directory;
         this.security = security;
@@ -64,7 +64,7 @@ public final class ProvisionalCertificate {
         try {
             Credentials current = Credentials.load(directory);
             Optional<SecurityRecord> authorities =
-                    namespace.readHere(names -> names.security().authorities());
+                    state.readHere(names -> names.security().authorities());
             if (isNeededFor(current.certificate()) && authorities.isPresent()) {
                 extend(current, authorities.get()).store(directory);
                 LOG.info("issued a provisional certificate for {}, which the leader will replace", current.identity());
@@ -79,7 +79,7 @@ public final class ProvisionalCertificate {
 
     private boolean hasAuthority() {
         try {
-            return namespace.readHere(names -> names.security().authorities()).isPresent();
+            return state.readHere(names -> names.security().authorities()).isPresent();
         } catch (NotLeaderException closed) {
             // The replica is being opened again.
             return false;
@@ -88,7 +88,7 @@ public final class ProvisionalCertificate {
 
     /** Without a leader, a restarted replica has only the state of its last snapshot, and a new one has none for a minute. */
     private void storeAuthority() {
-        CompletableFuture<Void> unused = namespace.snapshot().whenComplete((done, failure) -> {
+        CompletableFuture<Void> unused = state.snapshot().whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.debug("the Raft snapshot with the CA will be retried: {}", failure.toString());
                 awaitsAuthority = true;

@@ -18,7 +18,7 @@ import io.dbfs.proto.SecurityCommand;
 import io.dbfs.proto.SecurityOutcome;
 import io.dbfs.proto.SecurityRecord;
 import io.dbfs.proto.Trust;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.math.BigInteger;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
@@ -32,21 +32,21 @@ import java.util.function.Function;
 
 /**
  * The authority in the replicated state. The state machine decides who gets a certificate; only then the leader signs it, so that no
- * certificate exists that the state does not know. Thread-safe; futures fail as those of {@link Namespace}, and with EOPNOTSUPP if
+ * certificate exists that the state does not know. Thread-safe; futures fail as those of {@link SupernodeState}, and with EOPNOTSUPP if
  * the system runs without security.
  */
 public final class SystemAuthority {
     /** Earlier authorities are trusted for longer than their certificates last, by this. */
     private static final Duration CLOCKS_DIFFER = Duration.ofDays(1);
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final AuthorityKeys keys;
     private final InstantSource clock;
     private long scannedSecond;
     private List<Long> serialsWithoutExport = List.of();
 
-    public SystemAuthority(Namespace namespace, AuthorityKeys keys, InstantSource clock) {
-        this.namespace = namespace;
+    public SystemAuthority(SupernodeState state, AuthorityKeys keys, InstantSource clock) {
+        this.state = state;
         this.keys = keys;
         this.clock = clock;
     }
@@ -69,7 +69,7 @@ public final class SystemAuthority {
         return authorities()
                 // First, so that no use of a token is taken by a process that cannot sign.
                 .thenApply(authorities -> keys.open(authorities.getAuthorities(0)))
-                .thenCompose(ready -> namespace.security(command))
+                .thenCompose(ready -> state.security(command))
                 .thenCompose(allowed -> read(security -> sign(holder, allowed.getCertificate(), security)));
     }
 
@@ -113,7 +113,7 @@ public final class SystemAuthority {
     @CanIgnoreReturnValue
     SecurityRecord require(SecurityReader security) {
         return security.authorities()
-                .orElseThrow(() -> keys.hasNewAuthority() && namespace.featureLevel() >= FeatureLevel.LOCAL_DECISIONS
+                .orElseThrow(() -> keys.hasNewAuthority() && state.featureLevel() >= FeatureLevel.LOCAL_DECISIONS
                         ? new FsException(Errno.EAGAIN, "the CA of this system is being set up")
                         : new FsException(
                                 Errno.EOPNOTSUPP,
@@ -207,7 +207,7 @@ public final class SystemAuthority {
         if (before.getAuthoritiesCount() > 0) {
             command.setPredecessor(before.getAuthorities(0).getKeyHash());
         }
-        return namespace.security(SecurityCommand.newBuilder().setAddAuthority(command));
+        return state.security(SecurityCommand.newBuilder().setAddAuthority(command));
     }
 
     private static CertificateRecord record(X509Certificate issued) {
@@ -233,7 +233,7 @@ public final class SystemAuthority {
 
     /** Says whether processes without certificates are served; returns whom to trust then. */
     public CompletableFuture<Trust> allowPlain(boolean allowed) {
-        return namespace
+        return state
                 .security(SecurityCommand.newBuilder()
                         .setAllowPlain(AllowPlainCommand.newBuilder().setAllowed(allowed)))
                 .thenCompose(done -> trust());
@@ -241,16 +241,16 @@ public final class SystemAuthority {
 
     /** The feature level of the replicated state. */
     int featureLevel() {
-        return namespace.featureLevel();
+        return state.featureLevel();
     }
 
     /** Applies a command that certifies nobody. */
     public CompletableFuture<SecurityOutcome> apply(SecurityCommand.Builder command) {
-        return namespace.security(command);
+        return state.security(command);
     }
 
     /** Reads what includes everything acknowledged before. */
     public <R> CompletableFuture<R> read(Function<SecurityReader, R> question) {
-        return namespace.read(names -> question.apply(names.security()));
+        return state.read(names -> question.apply(names.security()));
     }
 }

@@ -23,7 +23,7 @@ import io.dbfs.proto.StrayRequest;
 import io.dbfs.proto.TimelineCommand;
 import io.dbfs.supernode.release.MissedDeletions;
 import io.dbfs.supernode.release.ReleaseWorker;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.dbfs.supernode.session.OrphanHolders;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -34,32 +34,29 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
     /** Files that are counted for each mount. */
     private static final int HELD_MAX = 1000;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final OrphanHolders orphans;
     private final ReleaseWorker releases;
 
-    public NamespaceChecksService(Namespace namespace, OrphanHolders orphans, ReleaseWorker releases) {
-        this.namespace = namespace;
+    public NamespaceChecksService(SupernodeState state, OrphanHolders orphans, ReleaseWorker releases) {
+        this.state = state;
         this.orphans = orphans;
         this.releases = releases;
     }
 
     @Override
     public void readTree(ReadTreeRequest request, StreamObserver<ReadTreeReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "read tree",
-                        namespace.readCurrent(0, names -> TreeReads.read(names, request)),
+                        state.readCurrent(0, names -> TreeReads.read(names, request)),
                         ReadTreeReply.getDefaultInstance(),
                         client);
     }
 
     @Override
     public void listHeld(ListHeldRequest request, StreamObserver<ListHeldReply> client) {
-        namespace
-                .replies()
-                .send("list held files", namespace.read(this::held), ListHeldReply.getDefaultInstance(), client);
+        state.replies().send("list held files", state.read(this::held), ListHeldReply.getDefaultInstance(), client);
     }
 
     private ListHeldReply held(NamesReader names) {
@@ -81,8 +78,7 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
 
     @Override
     public void findStray(StrayRequest request, StreamObserver<StrayReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "find stray contents",
                         strays(request).thenApply(NamespaceChecksService::reply),
@@ -92,8 +88,7 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
 
     @Override
     public void dropStray(StrayRequest request, StreamObserver<StrayReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "drop stray contents",
                         strays(request)
@@ -105,13 +100,11 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
 
     @Override
     public void acceptRollback(AcceptRollbackRequest request, StreamObserver<AcceptRollbackReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "accept the rollback",
-                        namespace
-                                .changeTimeline(Timeline.command(TimelineCommand.Kind.ACCEPT))
-                                .thenRun(() -> namespace.setUnrecordedRollback(false))
+                        state.changeTimeline(Timeline.command(TimelineCommand.Kind.ACCEPT))
+                                .thenRun(() -> state.setUnrecordedRollback(false))
                                 .thenApply(done -> AcceptRollbackReply.getDefaultInstance()),
                         AcceptRollbackReply.getDefaultInstance(),
                         client);
@@ -119,13 +112,12 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
 
     @Override
     public void findDeleted(FindDeletedRequest request, StreamObserver<FindDeletedReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "find a deleted file",
-                        namespace.read(names -> FindDeletedReply.newBuilder()
+                        state.read(names -> FindDeletedReply.newBuilder()
                                 .setDeleted(MissedDeletions.isDeleted(
-                                        names, namespace.rollback(), InodeId.of(request.getInode())))
+                                        names, state.rollback(), InodeId.of(request.getInode())))
                                 .build()),
                         FindDeletedReply.getDefaultInstance(),
                         client);
@@ -146,7 +138,7 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
                             + ReleaseWorker.BATCH_MAX + " of a cluster)"));
         }
         ClusterId cluster = new ClusterId(request.getCluster());
-        return namespace.read(names -> request.getInodesList().stream()
+        return state.read(names -> request.getInodesList().stream()
                 .filter(inode -> inode != 0)
                 .map(InodeId::new)
                 .filter(inode -> isStray(names, cluster, inode))

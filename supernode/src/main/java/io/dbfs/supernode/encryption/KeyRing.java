@@ -16,7 +16,7 @@ import io.dbfs.proto.NamesCommand;
 import io.dbfs.proto.NodeKeysRecord;
 import io.dbfs.proto.ReportDirectoryRequest;
 import io.dbfs.supernode.registry.ClusterRegistry;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,25 +32,25 @@ public final class KeyRing {
     private static final int IDLE_TICKS = 60;
 
     private final AtomicInteger ticksUntilScan = new AtomicInteger();
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterRegistry registry;
     private final NodeKeys keys;
 
     private record Stored(EncryptionRecord system, Optional<NodeKeysRecord> node) {}
 
-    public KeyRing(Namespace namespace, ClusterRegistry registry, NodeKeys keys) {
-        this.namespace = namespace;
+    public KeyRing(SupernodeState state, ClusterRegistry registry, NodeKeys keys) {
+        this.state = state;
         this.registry = registry;
         this.keys = keys;
     }
 
     private CompletableFuture<Stored> read(String member) {
-        return namespace.read(names ->
+        return state.read(names ->
                 new Stored(names.security().encryption(), names.security().nodeKeys(member)));
     }
 
     CompletableFuture<EncryptionRecord> system() {
-        return namespace.read(names -> names.security().encryption());
+        return state.read(names -> names.security().encryption());
     }
 
     CompletableFuture<Void> enable(ByteString recoveryKey) {
@@ -157,7 +157,7 @@ public final class KeyRing {
                 .anyMatch(key -> EncryptionMembers.keyId(key).equals(report.getKeyId()));
         // A rollback is detected with the first report of a cluster's leader.
         return (!known && isListed(report.getDirectory().getMember()).isEmpty())
-                || namespace.rollback().getSuspected();
+                || state.rollback().getSuspected();
     }
 
     CompletableFuture<Void> retire(String member, PeerIdentity caller, boolean undo) {
@@ -186,15 +186,14 @@ public final class KeyRing {
      * be cancelled, and a cluster that was restored from a backup lacks nodes that were never removed.
      */
     public void tick() {
-        if (!namespace.leads()) {
+        if (!state.leads()) {
             ticksUntilScan.set(0);
             return;
         }
         if (ticksUntilScan.getAndUpdate(ticks -> ticks == 0 ? IDLE_TICKS : ticks - 1) > 0) {
             return;
         }
-        for (NodeKeysRecord record :
-                namespace.readHere(names -> names.security().retiringNodeKeys())) {
+        for (NodeKeysRecord record : state.readHere(names -> names.security().retiringNodeKeys())) {
             ticksUntilScan.set(0);
             if (!isListed(record.getMember()).orElse(true)) {
                 CompletableFuture<Void> unused = change(
@@ -212,7 +211,7 @@ public final class KeyRing {
 
     /** Returns whether the leader of its cluster lists a node; empty if the cluster has no leader. */
     private Optional<Boolean> isListed(String member) {
-        return namespace.readHere(NamesReader::clusters).stream()
+        return state.readHere(NamesReader::clusters).stream()
                 .filter(cluster -> member.startsWith(EncryptionMembers.node(cluster.getName(), "")))
                 .findFirst()
                 .flatMap(cluster -> registry.leaderReport(new ClusterId(cluster.getId()))
@@ -233,7 +232,7 @@ public final class KeyRing {
     }
 
     private CompletableFuture<Void> change(EncryptionChange.Builder command) {
-        return namespace.change(
+        return state.change(
                 NamesCommand.newBuilder().setEncryption(command), FeatureLevel.RELEASE_0_3, "encryption at rest");
     }
 }

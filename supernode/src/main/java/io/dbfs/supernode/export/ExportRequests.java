@@ -18,7 +18,7 @@ import io.dbfs.proto.RemoveExportCommand;
 import io.dbfs.proto.SecurityCommand;
 import io.dbfs.proto.SecurityOutcome;
 import io.dbfs.supernode.authority.RequestChecks;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,10 +30,10 @@ public final class ExportRequests {
     private static final byte SEPARATOR = '/';
     private static final int RANGES_MAX = 100;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
 
-    public ExportRequests(Namespace namespace) {
-        this.namespace = namespace;
+    public ExportRequests(SupernodeState state) {
+        this.state = state;
     }
 
     /** Makes an export. */
@@ -47,9 +47,8 @@ public final class ExportRequests {
         for (String range : request.getRules().getFromList()) {
             requireRange(range);
         }
-        return namespace
-                .readCurrent(0, names -> checkedRoot(names, request))
-                .thenCompose(root -> namespace.security(SecurityCommand.newBuilder()
+        return state.readCurrent(0, names -> checkedRoot(names, request))
+                .thenCompose(root -> state.security(SecurityCommand.newBuilder()
                         .setAddExport(AddExportCommand.newBuilder()
                                 .setName(request.getName())
                                 .setExport(ExportRecord.newBuilder()
@@ -110,13 +109,13 @@ public final class ExportRequests {
     public CompletableFuture<SecurityOutcome> remove(@Nullable PeerIdentity caller, String name) {
         RequestChecks.requireName(name);
         VolumeExportPolicy.requireRight(caller, name);
-        return namespace.security(SecurityCommand.newBuilder()
+        return state.security(SecurityCommand.newBuilder()
                 .setRemoveExport(RemoveExportCommand.newBuilder().setName(name)));
     }
 
     /** All exports with the paths that their directories have now. */
     public CompletableFuture<List<ExportInfo>> list() {
-        return namespace.read(names -> names.security().exports().entrySet().stream()
+        return state.read(names -> names.security().exports().entrySet().stream()
                 .map(export -> ExportInfo.newBuilder()
                         .setName(export.getKey())
                         .setPath(names.index()

@@ -3,7 +3,7 @@ package io.dbfs.supernode.export;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.rpc.RecheckedStream;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -13,7 +13,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 
 /** Ends the streams of a mount when its export is removed. */
-public record ExportedStreams(Namespace namespace) implements ServerInterceptor {
+public record ExportedStreams(SupernodeState state) implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
@@ -25,7 +25,7 @@ public record ExportedStreams(Namespace namespace) implements ServerInterceptor 
     }
 
     private Optional<StatusRuntimeException> refusal(String export) {
-        return namespace.readHere(names -> names.security().export(export).isPresent())
+        return state.readHere(names -> names.security().export(export).isPresent())
                 ? Optional.empty()
                 : Optional.of(Status.PERMISSION_DENIED
                         .withDescription("the export " + export + " has been removed")

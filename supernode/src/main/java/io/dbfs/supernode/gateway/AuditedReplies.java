@@ -10,7 +10,7 @@ import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.rpc.audit.AuditLog.Source;
 import io.dbfs.rpc.audit.AuditTemplate;
 import io.dbfs.supernode.authority.SystemAuthority;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayInputStream;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Answers requests if the system has an authority, and notes them in the audit log. What another process has to be asked for is noted
  * there. Unlike {@code AuditedCalls}, it records repeated calls too. Thread-safe.
  */
-record AuditedReplies(Namespace namespace, SystemAuthority authority, AuditLog audit) {
+record AuditedReplies(SupernodeState state, SystemAuthority authority, AuditLog audit) {
 
     /** Begins what a request asks for. */
     @FunctionalInterface
@@ -50,7 +50,7 @@ record AuditedReplies(Namespace namespace, SystemAuthority authority, AuditLog a
                     return done;
                 });
         Replies.send(reply, client, failure -> {
-            Refusal refusal = namespace.replies().refusal(action, failure);
+            Refusal refusal = state.replies().refusal(action, failure);
             if (!refusal.getNotLeader()) {
                 audit.add(source, action, subject, refusal.getMessage());
             }

@@ -11,7 +11,7 @@ import io.dbfs.proto.NameOutcome;
 import io.dbfs.supernode.authority.SharedSecrets;
 import io.dbfs.supernode.export.ExportScope;
 import io.dbfs.supernode.export.ExportScope.Holder;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -28,11 +28,11 @@ import org.slf4j.LoggerFactory;
 public final class CapabilityReplies implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(CapabilityReplies.class);
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final SharedSecrets secrets;
 
-    public CapabilityReplies(Namespace namespace, SharedSecrets secrets) {
-        this.namespace = namespace;
+    public CapabilityReplies(SupernodeState state, SharedSecrets secrets) {
+        this.state = state;
         this.secrets = secrets;
     }
 
@@ -75,7 +75,7 @@ public final class CapabilityReplies implements ServerInterceptor {
     /** Empty if it fails: then the mount asks for the capability itself, and gets the reason. */
     private ByteString sign(Holder caller, Inode file) {
         try {
-            return namespace.readHere(
+            return state.readHere(
                     names -> ExportSigner.of(names, caller, secrets).sign(new InodeId(file.getId())));
         } catch (FsException | NotLeaderException e) {
             LOG.debug("no capability for {}: {}", caller.identity(), e.getMessage());

@@ -18,7 +18,7 @@ import io.dbfs.rpc.capability.CapabilityKeys;
 import io.dbfs.supernode.authority.SharedSecrets;
 import io.dbfs.supernode.export.ExportScope;
 import io.dbfs.supernode.export.ExportScope.Holder;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,22 +27,21 @@ import org.jspecify.annotations.Nullable;
 public final class CapabilityService extends CapabilitiesGrpc.CapabilitiesImplBase {
     private static final int INODES_MAX = 1000;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final SharedSecrets secrets;
 
-    public CapabilityService(Namespace namespace, SharedSecrets secrets) {
-        this.namespace = namespace;
+    public CapabilityService(SupernodeState state, SharedSecrets secrets) {
+        this.state = state;
         this.secrets = secrets;
     }
 
     @Override
     public void getCapabilities(GetCapabilitiesRequest request, StreamObserver<GetCapabilitiesReply> client) {
         Optional<Holder> caller = ExportScope.holder();
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get capabilities",
-                        namespace.readAt(
+                        state.readAt(
                                 request.getEpoch(),
                                 0,
                                 names -> sign(names, caller.orElseThrow(CapabilityService::unneeded), request)),
@@ -73,11 +72,10 @@ public final class CapabilityService extends CapabilitiesGrpc.CapabilitiesImplBa
     @Override
     public void getCapabilityKeys(GetCapabilityKeysRequest request, StreamObserver<GetCapabilityKeysReply> client) {
         PeerIdentity caller = Callers.IDENTITY.get();
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get capability keys",
-                        namespace.read(names -> keys(names, caller)),
+                        state.read(names -> keys(names, caller)),
                         GetCapabilityKeysReply.getDefaultInstance(),
                         client);
     }

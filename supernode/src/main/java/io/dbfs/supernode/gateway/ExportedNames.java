@@ -36,7 +36,7 @@ import io.dbfs.raft.reply.Replies;
 import io.dbfs.supernode.export.ExportScope;
 import io.dbfs.supernode.export.ExportScope.Holder;
 import io.dbfs.supernode.export.ExportedChange;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,13 +49,13 @@ import java.util.function.ToLongFunction;
  */
 public final class ExportedNames extends NamesGrpc.NamesImplBase {
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final NamesService service;
     private final Backstop backstop;
 
-    public ExportedNames(Namespace namespace, NamesService service, Backstop backstop) {
+    public ExportedNames(SupernodeState state, NamesService service, Backstop backstop) {
         this.backstop = backstop;
-        this.namespace = namespace;
+        this.state = state;
         this.service = service;
     }
 
@@ -76,14 +76,13 @@ public final class ExportedNames extends NamesGrpc.NamesImplBase {
             method.accept(request, client);
             return;
         }
-        CompletableFuture<Void> unused = namespace
-                .readAt(epoch, 0, names -> check.apply(holder.get().in(names), names, request))
+        CompletableFuture<Void> unused = state.readAt(
+                        epoch, 0, names -> check.apply(holder.get().in(names), names, request))
                 .handle((admitted, failure) -> {
                     if (failure == null) {
                         method.accept(admitted, client);
                     } else {
-                        Replies.send(
-                                Refusals.reply(prototype, namespace.replies().refusal("export", failure)), client);
+                        Replies.send(Refusals.reply(prototype, state.replies().refusal("export", failure)), client);
                     }
                     return null;
                 });

@@ -10,19 +10,19 @@ import io.dbfs.proto.RemoveExportRequest;
 import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.export.ExportRequests;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.stub.StreamObserver;
 
 /** Serves exports to administrators and the storage driver over gRPC, and writes the audit log. No method blocks. */
 public final class ExportsService extends ExportsGrpc.ExportsImplBase {
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ExportRequests exports;
     private final AuditedReplies replies;
 
-    public ExportsService(Namespace namespace, SystemAuthority authority, AuditLog audit) {
-        this.namespace = namespace;
-        this.exports = new ExportRequests(namespace);
-        this.replies = new AuditedReplies(namespace, authority, audit);
+    public ExportsService(SupernodeState state, SystemAuthority authority, AuditLog audit) {
+        this.state = state;
+        this.exports = new ExportRequests(state);
+        this.replies = new AuditedReplies(state, authority, audit);
     }
 
     @Override
@@ -36,8 +36,7 @@ public final class ExportsService extends ExportsGrpc.ExportsImplBase {
 
     @Override
     public void listExports(ListExportsRequest request, StreamObserver<ListExportsReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "list exports",
                         exports.list()

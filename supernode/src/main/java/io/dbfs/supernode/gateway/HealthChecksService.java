@@ -31,7 +31,7 @@ import io.dbfs.supernode.health.ActivityHistory;
 import io.dbfs.supernode.health.HealthMonitor;
 import io.dbfs.supernode.health.SystemActivity;
 import io.dbfs.supernode.health.SystemStatus;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.dbfs.supernode.session.MountProfiles;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
     private static final Duration MUTE_MAX = Duration.ofDays(365);
     private static final int SUBJECT_MAX = 1000;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final SystemStatus status;
     private final SystemActivity activity;
     private final ActivityHistory history;
@@ -53,14 +53,14 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
     private final InstantSource clock;
 
     public HealthChecksService(
-            Namespace namespace,
+            SupernodeState state,
             SystemStatus status,
             SystemActivity activity,
             ActivityHistory history,
             MountProfiles profiles,
             HealthMonitor monitor,
             InstantSource clock) {
-        this.namespace = namespace;
+        this.state = state;
         this.status = status;
         this.activity = activity;
         this.history = history;
@@ -71,11 +71,10 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
 
     @Override
     public void getFindings(GetFindingsRequest request, StreamObserver<GetFindingsReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get findings",
-                        namespace.read(names -> GetFindingsReply.newBuilder()
+                        state.read(names -> GetFindingsReply.newBuilder()
                                 .addAllFindings(monitor.findings())
                                 .setPartial(status.snapshot().isEmpty())
                                 .build()),
@@ -85,11 +84,10 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
 
     @Override
     public void getSlowOperations(GetSlowOperationsRequest request, StreamObserver<GetSlowOperationsReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get slow operations",
-                        namespace.read(names -> GetSlowOperationsReply.newBuilder()
+                        state.read(names -> GetSlowOperationsReply.newBuilder()
                                 .addAllMounts(status.slowOperations(names))
                                 .build()),
                         GetSlowOperationsReply.getDefaultInstance(),
@@ -98,11 +96,10 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
 
     @Override
     public void getActivity(GetActivityRequest request, StreamObserver<GetActivityReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get activity",
-                        namespace.read(names -> GetActivityReply.newBuilder()
+                        state.read(names -> GetActivityReply.newBuilder()
                                 .addAllRows(activity.busiest(names, request.getGrouping()))
                                 .build()),
                         GetActivityReply.getDefaultInstance(),
@@ -111,11 +108,10 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
 
     @Override
     public void getActivityHistory(GetActivityHistoryRequest request, StreamObserver<GetActivityHistoryReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get the history of activity",
-                        namespace.read(names -> request.getNode().isEmpty()
+                        state.read(names -> request.getNode().isEmpty()
                                 ? history.after(request.getAfterSeconds())
                                 : history.after(request.getAfterSeconds(), request.getCluster(), request.getNode())),
                         GetActivityHistoryReply.getDefaultInstance(),
@@ -124,11 +120,10 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
 
     @Override
     public void getEvents(GetEventsRequest request, StreamObserver<GetEventsReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get events",
-                        namespace.read(names -> GetEventsReply.newBuilder()
+                        state.read(names -> GetEventsReply.newBuilder()
                                 .addAllEvents(monitor.events())
                                 .build()),
                         GetEventsReply.getDefaultInstance(),
@@ -138,11 +133,10 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
     @Override
     public void beginProfile(BeginProfileRequest request, StreamObserver<BeginProfileReply> client) {
         SessionId mount = new SessionId(request.getSession());
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "begin a profile",
-                        namespace.read(names -> {
+                        state.read(names -> {
                             if (names.session(mount).isEmpty()) {
                                 throw new FsException(Errno.ENOENT, "mount " + mount + " has ended");
                             }
@@ -155,11 +149,10 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
 
     @Override
     public void getProfile(GetProfileRequest request, StreamObserver<GetProfileReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get a profile",
-                        namespace.read(names -> {
+                        state.read(names -> {
                             ProfileReport.Builder report =
                                     profiles.report(new SessionId(request.getSession()), request.getId()).toBuilder();
                             report.getOperationsBuilderList()
@@ -176,8 +169,7 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
 
     @Override
     public void muteFindings(MuteFindingsRequest request, StreamObserver<MuteFindingsReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "mute " + request.getCode(),
                         CompletableFuture.completedFuture(request)
@@ -203,7 +195,7 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
             throw new FsException(Errno.EINVAL, "subject: longer than " + SUBJECT_MAX + " characters");
         }
         long now = clock.millis();
-        return namespace.change(
+        return state.change(
                 NamesCommand.newBuilder()
                         .setMuteFindings(MuteFindingsCommand.newBuilder()
                                 .setNowMillis(now)

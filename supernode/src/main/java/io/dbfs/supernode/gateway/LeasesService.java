@@ -31,7 +31,7 @@ import io.dbfs.proto.OpId;
 import io.dbfs.proto.OpenJournalRequest;
 import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import io.dbfs.supernode.registry.ClusterRegistry;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     /** Mounts of this release cannot be made to drop all names of a directory. */
     private static final String RELEASE_WITHOUT_LEASES = "0.1.";
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterRegistry registry;
     private final InvalidationSubscribers subscribers;
     private final BooleanSupplier diskExhausted;
@@ -73,45 +73,44 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
 
     /** @param diskExhausted whether leases are refused and recalled, so that programs get ENOSPC */
     public LeasesService(
-            Namespace namespace,
+            SupernodeState state,
             ClusterRegistry registry,
             InvalidationSubscribers subscribers,
             BooleanSupplier diskExhausted,
             InstantSource clock) {
-        this.namespace = namespace;
+        this.state = state;
         this.registry = registry;
         this.subscribers = subscribers;
         this.diskExhausted = diskExhausted;
         this.clock = clock;
-        subscribers.onStreamEnd(session -> namespace.recalls().disconnected(session));
+        subscribers.onStreamEnd(session -> state.recalls().disconnected(session));
     }
 
     @Override
     public void openJournal(OpenJournalRequest request, StreamObserver<JournalReply> client) {
-        send("open journal", namespace.lease(LeaseCommand.newBuilder().setOpen(request)), client);
+        send("open journal", state.lease(LeaseCommand.newBuilder().setOpen(request)), client);
     }
 
     @Override
     public void acquireLease(AcquireLeaseRequest request, StreamObserver<JournalReply> client) {
         send(
                 "lease " + request.getInode(),
-                namespace
-                        .read(names -> admit(names, request))
-                        .thenCompose(namespace::lease)
-                        .thenApply(granted -> namespace.readHere(names -> withNames(names, request, granted)))
+                state.read(names -> admit(names, request))
+                        .thenCompose(state::lease)
+                        .thenApply(granted -> state.readHere(names -> withNames(names, request, granted)))
                         .thenCompose(granted -> invalidate(request.getInode(), granted)),
                 client);
     }
 
     /** Refuses without a commit what cannot be granted. */
     private LeaseCommand.Builder admit(NamesReader names, AcquireLeaseRequest request) {
-        JournalState journal = namespace.recalls().renew(names.leases(), request.getJournal());
-        if (request.getPartial() && namespace.featureLevel() < FeatureLevel.RELEASE_0_3) {
+        JournalState journal = state.recalls().renew(names.leases(), request.getJournal());
+        if (request.getPartial() && state.featureLevel() < FeatureLevel.RELEASE_0_3) {
             throw new FsException(Errno.EBUSY, "large directories are leased after dbfs upgrade finalize");
         }
         LeaseCommands.requireGrantable(names, request);
         requireNotSuspended();
-        if (namespace.recalls().isCoolingDown(request.getInode())
+        if (state.recalls().isCoolingDown(request.getInode())
                 || diskExhausted.getAsBoolean()
                 || names.sessions().values().stream()
                         .anyMatch(session -> session.getVersion().startsWith(RELEASE_WITHOUT_LEASES))) {
@@ -123,7 +122,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
                         .clearFurther()
                         .addAllFurther(further(request)
                                 .filter(lease -> LeaseCommands.isGrantable(names, journal.getId(), lease)
-                                        && !namespace.recalls().isCoolingDown(lease)
+                                        && !state.recalls().isCoolingDown(lease)
                                         && isSmall(names, lease))
                                 .toList()));
     }
@@ -137,7 +136,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     }
 
     private void requireNotSuspended() {
-        if (namespace.areLeasesSuspended()) {
+        if (state.areLeasesSuspended()) {
             throw new FsException(Errno.EBUSY, "no lease is granted while a snapshot is being taken");
         }
     }
@@ -184,12 +183,10 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
 
     @Override
     public void fetchEntries(FetchEntriesRequest request, StreamObserver<FetchEntriesReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "fetch entries of " + request.getDirectory(),
-                        namespace
-                                .read(names -> new Fetched(
+                        state.read(names -> new Fetched(
                                         LeasedRecords.fetch(names, request),
                                         names.leases().journal(request.getJournal())))
                                 .thenCompose(fetched -> invalidate(request.getDirectory(), fetched)),
@@ -218,7 +215,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
                             + " bytes)"));
         }
         if (batch.hasReplay()) {
-            return namespace.replay(batch, replayed -> invalidate(replayed, batch.getSession()));
+            return state.replay(batch, replayed -> invalidate(replayed, batch.getSession()));
         }
         List<Long> returned = batch.getEntriesList().stream()
                 .filter(JournalEntry::hasReturned)
@@ -226,8 +223,8 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
                 .toList();
         subscribers.leasesReturned(
                 batch.getSession(), returned.stream().filter(lease -> lease > 0).toList());
-        return namespace.lease(LeaseCommand.newBuilder().setBatch(batch)).thenApply(reply -> {
-            namespace.recalls().shipped(reply.getJournal(), returned);
+        return state.lease(LeaseCommand.newBuilder().setBatch(batch)).thenApply(reply -> {
+            state.recalls().shipped(reply.getJournal(), returned);
             return reply;
         });
     }
@@ -248,14 +245,13 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     public void keepLeases(KeepLeasesRequest request, StreamObserver<JournalReply> client) {
         send(
                 "keep leases",
-                namespace
-                        .read(names -> renew(names, request))
+                state.read(names -> renew(names, request))
                         .thenCompose(journal -> awaitRecalls(journal, request.getWaits())),
                 client);
     }
 
     private JournalState renew(NamesReader names, KeepLeasesRequest request) {
-        LeaseRecalls recalls = namespace.recalls();
+        LeaseRecalls recalls = state.recalls();
         JournalState journal = recalls.renew(names.leases(), request.getJournal());
         if (request.getRestartable()) {
             recalls.restartable(journal.getId());
@@ -268,30 +264,27 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     }
 
     private CompletableFuture<JournalReply> awaitRecalls(JournalState journal, boolean waits) {
-        LeaseRecalls recalls = namespace.recalls();
+        LeaseRecalls recalls = state.recalls();
         return recalls.news(journal.getId())
                 .completeOnTimeout(null, waits ? LeaseTimes.POLL.toNanos() : 0, TimeUnit.NANOSECONDS)
                 .thenApply(over -> JournalReply.newBuilder()
                         .setJournal(journal)
                         .addAllRecalled(recalls.recalled(journal.getId()))
-                        .setSuspended(namespace.areLeasesSuspended())
+                        .setSuspended(state.areLeasesSuspended())
                         .build());
     }
 
     @Override
     public void awaitJournals(AwaitJournalsRequest request, StreamObserver<JournalReply> client) {
-        send(
-                "await journals",
-                namespace.awaitJournals().thenApply(returned -> JournalReply.getDefaultInstance()),
-                client);
+        send("await journals", state.awaitJournals().thenApply(returned -> JournalReply.getDefaultInstance()), client);
     }
 
     /** Revokes the leases of unresponsive mounts and discards abandoned journals; called about once a second, whether this process leads or not. */
     public void tick() {
-        if (!namespace.leads()) {
+        if (!state.leads()) {
             return;
         }
-        for (JournalState journal : namespace.readHere(namespace.recalls()::expired)) {
+        for (JournalState journal : state.readHere(state.recalls()::expired)) {
             LOG.info(
                     "revoking {} directory leases of the unresponsive session {}",
                     journal.getLeases(),
@@ -299,7 +292,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
             subscribers.invalidateAll(journal.getSession());
             inBackground(LeaseCommand.newBuilder().setRevoke(journal.getId()), "revoking journal " + journal.getId());
         }
-        namespace
+        state
                 .readHere(names -> names.leases()
                         .abandonedJournals(names.elapsedNanos(), BackgroundTimer.REVOKED_JOURNAL.duration()))
                 .stream()
@@ -315,7 +308,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     }
 
     private void inBackground(LeaseCommand.Builder command, String description) {
-        CompletableFuture<JournalReply> unused = namespace.lease(command).whenComplete((reply, failure) -> {
+        CompletableFuture<JournalReply> unused = state.lease(command).whenComplete((reply, failure) -> {
             if (failure != null) {
                 LOG.warn("{} failed and will be retried: {}", description, failure.toString());
             }
@@ -325,8 +318,7 @@ public final class LeasesService extends LeasesGrpc.LeasesImplBase {
     /** Adds what the leader chooses for operations that it decides itself: home clusters and the time. */
     private void send(String operation, CompletableFuture<JournalReply> reply, StreamObserver<JournalReply> client) {
         List<HomeOffer> homes = homes();
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         operation,
                         reply.thenApply(done -> done.toBuilder()

@@ -44,7 +44,7 @@ import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import io.dbfs.supernode.registry.ClusterCapacity;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.registry.ServedHomes;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.dbfs.supernode.session.OrphanHolders;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     /** Far above any valid operation; keeps garbage out of the log. */
     private static final int OPERATION_BYTES_MAX = 1 << 20;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterRegistry registry;
     private final OrphanHolders orphans;
     private final InvalidationSubscribers subscribers;
@@ -68,12 +68,12 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
      * @param diskExhausted whether operations that grow the namespace are refused for lack of disk space
      */
     public NamesService(
-            Namespace namespace,
+            SupernodeState state,
             ClusterRegistry registry,
             OrphanHolders orphans,
             InvalidationSubscribers subscribers,
             BooleanSupplier diskExhausted) {
-        this.namespace = namespace;
+        this.state = state;
         this.registry = registry;
         this.orphans = orphans;
         this.subscribers = subscribers;
@@ -83,17 +83,14 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     @Override
     public void execute(NameOperation request, StreamObserver<NameOutcome> client) {
         if (request.hasReleaseOrphans()) {
-            namespace
-                    .replies()
-                    .send("release orphans", orphans.release(request), NameOutcome.getDefaultInstance(), client);
+            state.replies().send("release orphans", orphans.release(request), NameOutcome.getDefaultInstance(), client);
             return;
         }
         CompletableFuture<NameOutcome> outcome;
         try {
             // A client caches the names it changes, so it needs later invalidations.
             subscribers.watchNames(request.getOp().getClient(), NameChanges.directories(request));
-            outcome = namespace
-                    .execute(request, admit(request))
+            outcome = state.execute(request, admit(request))
                     // Invalidate other mounts before the reply, so that they see the change when the client acts on it.
                     .thenCompose(done ->
                             NameChanges.invalidate(subscribers, request, done).thenApply(notified -> done));
@@ -105,8 +102,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
         } catch (FsException | NotLeaderException refused) {
             outcome = CompletableFuture.failedFuture(refused);
         }
-        namespace
-                .replies()
+        state.replies()
                 .send(() -> request.getOperationCase().name(), outcome, NameOutcome.getDefaultInstance(), client);
     }
 
@@ -130,7 +126,7 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
                     "operation of " + request.getSerializedSize() + " bytes (expected: <= " + OPERATION_BYTES_MAX
                             + ")");
         }
-        if (diskExhausted.getAsBoolean() && grows(request) && namespace.leads()) {
+        if (diskExhausted.getAsBoolean() && grows(request) && state.leads()) {
             throw new FsException(Errno.ENOSPC, "the supernode's disk is full");
         }
         if (isConditional(request)) {
@@ -142,8 +138,8 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
         if (!createsRegularFile(request)) {
             return HomeChoice.NONE;
         }
-        if (!namespace.leads()) {
-            throw namespace.notLeader();
+        if (!state.leads()) {
+            throw state.notLeader();
         }
         int wanted = request.hasCreate()
                 ? request.getCreate().getHomeCluster()
@@ -159,10 +155,10 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     }
 
     private void requireLevel(int level, String features) {
-        if (namespace.featureLevel() < level) {
+        if (state.featureLevel() < level) {
             // A follower's feature level may be out of date.
-            if (!namespace.leads()) {
-                throw namespace.notLeader();
+            if (!state.leads()) {
+                throw state.notLeader();
             }
             throw new FsException(Errno.EOPNOTSUPP, features + " require a finalized upgrade: dbfs upgrade finalize");
         }
@@ -170,8 +166,8 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
 
     /** A directory whose files must have a mirror overrides the request. */
     private HomeChoice requestedHome(int wanted) {
-        ServedHomes homes = namespace.readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs()));
-        boolean isHome = namespace.readHere(NamesReader::clusters).stream()
+        ServedHomes homes = state.readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs()));
+        boolean isHome = state.readHere(NamesReader::clusters).stream()
                 .anyMatch(cluster -> homes.servedBy(new ClusterId(cluster.getId()))
                         .filter(home -> home.value() == wanted)
                         .isPresent());
@@ -203,12 +199,11 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     public void lookup(LookupRequest request, StreamObserver<InodeReply> client) {
         subscribers.watchNames(request.getNamesCachedBy(), List.of(request.getParent()));
         CompletableFuture<InodeReply> found = request.getWithLogPosition() && request.getEpoch() == 0
-                ? namespace.readWithPosition(
+                ? state.readWithPosition(
                         request.getNamesCachedBy(), (names, at) -> NameReads.lookup(names, request, at))
-                : namespace.readAt(
+                : state.readAt(
                         request.getEpoch(), request.getNamesCachedBy(), names -> NameReads.lookup(names, request));
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "lookup in " + request.getParent(),
                         cachedBy(
@@ -221,13 +216,12 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
 
     @Override
     public void getInodes(GetInodesRequest request, StreamObserver<GetInodesReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "get " + request.getIdsCount() + " inodes",
                         cachedBy(
                                 request.getCachedBy(),
-                                namespace.readAt(request.getEpoch(), 0, names -> NameReads.getInodes(names, request)),
+                                state.readAt(request.getEpoch(), 0, names -> NameReads.getInodes(names, request)),
                                 reply -> reply.getInodesList().stream()
                                         .map(Inode::getId)
                                         .toList()),
@@ -237,11 +231,10 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
 
     @Override
     public void readLink(ReadLinkRequest request, StreamObserver<ReadLinkReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "readlink " + request.getInode(),
-                        namespace.readAt(request.getEpoch(), 0, names -> NameReads.readLink(names, request)),
+                        state.readAt(request.getEpoch(), 0, names -> NameReads.readLink(names, request)),
                         ReadLinkReply.getDefaultInstance(),
                         client);
     }
@@ -250,10 +243,9 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     public void readDirectory(ReadDirectoryRequest request, StreamObserver<ReadDirectoryReply> client) {
         subscribers.watch(request.getWatchedBy(), List.of(request.getDirectory()));
         subscribers.watchNames(request.getNamesCachedBy(), List.of(request.getDirectory()));
-        CompletableFuture<ReadDirectoryReply> page = namespace.readAt(
+        CompletableFuture<ReadDirectoryReply> page = state.readAt(
                 request.getEpoch(), request.getNamesCachedBy(), names -> NameReads.readDirectory(names, request));
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "readdir " + request.getDirectory(),
                         cachedBy(
@@ -268,50 +260,45 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
 
     @Override
     public void readSorted(ReadSortedRequest request, StreamObserver<ReadSortedReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "list " + request.getDirectory(),
-                        namespace.readAt(request.getEpoch(), 0, names -> SortedReads.read(names, request)),
+                        state.readAt(request.getEpoch(), 0, names -> SortedReads.read(names, request)),
                         ReadSortedReply.getDefaultInstance(),
                         client);
     }
 
     @Override
     public void getXattr(GetXattrRequest request, StreamObserver<GetXattrReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "getxattr " + request.getInode(),
-                        namespace.readAt(request.getEpoch(), 0, names -> NameReads.getXattr(names, request)),
+                        state.readAt(request.getEpoch(), 0, names -> NameReads.getXattr(names, request)),
                         GetXattrReply.getDefaultInstance(),
                         client);
     }
 
     @Override
     public void listXattrs(ListXattrsRequest request, StreamObserver<ListXattrsReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "listxattr " + request.getInode(),
-                        namespace.readAt(request.getEpoch(), 0, names -> NameReads.listXattrs(names, request)),
+                        state.readAt(request.getEpoch(), 0, names -> NameReads.listXattrs(names, request)),
                         ListXattrsReply.getDefaultInstance(),
                         client);
     }
 
     /** Whether space will be freed soon: a deleted file is an orphan until no mount holds it open. */
-    private static boolean isReleasing(NamespaceRecord namespace) {
-        return namespace.getReleasesPending() > 0 || namespace.getOrphans() > 0;
+    private static boolean isReleasing(NamespaceRecord state) {
+        return state.getReleasesPending() > 0 || state.getOrphans() > 0;
     }
 
     @Override
     public void setStorageClass(SetStorageClassRequest request, StreamObserver<SetStorageClassReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "set the storage class of inodes",
-                        namespace
-                                .setStorageClass(request)
+                        state.setStorageClass(request)
                                 .thenCompose(done ->
                                         subscribers.namesChanged(request.getInodesList(), List.of(), List.of(), 0))
                                 .thenApply(notified -> SetStorageClassReply.getDefaultInstance()),
@@ -321,11 +308,10 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
 
     @Override
     public void statFilesystem(StatFilesystemRequest request, StreamObserver<StatFilesystemReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "statfs",
-                        namespace.read(names -> {
+                        state.read(names -> {
                             ClusterCapacity capacity = registry.capacity();
                             return StatFilesystemReply.newBuilder()
                                     .setTotalBytes(capacity.totalBytes())
@@ -344,11 +330,10 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
 
     @Override
     public void findNames(FindNamesRequest request, StreamObserver<FindNamesReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "find names",
-                        namespace.read(names -> NameSearch.find(names, request)),
+                        state.read(names -> NameSearch.find(names, request)),
                         FindNamesReply.getDefaultInstance(),
                         client);
     }
@@ -356,23 +341,21 @@ public final class NamesService extends NamesGrpc.NamesImplBase {
     @Override
     public void listOwned(ListOwnedRequest request, StreamObserver<ListOwnedReply> client) {
         CompletableFuture<Void> shipped =
-                request.hasAfter() ? CompletableFuture.completedFuture(null) : namespace.awaitJournals();
-        namespace
-                .replies()
+                request.hasAfter() ? CompletableFuture.completedFuture(null) : state.awaitJournals();
+        state.replies()
                 .send(
                         () -> "list files of user " + request.getUid(),
-                        shipped.thenCompose(done -> namespace.read(names -> IndexReads.listOwned(names, request))),
+                        shipped.thenCompose(done -> state.read(names -> IndexReads.listOwned(names, request))),
                         ListOwnedReply.getDefaultInstance(),
                         client);
     }
 
     @Override
     public void getPlaces(GetPlacesRequest request, StreamObserver<GetPlacesReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get places",
-                        namespace.read(names -> IndexReads.getPlaces(names, request)),
+                        state.read(names -> IndexReads.getPlaces(names, request)),
                         GetPlacesReply.getDefaultInstance(),
                         client);
     }

@@ -45,7 +45,7 @@ import io.dbfs.supernode.mirror.DirectoryPolicies;
 import io.dbfs.supernode.mirror.MirrorPairs;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.registry.ServedHomes;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.dbfs.supernode.upgrade.UpgradeFinalizer;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
@@ -60,7 +60,7 @@ import java.util.function.Supplier;
 
 /** Serves the registry of clusters over gRPC. No method blocks. */
 public final class RegistryService extends RegistryGrpc.RegistryImplBase {
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterRegistry registry;
     private final SystemStatus status;
     private final HealthMonitor monitor;
@@ -77,7 +77,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
      */
     // Not grouped: each answers another kind of request.
     public RegistryService(
-            Namespace namespace,
+            SupernodeState state,
             ClusterRegistry registry,
             SystemStatus status,
             HealthMonitor monitor,
@@ -88,7 +88,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
             MirrorPairs mirrors,
             ClusterAdmission admission) {
         this.admission = admission;
-        this.namespace = namespace;
+        this.state = state;
         this.registry = registry;
         this.status = status;
         this.monitor = monitor;
@@ -101,11 +101,10 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
 
     @Override
     public void getRoutes(GetRoutesRequest request, StreamObserver<GetRoutesReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get routes",
-                        namespace.read(names -> routes(names, request)),
+                        state.read(names -> routes(names, request)),
                         GetRoutesReply.getDefaultInstance(),
                         client);
     }
@@ -130,8 +129,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
 
     @Override
     public void reportNode(NodeReport request, StreamObserver<NodeReportReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "report of node " + request.getNodeId(),
                         record(request.toBuilder()
@@ -142,9 +140,9 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
     }
 
     private CompletableFuture<NodeReportReply> record(NodeReport report) {
-        if (!namespace.leads()) {
+        if (!state.leads()) {
             recordWithoutLeader(report);
-            return CompletableFuture.failedFuture(namespace.notLeader());
+            return CompletableFuture.failedFuture(state.notLeader());
         }
         Optional<FsException> invalid = validate(report);
         if (invalid.isPresent()) {
@@ -168,11 +166,11 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
         ClusterId cluster = new ClusterId(registered.getClusterId());
         NodeReportReply.Builder reply = registered.toBuilder()
                 .setFeatureLevel(upgrade.levelFor(cluster))
-                .addAllSupernodes(namespace.readHere(Membership::addresses))
-                .setCapabilityKey(namespace.readHere(names -> SharedSecrets.newest(names.security())));
+                .addAllSupernodes(state.readHere(Membership::addresses))
+                .setCapabilityKey(state.readHere(names -> SharedSecrets.newest(names.security())));
         duty.ifPresent(reply::setDuty);
-        if (report.getLeads() && !namespace.rollback().getSuspected()) {
-            reply.addAllDeletedEpochs(namespace.readHere(
+        if (report.getLeads() && !state.rollback().getSuspected()) {
+            reply.addAllDeletedEpochs(state.readHere(
                     names -> names.snapshots().deletedOf(report.getFigures().getEpochsList())));
         }
         admission.describe(reply);
@@ -181,8 +179,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
 
     /** Without a leader every process records the nodes' reports, so that it can still serve the system's status. */
     private void recordWithoutLeader(NodeReport report) {
-        if (namespace.notLeader().leaderRaftAddress().isEmpty()
-                && validate(report).isEmpty()) {
+        if (state.notLeader().leaderRaftAddress().isEmpty() && validate(report).isEmpty()) {
             readStale(names -> names.cluster(report.getCluster()))
                     .flatMap(registered -> registered)
                     .filter(registered -> registered.getUuid().equals(report.getClusterUuid()))
@@ -193,7 +190,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
     /** Reads this replica's state, which may be stale; empty while its storage is closed. */
     private <R> Optional<R> readStale(Function<NamesReader, R> question) {
         try {
-            return Optional.of(namespace.readHere(question));
+            return Optional.of(state.readHere(question));
         } catch (NotLeaderException closed) {
             return Optional.empty();
         }
@@ -217,7 +214,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
 
     /** Looks up a registered cluster in the local state; only a new name costs a commit. */
     private CompletableFuture<NodeReportReply> clusterId(NodeReport report) {
-        Optional<RegisteredCluster> registered = namespace.readHere(names -> names.cluster(report.getCluster()));
+        Optional<RegisteredCluster> registered = state.readHere(names -> names.cluster(report.getCluster()));
         if (registered.isPresent() && !beginsAgain(registered.get(), report)) {
             return registered.get().getUuid().equals(report.getClusterUuid())
                     ? CompletableFuture.completedFuture(NodeReportReply.newBuilder()
@@ -233,7 +230,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
             return CompletableFuture.failedFuture(new FsException(
                     Errno.EAGAIN, "the rebuilt cluster " + report.getCluster() + " is not registered yet"));
         }
-        return namespace.registerCluster(RegisteredCluster.newBuilder()
+        return state.registerCluster(RegisteredCluster.newBuilder()
                 .setName(report.getCluster())
                 .setUuid(report.getClusterUuid())
                 .build());
@@ -245,16 +242,15 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
         return !registered.getUuid().equals(report.getClusterUuid())
                 && registry.status(id, registered.getName()).getNodesList().stream()
                         .noneMatch(node -> node.getHealth() == Health.HEALTHY)
-                && namespace.readHere(names -> ClusterNames.mayBeginAgain(names, registered.getName()));
+                && state.readHere(names -> ClusterNames.mayBeginAgain(names, registered.getName()));
     }
 
     @Override
     public void getGateways(GetGatewaysRequest request, StreamObserver<GetGatewaysReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get gateways",
-                        namespace.read(names -> GetGatewaysReply.newBuilder()
+                        state.read(names -> GetGatewaysReply.newBuilder()
                                 .addAllAddresses(registry.gateways())
                                 .build()),
                         GetGatewaysReply.getDefaultInstance(),
@@ -263,15 +259,12 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
 
     @Override
     public void finalizeUpgrade(FinalizeUpgradeRequest request, StreamObserver<FinalizeUpgradeReply> client) {
-        namespace
-                .replies()
-                .send("finalize the upgrade", upgrade.run(), FinalizeUpgradeReply.getDefaultInstance(), client);
+        state.replies().send("finalize the upgrade", upgrade.run(), FinalizeUpgradeReply.getDefaultInstance(), client);
     }
 
     @Override
     public void addSupernode(AddSupernodeRequest request, StreamObserver<AddSupernodeReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "add supernode " + request.getAddress(),
                         membership
@@ -285,8 +278,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
 
     @Override
     public void removeSupernode(RemoveSupernodeRequest request, StreamObserver<RemoveSupernodeReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "remove supernode " + request.getAddress(),
                         membership
@@ -300,8 +292,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
 
     @Override
     public void changeMirror(ChangeMirrorRequest request, StreamObserver<ChangeMirrorReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "change the mirror of cluster " + request.getCluster(),
                         mirrors.change(request),
@@ -311,19 +302,17 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
 
     @Override
     public void setPolicy(SetPolicyRequest request, StreamObserver<SetPolicyReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "set the policy of directories",
-                        new DirectoryPolicies(namespace).set(request),
+                        new DirectoryPolicies(state).set(request),
                         SetPolicyReply.getDefaultInstance(),
                         client);
     }
 
     @Override
     public void promoteSupernode(PromoteSupernodeRequest request, StreamObserver<PromoteSupernodeReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "promote supernode",
                         CompletableFuture.completedFuture(null).thenCompose(start -> promotion.run()),
@@ -334,9 +323,9 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
     @Override
     public void getStatus(GetStatusRequest request, StreamObserver<GetStatusReply> client) {
         Replies.send(
-                namespace.read(this::status),
+                state.read(this::status),
                 client,
-                failure -> lastStatus(namespace.replies().refusal("get status", failure)));
+                failure -> lastStatus(state.replies().refusal("get status", failure)));
     }
 
     /** A refusal; if this process does not lead, with its last registered state and the age of that. */

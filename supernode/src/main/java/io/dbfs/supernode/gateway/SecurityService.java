@@ -40,7 +40,7 @@ import io.dbfs.supernode.authority.SharedSecrets;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.SystemAuthority.Issued;
 import io.dbfs.supernode.authority.TokenRequests;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * signatures, of less than a millisecond.
  */
 public final class SecurityService extends SecurityGrpc.SecurityImplBase {
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final SystemAuthority authority;
     private final AuthorityKeys keys;
     private final CertificateRequests certificates;
@@ -60,20 +60,20 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
     private final AuditedReplies replies;
 
     public SecurityService(
-            Namespace namespace,
+            SupernodeState state,
             SystemAuthority authority,
             AuthorityKeys keys,
             TokenRequests tokens,
             SharedSecrets secrets,
             AuditLog audit) {
-        this.namespace = namespace;
+        this.state = state;
         this.authority = authority;
         this.keys = keys;
         this.certificates = new CertificateRequests(authority);
         this.recertification = new Recertification(authority, certificates);
         this.tokens = tokens;
         this.secrets = secrets;
-        this.replies = new AuditedReplies(namespace, authority, audit);
+        this.replies = new AuditedReplies(state, authority, audit);
     }
 
     @Override
@@ -91,8 +91,8 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
                 .setOffersSupernode(joined.offersSupernode())
                 .addAllChain(issued.chain())
                 .setTrust(issued.trust())
-                .setRecoveryKey(namespace.readHere(
-                        names -> names.security().encryption().getRecoveryKey()));
+                .setRecoveryKey(
+                        state.readHere(names -> names.security().encryption().getRecoveryKey()));
         if (issued.identity().role() == Role.SUPERNODE) {
             reply.setGroupKey(ByteString.copyFrom(keys.groupKey()));
         }
@@ -158,8 +158,7 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
     @Override
     public void getTrust(GetTrustRequest request, StreamObserver<GetTrustReply> client) {
         PeerIdentity caller = Callers.IDENTITY.get();
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get trust",
                         (caller != null && caller.role() == Role.NODE ? authority.trustForNodes() : authority.trust())
@@ -178,8 +177,7 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
 
     @Override
     public void listTokens(ListTokensRequest request, StreamObserver<ListTokensReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "list tokens",
                         tokens.list()
@@ -201,8 +199,7 @@ public final class SecurityService extends SecurityGrpc.SecurityImplBase {
 
     @Override
     public void listCertificates(ListCertificatesRequest request, StreamObserver<ListCertificatesReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "list certificates",
                         certificates.list(request),

@@ -23,7 +23,7 @@ import io.dbfs.supernode.export.ExportScope;
 import io.dbfs.supernode.export.ExportScope.Holder;
 import io.dbfs.supernode.export.SessionOwners;
 import io.dbfs.supernode.member.Membership;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.dbfs.supernode.session.MountProfiles;
 import io.dbfs.supernode.session.MountReport;
 import io.dbfs.supernode.session.OrphanHolders;
@@ -39,7 +39,7 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
     /** Orphans in one reply; the others follow when these are released. */
     private static final int ORPHANS_MAX = 10_000;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final SessionLeases leases;
     private final SessionKeeper keeper;
     private final OrphanHolders orphans;
@@ -47,13 +47,13 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
     private final MountProfiles profiles;
 
     public SessionsService(
-            Namespace namespace,
+            SupernodeState state,
             SessionLeases leases,
             SessionKeeper keeper,
             OrphanHolders orphans,
             SessionOwners owners,
             MountProfiles profiles) {
-        this.namespace = namespace;
+        this.state = state;
         this.leases = leases;
         this.keeper = keeper;
         this.orphans = orphans;
@@ -69,18 +69,17 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
                 .setVersion(request.getVersion());
         Optional<Holder> holder = ExportScope.holder();
         holder.ifPresent(limited -> session.setHolder(limited.identity().name()));
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "open session",
-                        namespace.openSession(session.build()).thenApply(opened -> withLease(opened, holder)),
+                        state.openSession(session.build()).thenApply(opened -> withLease(opened, holder)),
                         OpenSessionReply.getDefaultInstance(),
                         client);
     }
 
     private OpenSessionReply withLease(OpenSessionReply opened, Optional<Holder> holder) {
         leases.renew(new SessionId(opened.getSession()));
-        return namespace.readHere(names -> {
+        return state.readHere(names -> {
             OpenSessionReply.Builder reply = opened.toBuilder()
                     .setSystemId(names.namespace().getSystemId())
                     .setQuotas(names.quotas().settings())
@@ -94,12 +93,11 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
     @Override
     public void keepAlive(KeepAliveRequest request, StreamObserver<KeepAliveReply> client) {
         SessionId session = new SessionId(request.getSession());
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "keep session " + session + " alive",
                         owners.require(session.value())
-                                .thenCompose(own -> namespace.read(names -> keepAlive(names, session, request))),
+                                .thenCompose(own -> state.read(names -> keepAlive(names, session, request))),
                         KeepAliveReply.getDefaultInstance(),
                         client);
     }
@@ -127,12 +125,10 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
                 ExpectedMount.newBuilder().setHost(request.getHost()).setMountPoint(request.getMountPoint());
         ExportScope.holder()
                 .ifPresent(limited -> mount.setHolder(limited.identity().name()));
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "record a persistent mount",
-                        namespace
-                                .change(
+                        state.change(
                                         NamesCommand.newBuilder()
                                                 .setExpectMount(ExpectMountCommand.newBuilder()
                                                         .setMount(mount)
@@ -148,8 +144,7 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
     @Override
     public void closeSession(CloseSessionRequest request, StreamObserver<CloseSessionReply> client) {
         SessionId session = new SessionId(request.getSession());
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         () -> "close session " + session,
                         owners.require(session.value())

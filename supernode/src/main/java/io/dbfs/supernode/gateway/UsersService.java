@@ -25,27 +25,27 @@ import io.dbfs.supernode.authority.AuthorityKeys;
 import io.dbfs.supernode.authority.S3Requests;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.UserRequests;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Predicate;
 
 /** Serves the users of the file services over gRPC, and writes the audit log. Who may call what is decided before. No method blocks. */
 public final class UsersService extends UsersGrpc.UsersImplBase {
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final UserRequests users;
     private final S3Requests s3;
     private final AuditedReplies replies;
 
     public UsersService(
-            Namespace namespace,
+            SupernodeState state,
             SystemAuthority authority,
             AuthorityKeys keys,
             AuditLog audit,
             Predicate<SecurityReader> isEncrypted) {
-        this.namespace = namespace;
+        this.state = state;
         this.users = new UserRequests(authority, isEncrypted);
         this.s3 = new S3Requests(authority, keys);
-        this.replies = new AuditedReplies(namespace, authority, audit);
+        this.replies = new AuditedReplies(state, authority, audit);
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class UsersService extends UsersGrpc.UsersImplBase {
     /** Not in the audit log: every gateway asks all the time. */
     @Override
     public void listUsers(ListUsersRequest request, StreamObserver<ListUsersReply> client) {
-        namespace.replies().send("list users", users.list(request), ListUsersReply.getDefaultInstance(), client);
+        state.replies().send("list users", users.list(request), ListUsersReply.getDefaultInstance(), client);
     }
 
     @Override

@@ -15,7 +15,7 @@ import io.dbfs.proto.GetConsoleRequest;
 import io.dbfs.proto.WebConsoleGrpc;
 import io.dbfs.rpc.audit.AuditTail;
 import io.dbfs.rpc.http.ConsoleLinks;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Grpc;
@@ -38,7 +38,7 @@ public final class WebConsoleService extends WebConsoleGrpc.WebConsoleImplBase
     private static final int WAITING_MAX = 32;
     private static final long IDLE_SECONDS = 30;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ConsoleLinks links;
     private final Optional<AuditTail> audit;
     private final ThreadPoolExecutor reader = new ThreadPoolExecutor(
@@ -50,8 +50,8 @@ public final class WebConsoleService extends WebConsoleGrpc.WebConsoleImplBase
             DaemonThreads.factory("audit-reader"));
 
     /** @param audit empty if this process keeps no audit log */
-    public WebConsoleService(Namespace namespace, ConsoleLinks links, Optional<AuditTail> audit) {
-        this.namespace = namespace;
+    public WebConsoleService(SupernodeState state, ConsoleLinks links, Optional<AuditTail> audit) {
+        this.state = state;
         this.links = links;
         this.audit = audit;
     }
@@ -75,8 +75,7 @@ public final class WebConsoleService extends WebConsoleGrpc.WebConsoleImplBase
 
     @Override
     public void createConsoleLink(CreateConsoleLinkRequest request, StreamObserver<CreateConsoleLinkReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "create a console link",
                         CompletableFuture.completedFuture(request).thenApply(this::createLink),
@@ -94,8 +93,7 @@ public final class WebConsoleService extends WebConsoleGrpc.WebConsoleImplBase
 
     @Override
     public void getAuditLog(GetAuditLogRequest request, StreamObserver<GetAuditLogReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get the audit log",
                         CompletableFuture.completedFuture(request).thenApplyAsync(unused -> readAuditLog(), reader),

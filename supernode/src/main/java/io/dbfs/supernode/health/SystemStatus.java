@@ -18,7 +18,7 @@ import io.dbfs.supernode.encryption.DirectoryReports;
 import io.dbfs.supernode.mirror.Pairs;
 import io.dbfs.supernode.registry.ClusterCapacity;
 import io.dbfs.supernode.registry.ClusterRegistry;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.dbfs.supernode.session.MountReport;
 import io.dbfs.supernode.session.SessionLeases;
 import java.time.InstantSource;
@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 
 /** Describes the system as this process knows it. Thread-safe. */
 public final class SystemStatus {
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterRegistry registry;
     private final SessionLeases leases;
     private final Supplier<List<SupernodeStatus>> supernodes;
@@ -45,7 +45,7 @@ public final class SystemStatus {
     /** @param supernodes returns all members of the supernode's group, with the leader marked */
     // Not grouped: each is the source of another part of the status.
     public SystemStatus(
-            Namespace namespace,
+            SupernodeState state,
             ClusterRegistry registry,
             SessionLeases leases,
             Supplier<List<SupernodeStatus>> supernodes,
@@ -54,7 +54,7 @@ public final class SystemStatus {
             TransportSecurity security,
             InstantSource clock) {
         this.security = security;
-        this.namespace = namespace;
+        this.state = state;
         this.registry = registry;
         this.leases = leases;
         this.supernodes = supernodes;
@@ -65,10 +65,10 @@ public final class SystemStatus {
 
     /** For the health checks; empty unless this process leads and all nodes have reported to it. */
     public Optional<HealthSnapshot> snapshot() {
-        if (!namespace.leads()) {
+        if (!state.leads()) {
             return Optional.empty();
         }
-        return namespace.readHere(names -> {
+        return state.readHere(names -> {
             GetStatusReply status = describe(names);
             return status.getPartial()
                     ? Optional.empty()
@@ -133,7 +133,7 @@ public final class SystemStatus {
         ClusterCapacity capacity = registry.capacity();
         GetStatusReply.Builder reply = GetStatusReply.newBuilder()
                 .addAllSupernodes(supernodes.get())
-                .setFeatureLevel(namespace.featureLevel())
+                .setFeatureLevel(state.featureLevel())
                 .setSystemId(counts.getSystemId())
                 .addAllForeignPeers(security.system().foreignPeers().recent())
                 .setTotalBytes(capacity.totalBytes())
@@ -144,7 +144,7 @@ public final class SystemStatus {
                 .setProtection(protection(names))
                 .setEncryption(directories.describe(names.security()))
                 .setQuotas(quotas.get())
-                .setRollback(namespace.rollback())
+                .setRollback(state.rollback())
                 .setSnapshots(names.snapshots().summary())
                 .addAllPins(names.pins());
         List<RegisteredCluster> clusters = names.clusters();

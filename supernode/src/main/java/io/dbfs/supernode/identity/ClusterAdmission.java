@@ -10,7 +10,7 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.NodeReportReply;
 import io.dbfs.rpc.HostPort;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -19,13 +19,13 @@ import java.util.concurrent.CompletableFuture;
  * these checks also cover nodes that have none yet. Thread-safe; no method blocks.
  */
 public final class ClusterAdmission {
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final SystemIdKeeper ids;
     private final RollbackGuard rollbacks;
     private final ForeignPeers foreignPeers;
 
-    public ClusterAdmission(Namespace namespace, SystemIdKeeper ids, RollbackGuard rollbacks) {
-        this.namespace = namespace;
+    public ClusterAdmission(SupernodeState state, SystemIdKeeper ids, RollbackGuard rollbacks) {
+        this.state = state;
         this.ids = ids;
         this.rollbacks = rollbacks;
         this.foreignPeers = ids.identity().foreignPeers();
@@ -34,7 +34,7 @@ public final class ClusterAdmission {
     /** Completes if the report may take effect, and fails with EXDEV if the node belongs elsewhere. Only for the leader. */
     public CompletableFuture<Void> admit(NodeReport report) {
         return ids.id().thenCompose(id -> {
-            Optional<String> refusal = namespace.readHere(names -> refusal(names, id, report));
+            Optional<String> refusal = state.readHere(names -> refusal(names, id, report));
             if (refusal.isPresent()) {
                 foreignPeers.add(HostPort.parse(report.getAddress()).host(), refusal.get());
                 throw new FsException(Errno.EXDEV, refusal.get());
@@ -46,8 +46,7 @@ public final class ClusterAdmission {
 
     /** Adds what an admitted node has to store. */
     public void describe(NodeReportReply.Builder reply) {
-        reply.setSystemId(namespace.readHere(NamesReader::namespace).getSystemId())
-                .setInodeMark(rollbacks.mark());
+        reply.setSystemId(state.readHere(NamesReader::namespace).getSystemId()).setInodeMark(rollbacks.mark());
     }
 
     private static Optional<String> refusal(NamesReader names, String id, NodeReport report) {

@@ -8,7 +8,7 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.InodeMark;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.TimelineCommand;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public final class RollbackGuard {
     /** Leaves room for the gap that follows a mark. */
     private static final long LAST_INODE_MAX = InodeId.FIRST_IN_SNAPSHOTS - 2 * StateMachine.RESTORE_GAP;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private long term = -1;
     private long issuer;
     /** Marks of other leaders up to this one are accounted for once {@link #skipped} has completed. */
@@ -38,8 +38,8 @@ public final class RollbackGuard {
 
     private CompletableFuture<Void> begun = CompletableFuture.completedFuture(null);
 
-    public RollbackGuard(Namespace namespace) {
-        this.namespace = namespace;
+    public RollbackGuard(SupernodeState state) {
+        this.state = state;
     }
 
     /** Called when this process becomes the leader, before it commits anything. */
@@ -48,7 +48,7 @@ public final class RollbackGuard {
             term = newTerm;
             issuer = randomIssuer;
             accountedFor = lastInode();
-            namespace.setUnrecordedRollback(false);
+            state.setUnrecordedRollback(false);
             begun = beginTerm();
             skipped = CompletableFuture.completedFuture(null);
         }
@@ -56,12 +56,12 @@ public final class RollbackGuard {
 
     private CompletableFuture<Void> beginTerm() {
         return hasTimeline() && lastInode() != 0
-                ? namespace.changeTimeline(Timeline.command(TimelineCommand.Kind.BEGIN_TERM))
+                ? state.changeTimeline(Timeline.command(TimelineCommand.Kind.BEGIN_TERM))
                 : CompletableFuture.completedFuture(null);
     }
 
     private boolean hasTimeline() {
-        return namespace.featureLevel() >= FeatureLevel.RELEASE_0_4;
+        return state.featureLevel() >= FeatureLevel.RELEASE_0_4;
     }
 
     /** Completes when a rollback that the report reveals is recorded, and no ID that the node has seen can be issued again. */
@@ -80,39 +80,39 @@ public final class RollbackGuard {
                 .getEpochsList()
                 .forEach(epoch -> witnessed.add(seen.setEpoch(true).setId(epoch).build()));
         Optional<TimelineCommand> evidence =
-                namespace.readHere(names -> names.timeline().newEvidence(witnessed));
+                state.readHere(names -> names.timeline().newEvidence(witnessed));
         if (evidence.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        if (!namespace.rollback().getSuspected()) {
+        if (!state.rollback().getSuspected()) {
             LOG.warn(
                     "node {} has seen a newer state of the supernode, so later changes to the namespace are missing; see: dbfs health, dbfs status --lost",
                     report.getNodeName());
         }
         if (!hasTimeline()) {
-            namespace.setUnrecordedRollback(true);
+            state.setUnrecordedRollback(true);
             return CompletableFuture.completedFuture(null);
         }
-        return namespace.changeTimeline(evidence.get().toBuilder()).thenCompose(recorded -> {
-            namespace.setUnrecordedRollback(false);
+        return state.changeTimeline(evidence.get().toBuilder()).thenCompose(recorded -> {
+            state.setUnrecordedRollback(false);
             return witness(report);
         });
     }
 
     private synchronized CompletableFuture<Void> skipInodes(InodeMark reported) {
-        if (term != namespace.term()) {
-            return CompletableFuture.failedFuture(namespace.notLeader());
+        if (term != state.term()) {
+            return CompletableFuture.failedFuture(state.notLeader());
         }
         long last = reported.getLastInode();
         boolean isAhead = reported.getIssuer() != issuer && last > accountedFor && last < LAST_INODE_MAX;
-        if (isAhead && namespace.featureLevel() >= FeatureLevel.RELEASE_0_3) {
+        if (isAhead && state.featureLevel() >= FeatureLevel.RELEASE_0_3) {
             LOG.warn(
                     "another copy of the supernode's metadata has assigned inode numbers up to {}; they are skipped",
                     last);
             accountedFor = last;
-            skipped = namespace.skipInodes(last);
+            skipped = state.skipInodes(last);
         } else if (skipped.isCompletedExceptionally()) {
-            skipped = namespace.skipInodes(accountedFor);
+            skipped = state.skipInodes(accountedFor);
         }
         return skipped;
     }
@@ -123,13 +123,13 @@ public final class RollbackGuard {
                 .setLastInode(lastInode())
                 .setIssuer(issuer)
                 .setPosition(
-                        hasTimeline() && !namespace.rollback().getSuspected()
-                                ? namespace.readHere(names -> names.timeline().position())
+                        hasTimeline() && !state.rollback().getSuspected()
+                                ? state.readHere(names -> names.timeline().position())
                                 : 0)
                 .build();
     }
 
     private long lastInode() {
-        return namespace.readHere(NamesReader::namespace).getLastInode();
+        return state.readHere(NamesReader::namespace).getLastInode();
     }
 }

@@ -4,7 +4,7 @@ import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.names.state.NamesReader;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
@@ -18,14 +18,15 @@ import org.slf4j.LoggerFactory;
 public final class SystemIdKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(SystemIdKeeper.class);
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final SystemIdentity identity;
     private final Supplier<UUID> uuids;
     private final Consumer<String> failed;
 
     /** @param failed receives the reason if the process must stop */
-    public SystemIdKeeper(Namespace namespace, SystemIdentity identity, Supplier<UUID> uuids, Consumer<String> failed) {
-        this.namespace = namespace;
+    public SystemIdKeeper(
+            SupernodeState state, SystemIdentity identity, Supplier<UUID> uuids, Consumer<String> failed) {
+        this.state = state;
         this.identity = identity;
         this.uuids = uuids;
         this.failed = failed;
@@ -40,13 +41,13 @@ public final class SystemIdKeeper {
     public void create() {
         // This leader already serves, and cannot recognize the clients of an earlier system until it has an ID.
         identity.markNew();
-        logFailure(namespace.assignSystemId(uuids.get().toString()).thenRun(this::load));
+        logFailure(state.assignSystemId(uuids.get().toString()).thenRun(this::load));
     }
 
     /** Called once a second, and when this process becomes the leader. */
     public void tick() {
         try {
-            if (load().isEmpty() && namespace.leads()) {
+            if (load().isEmpty() && state.leads()) {
                 logFailure(id());
             }
         } catch (NotLeaderException closed) {
@@ -57,8 +58,8 @@ public final class SystemIdKeeper {
     /** Returns the id, after assigning one if necessary; empty before the upgrade is finalized. Only for the leader. */
     public CompletableFuture<String> id() {
         String id = load();
-        return id.isEmpty() && namespace.featureLevel() >= FeatureLevel.RELEASE_0_3
-                ? namespace.assignSystemId(namespace.readHere(this::choose)).thenApply(assigned -> load())
+        return id.isEmpty() && state.featureLevel() >= FeatureLevel.RELEASE_0_3
+                ? state.assignSystemId(state.readHere(this::choose)).thenApply(assigned -> load())
                 : CompletableFuture.completedFuture(id);
     }
 
@@ -75,7 +76,7 @@ public final class SystemIdKeeper {
     }
 
     private String load() {
-        String id = namespace.readHere(NamesReader::namespace).getSystemId();
+        String id = state.readHere(NamesReader::namespace).getSystemId();
         if (SystemIdentity.conflict(id, identity.id())) {
             failed.accept("the metadata belongs to system " + id + ", but the data directory belongs to system "
                     + identity.id()

@@ -12,7 +12,7 @@ import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.SupernodeRecord;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.rpc.HostPort;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class Membership {
     /** Mounts and nodes ask at least every 2 s, and so know the other processes before one goes. */
     private static final Duration KNOWN_AFTER = Duration.ofSeconds(5);
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ReplicatedGroup group;
     private final Supplier<List<SupernodeRecord>> configured;
     private final MemberQuery query;
@@ -55,12 +55,12 @@ public final class Membership {
      * @param nanoTime monotonic clock
      */
     public Membership(
-            Namespace namespace,
+            SupernodeState state,
             ReplicatedGroup group,
             Supplier<List<SupernodeRecord>> configured,
             MemberQuery query,
             LongSupplier nanoTime) {
-        this.namespace = namespace;
+        this.state = state;
         this.group = group;
         this.configured = configured;
         this.query = query;
@@ -70,7 +70,7 @@ public final class Membership {
     /** All processes, as this replica knows them; before the leader has recorded the initial ones, those of the configuration. */
     public List<SupernodeRecord> list() {
         try {
-            List<SupernodeRecord> recorded = namespace.readHere(NamesReader::supernodes);
+            List<SupernodeRecord> recorded = state.readHere(NamesReader::supernodes);
             last = recorded.isEmpty() ? configured.get() : recorded;
         } catch (NotLeaderException closed) {
             return last.isEmpty() ? configured.get() : last;
@@ -112,7 +112,7 @@ public final class Membership {
     }
 
     private SupernodeRecord newMember(String address, SupernodeStatus status) {
-        if (status.getKnownLevel() < namespace.featureLevel()) {
+        if (status.getKnownLevel() < state.featureLevel()) {
             throw new FsException(
                     Errno.EINVAL, address + " runs an earlier release, " + status.getVersion() + ": upgrade it first");
         }
@@ -175,29 +175,29 @@ public final class Membership {
 
     /** The records on the leader, which adds the initial ones if there are none yet. */
     private CompletableFuture<List<SupernodeRecord>> wanted() {
-        return namespace.read(NamesReader::supernodes).thenCompose(all -> {
+        return state.read(NamesReader::supernodes).thenCompose(all -> {
             if (!all.isEmpty()) {
                 return CompletableFuture.completedFuture(all);
             }
-            if (namespace.featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
+            if (state.featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
                 throw new FsException(
                         Errno.EOPNOTSUPP,
                         "supernode membership can be changed only after the upgrade from the previous release is"
                                 + " finalized (dbfs upgrade finalize)");
             }
-            return recordInitial().thenCompose(done -> namespace.read(NamesReader::supernodes));
+            return recordInitial().thenCompose(done -> state.read(NamesReader::supernodes));
         });
     }
 
     private CompletableFuture<Void> recordInitial() {
-        return namespace.changeSupernodes(ChangeSupernodesCommand.newBuilder()
+        return state.changeSupernodes(ChangeSupernodesCommand.newBuilder()
                 .addAllPut(configured.get())
                 .setInitial(true)
                 .build());
     }
 
     private CompletableFuture<Void> put(SupernodeRecord record) {
-        return namespace.changeSupernodes(
+        return state.changeSupernodes(
                 ChangeSupernodesCommand.newBuilder().addPut(record).build());
     }
 
@@ -227,10 +227,10 @@ public final class Membership {
             listed = Set.of();
             return;
         }
-        if (!change.isDone() || namespace.featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
+        if (!change.isDone() || state.featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
             return;
         }
-        change = next(namespace.readHere(NamesReader::supernodes)).exceptionally(failure -> {
+        change = next(state.readHere(NamesReader::supernodes)).exceptionally(failure -> {
             Throwable cause = failure.getCause() == null ? failure : failure.getCause();
             if (!(cause instanceof NotLeaderException)) {
                 // Otherwise the next leader goes on.
@@ -252,7 +252,7 @@ public final class Membership {
                         .noneMatch(member -> member.raftAddress().equals(address)))
                 .toList();
         if (!gone.isEmpty()) {
-            return namespace.changeSupernodes(
+            return state.changeSupernodes(
                     ChangeSupernodesCommand.newBuilder().addAllForget(gone).build());
         }
         List<SupernodeRecord> due = isKnown(wanted)

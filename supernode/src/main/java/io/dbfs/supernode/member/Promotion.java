@@ -10,7 +10,7 @@ import io.dbfs.machine.changes.ChangeLogReader;
 import io.dbfs.proto.ChangeSupernodesCommand;
 import io.dbfs.proto.PromoteSupernodeReply;
 import io.dbfs.proto.SupernodeRecord;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +23,7 @@ public final class Promotion {
     /** Many times what an election takes that nobody else takes part in. */
     private static final long ELECTION_SECONDS = 30;
 
-    private final Namespace namespace;
+    private final SupernodeState supernodeState;
     private final ReplicatedGroup group;
     private final Supplier<List<SupernodeRecord>> others;
     private final MemberQuery query;
@@ -31,8 +31,11 @@ public final class Promotion {
 
     /** @param others returns the other processes, as far as this one knows */
     public Promotion(
-            Namespace namespace, ReplicatedGroup group, Supplier<List<SupernodeRecord>> others, MemberQuery query) {
-        this.namespace = namespace;
+            SupernodeState supernodeState,
+            ReplicatedGroup group,
+            Supplier<List<SupernodeRecord>> others,
+            MemberQuery query) {
+        this.supernodeState = supernodeState;
         this.group = group;
         this.others = others;
         this.query = query;
@@ -119,7 +122,7 @@ public final class Promotion {
 
     /** Or they would be added again. */
     private CompletableFuture<Void> forget(List<SupernodeRecord> lost) {
-        return namespace.changeSupernodes(ChangeSupernodesCommand.newBuilder()
+        return supernodeState.changeSupernodes(ChangeSupernodesCommand.newBuilder()
                 .addAllForget(lost.stream().map(SupernodeRecord::getRaftAddress).toList())
                 .build());
     }

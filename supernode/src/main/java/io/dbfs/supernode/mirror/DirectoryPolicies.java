@@ -7,19 +7,18 @@ import io.dbfs.proto.SetPolicyCommand;
 import io.dbfs.proto.SetPolicyReply;
 import io.dbfs.proto.SetPolicyRequest;
 import io.dbfs.supernode.registry.ServedHomes;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.concurrent.CompletableFuture;
 
 /** Says in which directories new files get a home cluster with a mirror. Thread-safe; no method blocks. */
-public record DirectoryPolicies(Namespace namespace) {
+public record DirectoryPolicies(SupernodeState state) {
     /** Sets the policy of some directories; fails with an {@link FsException} if it is refused. */
     public CompletableFuture<SetPolicyReply> set(SetPolicyRequest request) {
-        return namespace
-                .read(names -> ServedHomes.of(names.clusters(), names.clusterPairs())
+        return state.read(names -> ServedHomes.of(names.clusters(), names.clusterPairs())
                         .mirrored()
                         .isEmpty())
                 .thenCompose(noneHasMirror -> {
-                    if (namespace.featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
+                    if (state.featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
                         throw new FsException(
                                 Errno.EOPNOTSUPP,
                                 "directory policies require a finalized upgrade: dbfs upgrade finalize");
@@ -30,7 +29,7 @@ public record DirectoryPolicies(Namespace namespace) {
                                 "no cluster has a mirror yet: dbfs cluster mirror CLUSTER MIRROR, then start nodes with"
                                         + " `cluster: MIRROR`");
                     }
-                    return namespace.setPolicy(SetPolicyCommand.newBuilder()
+                    return state.setPolicy(SetPolicyCommand.newBuilder()
                             .addAllDirectories(request.getDirectoriesList())
                             .setMirrored(request.getMirrored())
                             .build());

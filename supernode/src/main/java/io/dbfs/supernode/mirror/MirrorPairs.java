@@ -18,7 +18,7 @@ import io.dbfs.proto.MirrorSync;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.supernode.registry.ClusterRegistry;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public final class MirrorPairs {
 
     private static final Logger LOG = LoggerFactory.getLogger(MirrorPairs.class);
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterRegistry registry;
     private final LeaseRecords leases;
     private final TimeSource time;
@@ -55,10 +55,10 @@ public final class MirrorPairs {
     /**
      * @param deadAfter for how long a cluster is silent before its mirror replaces it; empty: only when an administrator says so
      */
-    public MirrorPairs(Namespace namespace, ClusterRegistry registry, Optional<Duration> deadAfter, TimeSource time) {
+    public MirrorPairs(SupernodeState state, ClusterRegistry registry, Optional<Duration> deadAfter, TimeSource time) {
         this.time = time;
         this.deadAfter = deadAfter;
-        this.namespace = namespace;
+        this.state = state;
         this.registry = registry;
         this.leases = new LeaseRecords(time.monotonic());
     }
@@ -73,7 +73,7 @@ public final class MirrorPairs {
         if (!report.getLeads() || !isForgotten(duty, here(cluster))) {
             return CompletableFuture.completedFuture(null);
         }
-        return namespace.read(names -> Pairs.of(names.clusterPairs(), cluster)).thenCompose(known -> {
+        return state.read(names -> Pairs.of(names.clusterPairs(), cluster)).thenCompose(known -> {
             if (!isForgotten(duty, known)) {
                 return CompletableFuture.completedFuture(null);
             }
@@ -84,7 +84,7 @@ public final class MirrorPairs {
                     Pairs.server(pair),
                     pair.getHome(),
                     cluster);
-            return namespace.putPair(pair);
+            return state.putPair(pair);
         });
     }
 
@@ -102,14 +102,12 @@ public final class MirrorPairs {
         }
         boolean renews = Pairs.serves(pair.get(), cluster) && !pair.get().getStopping();
         if (renews) {
-            leases.renewed(pair.get().getHome(), namespace.term(), report.getNodeId());
+            leases.renewed(pair.get().getHome(), state.term(), report.getNodeId());
         }
-        return namespace
-                .read(names -> Pairs.of(names.clusterPairs(), cluster))
+        return state.read(names -> Pairs.of(names.clusterPairs(), cluster))
                 .thenCompose(current -> current.map(known -> learn(known, report))
                         .orElse(CompletableFuture.completedFuture(Optional.empty())))
-                .thenApply(current -> current.flatMap(known -> namespace
-                        .readHere(names -> names.cluster(cluster))
+                .thenApply(current -> current.flatMap(known -> state.readHere(names -> names.cluster(cluster))
                         .map(registered -> Pairs.duty(
                                 known, registered, renews ? LEASE : Duration.ZERO, report.getFeatureLevel()))));
     }
@@ -123,7 +121,7 @@ public final class MirrorPairs {
             boolean isStopped = serves
                     && pair.getStopping()
                     && !report.getServing()
-                    && leases.isOnlyHolder(pair.getHome(), namespace.term(), report.getNodeId());
+                    && leases.isOnlyHolder(pair.getHome(), state.term(), report.getNodeId());
             known = known.toBuilder()
                     .setLeased(pair.getLeased() || (serves && !pair.getDetached()))
                     .setStopped(pair.getStopped() || isStopped)
@@ -136,10 +134,10 @@ public final class MirrorPairs {
 
     /** Goes on with changes of the cluster that serves; called about once a second, whether this process leads or not. */
     public void tick() {
-        if (!namespace.leads()) {
+        if (!state.leads()) {
             return;
         }
-        for (ClusterPair pair : namespace.readHere(NamesReader::clusterPairs)) {
+        for (ClusterPair pair : state.readHere(NamesReader::clusterPairs)) {
             if (pair.getStopping()) {
                 CompletableFuture<Void> unused = follow(pair).handle((next, failure) -> {
                     if (failure != null) {
@@ -160,7 +158,7 @@ public final class MirrorPairs {
         String lost = Pairs.server(pair);
         if (pair.getDetached()
                 || !pair.getLeased()
-                || leases.sinceRenewalNanos(pair.getHome(), namespace.term()) < silence.toNanos()) {
+                || leases.sinceRenewalNanos(pair.getHome(), state.term()) < silence.toNanos()) {
             irreplaceable.remove(lost);
             return;
         }
@@ -183,7 +181,7 @@ public final class MirrorPairs {
     }
 
     private CompletableFuture<?> follow(ClusterPair pair) {
-        long since = leases.sinceRenewalNanos(pair.getHome(), namespace.term());
+        long since = leases.sinceRenewalNanos(pair.getHome(), state.term());
         boolean isStopped = pair.getStopped() || since >= LEASE.plus(MARGIN).toNanos();
         String follower = Pairs.partner(pair, Pairs.server(pair));
         MirrorLag lag = lagOf(pair, follower).orElse(MirrorLag.getDefaultInstance());
@@ -191,7 +189,7 @@ public final class MirrorPairs {
         if (isStopped && isReady) {
             LOG.info("cluster {} serves the files of {} from now on", follower, pair.getHome());
             ClusterPair.Builder next = Pairs.started(pair);
-            if (namespace.featureLevel() >= FeatureLevel.RELEASE_0_4) {
+            if (state.featureLevel() >= FeatureLevel.RELEASE_0_4) {
                 next.clearGaps().addAllGaps(Pairs.gapsAfterFailover(pair, lag, time.epochNanos()));
                 next.setMissedDeletions(pair.getMissedDeletions() || !pair.getPlanned());
             }
@@ -216,7 +214,7 @@ public final class MirrorPairs {
      * @return fails with an {@link FsException} if it is refused
      */
     public CompletableFuture<ChangeMirrorReply> change(ChangeMirrorRequest request) {
-        return namespace.read(names -> names.clusters()).thenCompose(clusters -> switch (request.getChange()) {
+        return state.read(names -> names.clusters()).thenCompose(clusters -> switch (request.getChange()) {
             case MIRROR -> mirror(request, clusters);
             case UNMIRROR -> unmirror(request);
             case FAIL -> {
@@ -232,7 +230,7 @@ public final class MirrorPairs {
     private CompletableFuture<ChangeMirrorReply> mirror(ChangeMirrorRequest request, List<RegisteredCluster> clusters) {
         String home = request.getCluster();
         String mirror = request.getMirror();
-        if (namespace.featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
+        if (state.featureLevel() < FeatureLevel.LOCAL_DECISIONS) {
             return refused(Errno.EOPNOTSUPP, "mirrors require a finalized upgrade: dbfs upgrade finalize");
         }
         if (!ClusterNames.valid(mirror)) {
@@ -346,8 +344,7 @@ public final class MirrorPairs {
     }
 
     private Optional<NodeReport> leaderOf(String cluster) {
-        return namespace
-                .readHere(names -> names.cluster(cluster))
+        return state.readHere(names -> names.cluster(cluster))
                 .flatMap(registered -> registry.leaderReport(new ClusterId(registered.getId())));
     }
 
@@ -356,13 +353,12 @@ public final class MirrorPairs {
     }
 
     private Optional<ClusterPair> here(String cluster) {
-        return namespace.readHere(names -> Pairs.of(names.clusterPairs(), cluster));
+        return state.readHere(names -> Pairs.of(names.clusterPairs(), cluster));
     }
 
     private CompletableFuture<ClusterPair> put(ClusterPair.Builder changed) {
         ClusterPair pair = changed.build();
-        return namespace
-                .putPair(pair)
+        return state.putPair(pair)
                 .thenApply(done ->
                         pair.toBuilder().setRevision(pair.getRevision() + 1).build());
     }

@@ -9,7 +9,7 @@ import io.dbfs.proto.QuotaSummary;
 import io.dbfs.proto.QuotaUsage;
 import io.dbfs.proto.SetQuotaReply;
 import io.dbfs.proto.SetQuotaRequest;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,14 +33,14 @@ public final class QuotaMonitor {
 
     private static final int REMOVED_MAX = 100;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final Usage usage;
     private volatile QuotaSummary summary = QuotaSummary.getDefaultInstance();
     private volatile List<QuotaUsage> fullest = List.of();
     private int ticksLeft;
 
-    public QuotaMonitor(Namespace namespace, Usage usage) {
-        this.namespace = namespace;
+    public QuotaMonitor(SupernodeState state, Usage usage) {
+        this.state = state;
         this.usage = usage;
     }
 
@@ -50,11 +50,11 @@ public final class QuotaMonitor {
 
     /** To be called once a second, by one thread. */
     public void tick() {
-        if (!namespace.leads()) {
+        if (!state.leads()) {
             fullest = List.of();
             summary = QuotaSummary.getDefaultInstance();
         } else if (--ticksLeft < 0) {
-            summary = namespace.readHere(names -> usage.read(counted -> visit(new UsageQueries(names, counted))));
+            summary = state.readHere(names -> usage.read(counted -> visit(new UsageQueries(names, counted))));
         }
     }
 
@@ -90,8 +90,7 @@ public final class QuotaMonitor {
     }
 
     private void remove(QuotaSubject directory) {
-        CompletableFuture<SetQuotaReply> unused = namespace
-                .setQuota(SetQuotaRequest.newBuilder()
+        CompletableFuture<SetQuotaReply> unused = state.setQuota(SetQuotaRequest.newBuilder()
                         .setSubject(directory)
                         .setBytes(0)
                         .setInodes(0)

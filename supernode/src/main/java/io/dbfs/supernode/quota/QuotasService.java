@@ -19,7 +19,7 @@ import io.dbfs.proto.SetQuotaReply;
 import io.dbfs.proto.SetQuotaRequest;
 import io.dbfs.search.feed.Freshness.Progress;
 import io.dbfs.supernode.export.ExportScope;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,11 +27,11 @@ import java.util.function.Function;
 
 /** Serves quotas and usage over gRPC. No method blocks. */
 public final class QuotasService extends QuotasGrpc.QuotasImplBase {
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final Usage usage;
 
-    public QuotasService(Namespace namespace, Usage usage) {
-        this.namespace = namespace;
+    public QuotasService(SupernodeState state, Usage usage) {
+        this.state = state;
         this.usage = usage;
     }
 
@@ -43,14 +43,13 @@ public final class QuotasService extends QuotasGrpc.QuotasImplBase {
                 isMount && request.getSubject().getKind() != QuotaSubject.Kind.DIRECTORY
                         ? CompletableFuture.failedFuture(new FsException(
                                 Errno.EACCES, "only administrators may set the quotas of users and groups"))
-                        : namespace.awaitJournals().thenCompose(flushed -> namespace.setQuota(request));
-        namespace.replies().send("set quota", reply, SetQuotaReply.getDefaultInstance(), client);
+                        : state.awaitJournals().thenCompose(flushed -> state.setQuota(request));
+        state.replies().send("set quota", reply, SetQuotaReply.getDefaultInstance(), client);
     }
 
     @Override
     public void listQuotas(ListQuotasRequest request, StreamObserver<ListQuotasReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "list quotas",
                         current(request.getFresh(), queries -> queries.list(request)),
@@ -61,11 +60,10 @@ public final class QuotasService extends QuotasGrpc.QuotasImplBase {
     @Override
     public void getHeadroom(GetHeadroomRequest request, StreamObserver<GetHeadroomReply> client) {
         Optional<ExportScope.Holder> limited = ExportScope.holder();
-        CompletableFuture<Progress> caughtUp = request.getFresh() && namespace.leads()
+        CompletableFuture<Progress> caughtUp = request.getFresh() && state.leads()
                 ? usage.catchUpExactly()
                 : CompletableFuture.completedFuture(Progress.BEHIND);
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get headroom",
                         caughtUp.thenCompose(progress -> answer(queries -> queries.headroom(request, limited)
@@ -78,8 +76,7 @@ public final class QuotasService extends QuotasGrpc.QuotasImplBase {
 
     @Override
     public void getTreeUsage(GetTreeUsageRequest request, StreamObserver<GetTreeUsageReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "get tree usage",
                         current(request.getFresh(), queries -> queries.trees(request)),
@@ -89,8 +86,7 @@ public final class QuotasService extends QuotasGrpc.QuotasImplBase {
 
     @Override
     public void listOwnerUsage(ListOwnerUsageRequest request, StreamObserver<ListOwnerUsageReply> client) {
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "list owner usage",
                         current(request.getFresh(), queries -> queries.owners(request)),
@@ -103,8 +99,7 @@ public final class QuotasService extends QuotasGrpc.QuotasImplBase {
         if (!fresh) {
             return answer(question);
         }
-        return namespace
-                .awaitJournals()
+        return state.awaitJournals()
                 .thenCompose(flushed -> usage.catchUp())
                 .thenCompose(caughtUp -> answer(queries -> {
                     if (usage.isRecounting()) {
@@ -119,6 +114,6 @@ public final class QuotasService extends QuotasGrpc.QuotasImplBase {
     }
 
     private <R> CompletableFuture<R> answer(Function<UsageQueries, R> question) {
-        return namespace.read(names -> usage.read(counted -> question.apply(new UsageQueries(names, counted))));
+        return state.read(names -> usage.read(counted -> question.apply(new UsageQueries(names, counted))));
     }
 }

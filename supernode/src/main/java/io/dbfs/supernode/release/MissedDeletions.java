@@ -6,7 +6,7 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.ClusterPair;
 import io.dbfs.proto.ListFilesReply;
 import io.dbfs.proto.RollbackStatus;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class MissedDeletions {
     private static final Logger LOG = LoggerFactory.getLogger(MissedDeletions.class);
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ReleaseWorker releases;
     private final ContentsDropper clusters;
     /** The last inode that each scan will have checked when its current page is done. */
@@ -30,8 +30,8 @@ public final class MissedDeletions {
 
     private record Scan(String home, long epoch) {}
 
-    public MissedDeletions(Namespace namespace, ReleaseWorker releases, ContentsDropper clusters) {
-        this.namespace = namespace;
+    public MissedDeletions(SupernodeState state, ReleaseWorker releases, ContentsDropper clusters) {
+        this.state = state;
         this.releases = releases;
         this.clusters = clusters;
     }
@@ -50,11 +50,11 @@ public final class MissedDeletions {
 
     /** Called about once per second, whether this process leads or not. Does not block. */
     public void tick() {
-        if (!namespace.leads() || hasGoneBack(namespace.rollback())) {
+        if (!state.leads() || hasGoneBack(state.rollback())) {
             positions.clear();
             return;
         }
-        for (ClusterPair pair : namespace.readHere(NamesReader::clusterPairs)) {
+        for (ClusterPair pair : state.readHere(NamesReader::clusterPairs)) {
             if (pair.getMissedDeletions() && (pair.getLeased() || pair.getDetached())) {
                 advance(pair);
             }
@@ -64,9 +64,8 @@ public final class MissedDeletions {
     private void advance(ClusterPair pair) {
         Scan scan = new Scan(pair.getHome(), pair.getEpoch());
         CompletableFuture<Long> position = positions.getOrDefault(scan, CompletableFuture.completedFuture(0L));
-        Optional<ClusterId> home = namespace
-                .readHere(names -> names.cluster(pair.getHome()))
-                .map(cluster -> new ClusterId(cluster.getId()));
+        Optional<ClusterId> home =
+                state.readHere(names -> names.cluster(pair.getHome())).map(cluster -> new ClusterId(cluster.getId()));
         String leader = home.map(releases::leader).orElse("");
         if (position.isDone() && !leader.isEmpty()) {
             long after = position.join();
@@ -90,14 +89,13 @@ public final class MissedDeletions {
                 .limit(ReleaseWorker.BATCH_MAX)
                 .map(file -> new InodeId(file.getInode()))
                 .toList();
-        CompletableFuture<Void> dropped = namespace
-                .read(names -> files.stream()
-                        .filter(file -> isDeleted(names, namespace.rollback(), file))
+        CompletableFuture<Void> dropped = state.read(names -> files.stream()
+                        .filter(file -> isDeleted(names, state.rollback(), file))
                         .toList())
                 .thenCompose(deleted -> releases.drop(home, deleted));
         // The namespace refuses the record if the pair has changed since the page was requested.
         return page.getEnd() && files.size() == page.getFilesCount()
-                ? dropped.thenCompose(done -> namespace.putPair(
+                ? dropped.thenCompose(done -> state.putPair(
                                 pair.toBuilder().clearMissedDeletions().build()))
                         .thenApply(done -> 0L)
                 : dropped.thenApply(done -> files.get(files.size() - 1).value());

@@ -10,7 +10,7 @@ import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.raft.backup.ReleasePause;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.registry.ServedHomes;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +28,7 @@ public final class ReleaseWorker implements ReleasePause {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseWorker.class);
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterRegistry registry;
     private final ContentsDropper dropper;
     /** Clusters with a batch in progress. */
@@ -37,18 +37,18 @@ public final class ReleaseWorker implements ReleasePause {
     @GuardedBy("this")
     private int pauses;
 
-    public ReleaseWorker(Namespace namespace, ClusterRegistry registry, ContentsDropper dropper) {
-        this.namespace = namespace;
+    public ReleaseWorker(SupernodeState state, ClusterRegistry registry, ContentsDropper dropper) {
+        this.state = state;
         this.registry = registry;
         this.dropper = dropper;
     }
 
     /** Starts batches for waiting files; called about once a second, whether this process leads or not. */
     public void tick() {
-        if (!namespace.leads()) {
+        if (!state.leads()) {
             return;
         }
-        for (RegisteredCluster cluster : namespace.readHere(NamesReader::clusters)) {
+        for (RegisteredCluster cluster : state.readHere(NamesReader::clusters)) {
             ClusterId id = new ClusterId(cluster.getId());
             if (busy.add(id)) {
                 CompletableFuture<Void> unused = CompletableFuture.completedFuture(id)
@@ -78,26 +78,25 @@ public final class ReleaseWorker implements ReleasePause {
     }
 
     private synchronized List<InodeId> nextBatch(ClusterId cluster) {
-        return pauses > 0 ? List.of() : namespace.readHere(names -> names.releases(cluster, BATCH_MAX));
+        return pauses > 0 ? List.of() : state.readHere(names -> names.releases(cluster, BATCH_MAX));
     }
 
     private CompletableFuture<Void> releaseAll(ClusterId cluster) {
         List<InodeId> batch = nextBatch(cluster);
         String leader = leader(cluster);
         // A leader is only known once its report has been checked for a rollback.
-        if (batch.isEmpty() || leader.isEmpty() || namespace.rollback().getSuspected()) {
+        if (batch.isEmpty() || leader.isEmpty() || state.rollback().getSuspected()) {
             return CompletableFuture.completedFuture(null);
         }
         return dropper.drop(leader, batch)
-                .thenCompose(dropped -> namespace.confirmReleased(cluster, batch))
+                .thenCompose(dropped -> state.confirmReleased(cluster, batch))
                 .thenCompose(confirmed ->
                         batch.size() < BATCH_MAX ? CompletableFuture.completedFuture(null) : releaseAll(cluster));
     }
 
     /** Returns the leader of the cluster that serves the files of a home, or an empty string. */
     String leader(ClusterId home) {
-        return registry.leader(namespace
-                .readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs()))
+        return registry.leader(state.readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs()))
                 .serverOf(home));
     }
 
@@ -112,7 +111,7 @@ public final class ReleaseWorker implements ReleasePause {
             return CompletableFuture.failedFuture(new FsException(
                     Errno.EAGAIN, "cluster " + cluster.value() + " has no leader, or a backup is in progress"));
         }
-        namespace.requireNoRollback();
+        state.requireNoRollback();
         return inodes.isEmpty() ? CompletableFuture.completedFuture(null) : dropper.drop(leader, inodes);
     }
 

@@ -9,7 +9,7 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.OrphanReleases;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +28,7 @@ public final class OrphanHolders {
     /** Orphans that one round looks at. */
     private static final int EXAMINED_MAX = 10_000;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final OpenOrphans open = new OpenOrphans();
 
     @GuardedBy("this")
@@ -37,8 +37,8 @@ public final class OrphanHolders {
     @GuardedBy("this")
     private long examinedUpTo;
 
-    public OrphanHolders(Namespace namespace) {
-        this.namespace = namespace;
+    public OrphanHolders(SupernodeState state) {
+        this.state = state;
     }
 
     /** At most {@code limit} orphans that a session may have open. */
@@ -59,10 +59,10 @@ public final class OrphanHolders {
     /** A session's ReleaseOrphans: it does not have these inodes open. Completes when those that nobody has open are deleted. */
     public CompletableFuture<NameOutcome> release(NameOperation request) {
         if (!isTracking()) {
-            return namespace.execute(request, HomeChoice.NONE);
+            return state.execute(request, HomeChoice.NONE);
         }
-        if (!namespace.leads()) {
-            return CompletableFuture.failedFuture(namespace.notLeader());
+        if (!state.leads()) {
+            return CompletableFuture.failedFuture(state.notLeader());
         }
         List<InodeId> inodes = request.getReleaseOrphans().getInodesList().stream()
                 .filter(inode -> inode != 0)
@@ -70,7 +70,7 @@ public final class OrphanHolders {
                 .map(InodeId::new)
                 .toList();
         SessionId session = new SessionId(request.getReleaseOrphans().getSession());
-        return delete(namespace.readHere(names -> release(names, session, inodes)));
+        return delete(state.readHere(names -> release(names, session, inodes)));
     }
 
     private synchronized List<InodeId> release(NamesReader names, SessionId session, List<InodeId> inodes) {
@@ -80,13 +80,12 @@ public final class OrphanHolders {
 
     /** Deletes orphans whose sessions have ended; called about once a second, whether this process leads or not. */
     public void tick() {
-        open.retain(
-                namespace.leads() ? namespace.readHere(names -> names.sessions().keySet()) : Set.of());
-        if (!namespace.leads() || !isTracking()) {
+        open.retain(state.leads() ? state.readHere(names -> names.sessions().keySet()) : Set.of());
+        if (!state.leads() || !isTracking()) {
             clear();
             return;
         }
-        List<InodeId> free = namespace.readHere(this::collectFree);
+        List<InodeId> free = state.readHere(this::collectFree);
         CompletableFuture<Void> unused = delete(free).handle((deleted, failure) -> {
             if (failure != null) {
                 LOG.debug("deleting {} orphans failed and is retried: {}", free.size(), failure.toString());
@@ -106,7 +105,7 @@ public final class OrphanHolders {
             return CompletableFuture.completedFuture(NameOutcome.getDefaultInstance());
         }
         List<InodeId> now = free.subList(0, Math.min(free.size(), DELETED_MAX));
-        return namespace.deleteOrphans(now).thenCompose(deleted -> {
+        return state.deleteOrphans(now).thenCompose(deleted -> {
             forget(now);
             return delete(free.subList(now.size(), free.size()));
         });
@@ -122,6 +121,6 @@ public final class OrphanHolders {
 
     /** At feature level 0 the state itself says who holds an orphan. */
     private boolean isTracking() {
-        return namespace.featureLevel() >= FeatureLevel.LOCAL_DECISIONS;
+        return state.featureLevel() >= FeatureLevel.LOCAL_DECISIONS;
     }
 }

@@ -3,7 +3,7 @@ package io.dbfs.supernode.session;
 import io.dbfs.common.SessionId;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.SessionRecord;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -16,23 +16,23 @@ import org.slf4j.LoggerFactory;
 public final class SessionKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final SessionLeases leases;
     /** Sessions that this process is ending. */
     private final Set<SessionId> ending = ConcurrentHashMap.newKeySet();
 
-    public SessionKeeper(Namespace namespace, SessionLeases leases) {
-        this.namespace = namespace;
+    public SessionKeeper(SupernodeState state, SessionLeases leases) {
+        this.state = state;
         this.leases = leases;
     }
 
     /** Ends expired sessions; called about once a second, whether this process leads or not. */
     public void tick() {
-        if (!namespace.leads()) {
+        if (!state.leads()) {
             leases.clear();
             return;
         }
-        Map<SessionId, SessionRecord> sessions = namespace.readHere(NamesReader::sessions);
+        Map<SessionId, SessionRecord> sessions = state.readHere(NamesReader::sessions);
         Set<SessionId> expired = new HashSet<>(leases.expired(sessions.keySet()));
         sessions.forEach((id, session) -> {
             if (session.getEnding() || expired.contains(id)) {
@@ -56,8 +56,7 @@ public final class SessionKeeper {
 
     /** Ends a session completely. */
     public CompletableFuture<Void> end(SessionId id) {
-        return namespace
-                .endSession(id)
+        return state.endSession(id)
                 .thenCompose(outcome -> outcome.getMore() ? end(id) : CompletableFuture.completedFuture(null));
     }
 }

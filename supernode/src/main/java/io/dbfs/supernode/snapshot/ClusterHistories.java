@@ -17,7 +17,7 @@ import io.dbfs.rpc.ReplyFuture;
 import io.dbfs.rpc.TransportFailures;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.registry.ServedHomes;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,19 +28,19 @@ import java.util.function.BiConsumer;
 final class ClusterHistories {
     private static final long DEADLINE_SECONDS = 3;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterRegistry registry;
     private final Channels channels;
 
-    ClusterHistories(Namespace namespace, ClusterRegistry registry, Channels channels) {
-        this.namespace = namespace;
+    ClusterHistories(SupernodeState state, ClusterRegistry registry, Channels channels) {
+        this.state = state;
         this.registry = registry;
         this.channels = channels;
     }
 
     /** Returns the clusters that take part in a snapshot. A mirror does so only while it serves. */
     List<RegisteredCluster> serving() {
-        return namespace.readHere(names -> {
+        return state.readHere(names -> {
             ServedHomes homes = ServedHomes.of(names.clusters(), names.clusterPairs());
             return names.clusters().stream()
                     .filter(cluster ->
@@ -51,7 +51,7 @@ final class ClusterHistories {
 
     /** Returns the IDs of the home clusters whose files these clusters serve. */
     List<Integer> homes(List<RegisteredCluster> serving) {
-        ServedHomes homes = namespace.readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs()));
+        ServedHomes homes = state.readHere(names -> ServedHomes.of(names.clusters(), names.clusterPairs()));
         return serving.stream()
                 .flatMap(cluster -> homes.servedBy(new ClusterId(cluster.getId())).stream())
                 .map(ClusterId::value)

@@ -19,7 +19,7 @@ import io.dbfs.proto.SnapshotsRecord;
 import io.dbfs.raft.history.HistorySweeper;
 import io.dbfs.rpc.Channels;
 import io.dbfs.supernode.registry.ClusterRegistry;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.dbfs.supernode.snapshot.EarlyExpiry.Shortage;
 import java.time.Duration;
 import java.util.Comparator;
@@ -45,7 +45,7 @@ public final class SnapshotKeeper implements AutoCloseable {
     /** Less history than this is not the reason for a supernode's full disk. */
     private static final long METADATA_BYTES_MIN = 16 << 20;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterRegistry registry;
     private final BooleanSupplier diskLow;
     private final TimeSource time;
@@ -65,16 +65,16 @@ public final class SnapshotKeeper implements AutoCloseable {
     /** @param diskLow whether this process is running out of disk space */
     public SnapshotKeeper(
             ReplicatedGroup group,
-            Namespace namespace,
+            SupernodeState state,
             ClusterRegistry registry,
             Channels channels,
             BooleanSupplier diskLow,
             TimeSource time) {
-        this.namespace = namespace;
+        this.state = state;
         this.registry = registry;
         this.diskLow = diskLow;
         this.time = time;
-        this.taker = new SnapshotTaker(group, namespace, new ClusterHistories(namespace, registry, channels), time);
+        this.taker = new SnapshotTaker(group, state, new ClusterHistories(state, registry, channels), time);
         this.sweeper = new HistorySweeper(group);
         this.earlyExpiry = new EarlyExpiry(time.monotonicNanos());
         this.retryNanos = time.monotonicNanos();
@@ -95,19 +95,19 @@ public final class SnapshotKeeper implements AutoCloseable {
                     request, first -> CompletableFuture.supplyAsync(() -> taker.take(first, keepSeconds), thread));
             return taken.whenComplete((reply, failure) -> requests.remove(request, taken));
         } catch (RejectedExecutionException stopping) {
-            return CompletableFuture.failedFuture(namespace.notLeader());
+            return CompletableFuture.failedFuture(state.notLeader());
         }
     }
 
     /** To be called once a second. Does not block. */
     public void tick() {
-        if (!namespace.leads() || namespace.featureLevel() < FeatureLevel.RELEASE_0_3) {
+        if (!state.leads() || state.featureLevel() < FeatureLevel.RELEASE_0_3) {
             return;
         }
         sweeper.tick();
-        boolean idle = namespace.readHere(names -> names.snapshots().settings().getScheduleCount() == 0
+        boolean idle = state.readHere(names -> names.snapshots().settings().getScheduleCount() == 0
                 && names.snapshots().all().isEmpty());
-        if (!idle && !namespace.rollback().getSuspected() && maintaining.compareAndSet(false, true)) {
+        if (!idle && !state.rollback().getSuspected() && maintaining.compareAndSet(false, true)) {
             thread.execute(this::maintain);
         }
     }
@@ -127,7 +127,7 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     private void takeIfDue() {
-        SnapshotsRecord settings = namespace.readHere(names -> names.snapshots().settings());
+        SnapshotsRecord settings = state.readHere(names -> names.snapshots().settings());
         boolean due =
                 new SnapshotSchedule(settings.getScheduleList()).isDue(settings.getScheduledNanos(), time.epochNanos());
         if (!due || time.monotonicNanos() - retryNanos < 0) {
@@ -152,7 +152,7 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     private void expire() {
-        SnapshotSummary summary = namespace.readHere(names -> names.snapshots().summary());
+        SnapshotSummary summary = state.readHere(names -> names.snapshots().summary());
         delete(new SnapshotSchedule(summary.getScheduleList()).expired(visible(), time.epochNanos()), false);
 
         List<Snapshot> early = earlyExpiry.choose(visible(), shortage(summary), time.monotonicNanos());
@@ -164,7 +164,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         if (summary.getMetadataBytes() > METADATA_BYTES_MIN && diskLow.getAsBoolean()) {
             return Shortage.CRITICAL;
         }
-        List<ClusterId> clusters = namespace.readHere(NamesReader::clusters).stream()
+        List<ClusterId> clusters = state.readHere(NamesReader::clusters).stream()
                 .map(cluster -> new ClusterId(cluster.getId()))
                 .toList();
         if (registry.isPartial(clusters)) {
@@ -177,12 +177,12 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     private List<Snapshot> visible() {
-        return namespace.readHere(names -> names.snapshots().visible());
+        return state.readHere(names -> names.snapshots().visible());
     }
 
     private void delete(List<Snapshot> snapshots, boolean early) {
         if (!snapshots.isEmpty()) {
-            SnapshotTaker.await(namespace.changeSnapshots(SnapshotCommand.newBuilder()
+            SnapshotTaker.await(state.changeSnapshots(SnapshotCommand.newBuilder()
                     .setDelete(SnapshotCommand.Delete.newBuilder()
                             .addAllEpochs(
                                     snapshots.stream().map(Snapshot::getEpoch).toList())

@@ -17,7 +17,7 @@ import io.dbfs.proto.PrepareCut;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotCommand;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,13 +53,13 @@ final class SnapshotTaker {
     private static final int HOLD_MILLIS_MAX = 1600;
 
     private final ReplicatedGroup group;
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterHistories clusters;
     private final TimeSource time;
 
-    SnapshotTaker(ReplicatedGroup group, Namespace namespace, ClusterHistories clusters, TimeSource time) {
+    SnapshotTaker(ReplicatedGroup group, SupernodeState state, ClusterHistories clusters, TimeSource time) {
         this.group = group;
-        this.namespace = namespace;
+        this.state = state;
         this.clusters = clusters;
         this.time = time;
     }
@@ -73,8 +73,7 @@ final class SnapshotTaker {
      */
     CreateSnapshotReply take(Snapshot wanted, long keepSeconds) {
         deletePending();
-        List<Snapshot> existing =
-                await(namespace.read(names -> names.snapshots().visible()));
+        List<Snapshot> existing = await(state.read(names -> names.snapshots().visible()));
         Optional<Snapshot> earlier = existing.stream()
                 .filter(snapshot -> wanted.getRequestId() != 0 && snapshot.getRequestId() == wanted.getRequestId())
                 .findFirst();
@@ -87,7 +86,7 @@ final class SnapshotTaker {
         try {
             return takeWithRetries(wanted, existing, keepSeconds);
         } finally {
-            namespace.resumeLeases();
+            state.resumeLeases();
         }
     }
 
@@ -99,18 +98,18 @@ final class SnapshotTaker {
             try {
                 List<RegisteredCluster> serving = clusters.serving();
                 long above = all(serving, clusters::check).stream().reduce(0L, Math::max);
-                namespace.requireNoRollback();
+                state.requireNoRollback();
                 // This follows the check, so that mounts keep their leases while a cluster is down.
                 if (unflushed == null) {
-                    unflushed = describe(await(namespace.suspendLeases()));
+                    unflushed = describe(await(state.suspendLeases()));
                     deadline = time.monotonicNanos() + PATIENCE.toNanos();
                 }
-                Snapshot pending = await(namespace.changeSnapshots(SnapshotCommand.newBuilder()
+                Snapshot pending = await(state.changeSnapshots(SnapshotCommand.newBuilder()
                         .setBegin(SnapshotCommand.Begin.newBuilder()
                                 .setSnapshot(named(wanted, existing).toBuilder()
                                         .addAllClusters(clusters.homes(serving))
                                         .addAllUnflushedMounts(
-                                                namespace.featureLevel() >= FeatureLevel.RELEASE_0_4
+                                                state.featureLevel() >= FeatureLevel.RELEASE_0_4
                                                         ? unflushed
                                                         : List.of()))
                                 .setAboveEpoch(above))));
@@ -166,7 +165,7 @@ final class SnapshotTaker {
         long pauseNanos = time.monotonicNanos() - beganNanos;
         cuts.forEach(outcome -> Refusals.check(outcome.getRefusal()));
 
-        Snapshot taken = await(namespace.changeSnapshots(SnapshotCommand.newBuilder()
+        Snapshot taken = await(state.changeSnapshots(SnapshotCommand.newBuilder()
                 .setUpdate(SnapshotCommand.Update.newBuilder()
                         .setEpoch(epoch)
                         .setTimeNanos(takenNanos)
@@ -178,12 +177,12 @@ final class SnapshotTaker {
 
     /** Deletes what a failed attempt, or one of an earlier leader, has left. */
     void deletePending() {
-        List<Long> pending = await(namespace.read(names -> names.snapshots().all())).stream()
+        List<Long> pending = await(state.read(names -> names.snapshots().all())).stream()
                 .filter(Snapshot::getPending)
                 .map(Snapshot::getEpoch)
                 .toList();
         if (!pending.isEmpty()) {
-            await(namespace.changeSnapshots(SnapshotCommand.newBuilder()
+            await(state.changeSnapshots(SnapshotCommand.newBuilder()
                     .setDelete(SnapshotCommand.Delete.newBuilder().addAllEpochs(pending))));
         }
     }
@@ -198,7 +197,7 @@ final class SnapshotTaker {
     }
 
     private List<String> describe(List<SessionId> sessions) {
-        return namespace.readHere(names -> sessions.stream()
+        return state.readHere(names -> sessions.stream()
                 .map(id -> names.session(id)
                         .map(session -> session.getHost() + ":" + session.getMountPoint())
                         .orElse("the mount of expired session " + id))

@@ -24,7 +24,7 @@ import io.dbfs.proto.SnapshotKind;
 import io.dbfs.proto.SnapshotsGrpc;
 import io.dbfs.rpc.snapshot.SnapshotRetention;
 import io.dbfs.supernode.export.ExportScope;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
@@ -41,11 +41,11 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
     /** Mounts may take temporary snapshots, and must not use up the limit of all snapshots. */
     private static final int TEMPORARY_MAX = 200;
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final SnapshotKeeper keeper;
 
-    public SnapshotsService(Namespace namespace, SnapshotKeeper keeper) {
-        this.namespace = namespace;
+    public SnapshotsService(SupernodeState state, SnapshotKeeper keeper) {
+        this.state = state;
         this.keeper = keeper;
     }
 
@@ -72,7 +72,7 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
             KeepTemporarySnapshotRequest request, StreamObserver<CreateSnapshotReply> client) {
         change("keep temporary snapshot", CreateSnapshotReply.getDefaultInstance(), client, () -> {
             requireAtMost(Integer.toUnsignedLong(request.getKeepSeconds()), TEMPORARY_SECONDS_MAX);
-            List<Long> temporary = namespace.readHere(names -> names.snapshots().visible()).stream()
+            List<Long> temporary = state.readHere(names -> names.snapshots().visible()).stream()
                     .filter(snapshot -> snapshot.getKind() == SnapshotKind.SNAPSHOT_TEMPORARY)
                     .map(Snapshot::getEpoch)
                     .toList();
@@ -108,8 +108,7 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
         } else {
             command.getUpdateBuilder().setEpoch(request.getEpoch()).setKeepSeconds(request.getKeepSeconds());
         }
-        return namespace
-                .changeSnapshots(command)
+        return state.changeSnapshots(command)
                 .thenApply(snapshot ->
                         CreateSnapshotReply.newBuilder().setSnapshot(snapshot).build());
     }
@@ -126,12 +125,11 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
     public void deleteSnapshots(DeleteSnapshotsRequest request, StreamObserver<DeleteSnapshotsReply> client) {
         change("delete snapshots", DeleteSnapshotsReply.getDefaultInstance(), client, () -> {
             Set<Long> wanted = Set.copyOf(request.getEpochsList());
-            List<Long> existing = namespace.readHere(names -> names.snapshots().visible()).stream()
+            List<Long> existing = state.readHere(names -> names.snapshots().visible()).stream()
                     .map(Snapshot::getEpoch)
                     .filter(wanted::contains)
                     .toList();
-            return namespace
-                    .changeSnapshots(SnapshotCommand.newBuilder()
+            return state.changeSnapshots(SnapshotCommand.newBuilder()
                             .setDelete(SnapshotCommand.Delete.newBuilder().addAllEpochs(existing)))
                     .thenApply(nothing -> DeleteSnapshotsReply.getDefaultInstance());
         });
@@ -142,8 +140,7 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
             SetSnapshotScheduleRequest request, StreamObserver<SetSnapshotScheduleReply> client) {
         change("set snapshot schedule", SetSnapshotScheduleReply.getDefaultInstance(), client, () -> {
             new SnapshotRetention(request.getRulesList()).requireValid();
-            return namespace
-                    .changeSnapshots(SnapshotCommand.newBuilder().setSchedule(request))
+            return state.changeSnapshots(SnapshotCommand.newBuilder().setSchedule(request))
                     .thenApply(nothing -> SetSnapshotScheduleReply.getDefaultInstance());
         });
     }
@@ -151,12 +148,11 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
     @Override
     public void listSnapshots(ListSnapshotsRequest request, StreamObserver<ListSnapshotsReply> client) {
         Optional<ExportScope.Holder> limited = ExportScope.holder();
-        namespace
-                .replies()
+        state.replies()
                 .send(
                         "list snapshots",
-                        namespace.read(names -> SnapshotListing.of(names, request, limited).toBuilder()
-                                .setSmallInodeNumbers(namespace.featureLevel() >= FeatureLevel.RELEASE_0_4)
+                        state.read(names -> SnapshotListing.of(names, request, limited).toBuilder()
+                                .setSmallInodeNumbers(state.featureLevel() >= FeatureLevel.RELEASE_0_4)
                                 .build()),
                         ListSnapshotsReply.getDefaultInstance(),
                         client);
@@ -168,13 +164,11 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
                 && request.getAfter().isEmpty()
                 && request.getWrittenFilesCount() == 0
                 && !request.hasRemaining();
-        CompletableFuture<Void> flushed =
-                beginsLive ? namespace.awaitJournals() : CompletableFuture.completedFuture(null);
-        namespace
-                .replies()
+        CompletableFuture<Void> flushed = beginsLive ? state.awaitJournals() : CompletableFuture.completedFuture(null);
+        state.replies()
                 .send(
                         "compare snapshots",
-                        flushed.thenCompose(done -> namespace.read(names -> SnapshotComparison.page(names, request))),
+                        flushed.thenCompose(done -> state.read(names -> SnapshotComparison.page(names, request))),
                         CompareSnapshotsReply.getDefaultInstance(),
                         client);
     }
@@ -182,15 +176,12 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
     /** Makes a change on the leader, if the feature level allows snapshots. */
     private <A extends MessageLite> void change(
             String operation, A prototype, StreamObserver<A> client, Supplier<CompletableFuture<A>> change) {
-        CompletableFuture<A> reply = namespace
-                .read(names -> namespace.featureLevel())
-                .thenCompose(level -> {
-                    if (level < FeatureLevel.RELEASE_0_3) {
-                        throw new FsException(
-                                Errno.EOPNOTSUPP, "snapshots require a finalized upgrade: dbfs upgrade finalize");
-                    }
-                    return change.get();
-                });
-        namespace.replies().send(operation, reply, prototype, client);
+        CompletableFuture<A> reply = state.read(names -> state.featureLevel()).thenCompose(level -> {
+            if (level < FeatureLevel.RELEASE_0_3) {
+                throw new FsException(Errno.EOPNOTSUPP, "snapshots require a finalized upgrade: dbfs upgrade finalize");
+            }
+            return change.get();
+        });
+        state.replies().send(operation, reply, prototype, client);
     }
 }

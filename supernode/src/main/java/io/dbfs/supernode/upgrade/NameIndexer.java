@@ -1,7 +1,7 @@
 package io.dbfs.supernode.upgrade;
 
 import io.dbfs.machine.FeatureLevel;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -19,22 +19,22 @@ public final class NameIndexer {
 
     private static final Logger LOG = LoggerFactory.getLogger(NameIndexer.class);
 
-    private final Namespace namespace;
+    private final SupernodeState state;
     /** A command is under way. */
     private final AtomicBoolean busy = new AtomicBoolean();
     /** An index that was complete once stays so. */
     private boolean complete;
 
-    public NameIndexer(Namespace namespace) {
-        this.namespace = namespace;
+    public NameIndexer(SupernodeState state) {
+        this.state = state;
     }
 
     /** Goes on, if there is something left; called about once a second, whether this process leads or not. */
     public void tick() {
-        if (complete || !namespace.leads() || namespace.featureLevel() < FeatureLevel.LOCAL_DECISIONS || busy.get()) {
+        if (complete || !state.leads() || state.featureLevel() < FeatureLevel.LOCAL_DECISIONS || busy.get()) {
             return;
         }
-        complete = namespace.readHere(names -> names.index().progress().getComplete());
+        complete = state.readHere(names -> names.index().progress().getComplete());
         if (complete) {
             return;
         }
@@ -51,8 +51,7 @@ public final class NameIndexer {
     }
 
     private CompletableFuture<Boolean> extend(int commands) {
-        return namespace
-                .indexNames(NAMES)
+        return state.indexNames(NAMES)
                 .thenCompose(
                         all -> all || commands == 1 ? CompletableFuture.completedFuture(all) : extend(commands - 1));
     }

@@ -10,7 +10,7 @@ import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.supernode.member.MemberQuery;
 import io.dbfs.supernode.registry.ClusterRegistry;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,18 +21,18 @@ import java.util.function.Supplier;
  * report says which level its cluster is to have. Thread-safe.
  */
 public final class UpgradeFinalizer {
-    private final Namespace namespace;
+    private final SupernodeState state;
     private final ClusterRegistry registry;
     private final Supplier<List<String>> otherSupernodes;
     private final MemberQuery members;
 
     /** @param otherSupernodes returns the API addresses of the group's other processes */
     public UpgradeFinalizer(
-            Namespace namespace,
+            SupernodeState state,
             ClusterRegistry registry,
             Supplier<List<String>> otherSupernodes,
             MemberQuery members) {
-        this.namespace = namespace;
+        this.state = state;
         this.registry = registry;
         this.otherSupernodes = otherSupernodes;
         this.members = members;
@@ -43,13 +43,13 @@ public final class UpgradeFinalizer {
      * count: finalizing has checked those of existing clusters, and a new cluster must not lack the features of its system.
      */
     public int levelFor(ClusterId cluster) {
-        return Math.min(namespace.featureLevel(), registry.knownLevel(cluster));
+        return Math.min(state.featureLevel(), registry.knownLevel(cluster));
     }
 
     /** Raises the level to the newest one. Fails with EBUSY while a process does not know it or cannot be asked. */
     public CompletableFuture<FinalizeUpgradeReply> run() {
-        if (!namespace.leads()) {
-            return CompletableFuture.failedFuture(namespace.notLeader());
+        if (!state.leads()) {
+            return CompletableFuture.failedFuture(state.notLeader());
         }
         List<String> earlier = new ArrayList<>(earlierNodes());
         CompletableFuture<Void> asked = CompletableFuture.completedFuture(null);
@@ -69,8 +69,7 @@ public final class UpgradeFinalizer {
                     "not all processes support feature level " + FeatureLevel.NEWEST + ": " + String.join(", ", earlier)
                             + " (upgrade or remove them first)"));
         }
-        return namespace
-                .raiseFeatureLevel(FeatureLevel.NEWEST)
+        return state.raiseFeatureLevel(FeatureLevel.NEWEST)
                 .thenApply(level ->
                         FinalizeUpgradeReply.newBuilder().setFeatureLevel(level).build());
     }
@@ -88,7 +87,7 @@ public final class UpgradeFinalizer {
 
     private List<String> earlierNodes() {
         List<String> earlier = new ArrayList<>();
-        for (RegisteredCluster cluster : namespace.readHere(names -> names.clusters())) {
+        for (RegisteredCluster cluster : state.readHere(names -> names.clusters())) {
             ClusterStatus status = registry.status(new ClusterId(cluster.getId()), cluster.getName());
             if (status.getLeader().isEmpty()) {
                 earlier.add("cluster " + cluster.getName() + " has no leader");

@@ -16,14 +16,14 @@ import io.dbfs.common.security.Role;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.machine.runtime.LogState;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.proto.CertificateInfo;
 import io.dbfs.proto.CreateTokenRequest;
 import io.dbfs.proto.ListCertificatesRequest;
 import io.dbfs.rpc.capability.CapabilityKey;
 import io.dbfs.rpc.capability.CapabilityKeys;
 import io.dbfs.supernode.authority.SystemAuthority.Issued;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +49,8 @@ class AuthorityUpkeepTest {
     private Path directory;
 
     private Instant now = Instant.parse("2026-12-21T10:00:00Z");
-    private final LocalGroup group = new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> now);
-    private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+    private final LocalGroup group = new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> now);
+    private final SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
     private final KeyPair keys = Certificates.newKeys();
 
     /** What a process has in memory: made anew by {@link #restart}. */
@@ -66,11 +66,11 @@ class AuthorityUpkeepTest {
     void restart() {
         Optional<AuthorityFiles> files = Optional.of(new AuthorityFiles(directory));
         AuthorityKeys authorityKeys = new AuthorityKeys(files);
-        SystemAuthority authority = new SystemAuthority(namespace, authorityKeys, () -> now);
+        SystemAuthority authority = new SystemAuthority(state, authorityKeys, () -> now);
         SharedSecrets secrets = new SharedSecrets(authorityKeys, () -> now);
         process = new Parts(
                 authority,
-                new AuthorityUpkeep(namespace, authority, files, secrets),
+                new AuthorityUpkeep(state, authority, files, secrets),
                 new CertificateRequests(authority),
                 secrets);
     }

@@ -17,11 +17,11 @@ import io.dbfs.common.security.Role;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.proto.RecertifyReply;
 import io.dbfs.proto.RecertifyRequest;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -55,14 +55,14 @@ class RecertificationTest {
     private CertificateRequests certificates;
 
     private void start(int level) throws IOException {
-        group = new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> now, level);
-        Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+        group = new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> now, level);
+        SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
         AuthorityFiles files = new AuthorityFiles(directory);
         files.found(issuer, List.of(member.certificate()));
         AuthorityKeys keys = new AuthorityKeys(Optional.of(files));
-        authority = new SystemAuthority(namespace, keys, () -> now);
+        authority = new SystemAuthority(state, keys, () -> now);
         certificates = new CertificateRequests(authority);
-        upkeep = new AuthorityUpkeep(namespace, authority, Optional.of(files), new SharedSecrets(keys, () -> now));
+        upkeep = new AuthorityUpkeep(state, authority, Optional.of(files), new SharedSecrets(keys, () -> now));
         upkeep.tick();
     }
 

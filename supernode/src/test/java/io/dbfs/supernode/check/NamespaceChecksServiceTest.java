@@ -7,17 +7,18 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.proto.RollbackStatus;
 import io.dbfs.supernode.release.MissedDeletions;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.time.InstantSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class NamespaceChecksServiceTest {
-    private final LocalGroup group = new LocalGroup(new NamesMachine(), new MemoryKvStore(), InstantSource.system());
-    private final Namespace namespace = new Namespace(group, raft -> raft, Caller.ROOT);
+    private final LocalGroup group =
+            new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), InstantSource.system());
+    private final SupernodeState state = new SupernodeState(group, raft -> raft, Caller.ROOT);
 
     @AfterEach
     void close() {
@@ -28,13 +29,13 @@ final class NamespaceChecksServiceTest {
     void aMissingInodeCountsAsDeletedOnlyIfItsIdWasIssuedAndNoRollbackIsOpen() {
         RollbackStatus none = RollbackStatus.getDefaultInstance();
         assertFalse(isDeleted(none));
-        namespace.skipInodes(1000).join();
+        state.skipInodes(1000).join();
         assertTrue(isDeleted(none));
         assertFalse(isDeleted(RollbackStatus.newBuilder().setSuspected(true).build()));
         assertFalse(isDeleted(RollbackStatus.newBuilder().setLostUntilNanos(1).build()));
     }
 
     private boolean isDeleted(RollbackStatus rollback) {
-        return namespace.readHere(names -> MissedDeletions.isDeleted(names, rollback, new InodeId(500)));
+        return state.readHere(names -> MissedDeletions.isDeleted(names, rollback, new InodeId(500)));
     }
 }

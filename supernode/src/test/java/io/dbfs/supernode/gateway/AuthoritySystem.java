@@ -8,7 +8,7 @@ import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import io.dbfs.supernode.SupernodeConfig;
@@ -21,7 +21,7 @@ import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.TokenRequests;
 import io.dbfs.supernode.export.SessionOwners;
 import io.dbfs.supernode.registry.ClusterRegistry;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.dbfs.supernode.session.MountProfiles;
 import io.dbfs.supernode.session.OrphanHolders;
 import io.dbfs.supernode.session.SessionKeeper;
@@ -46,11 +46,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The authority's service on an in-memory state, called as somebody. */
 final class AuthoritySystem implements AutoCloseable {
-    private final LocalGroup group = new LocalGroup(new NamesMachine(), new MemoryKvStore(), InstantSource.system());
+    private final LocalGroup group =
+            new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), InstantSource.system());
     private final AuthorityFiles files;
     private final AuthorityUpkeep upkeep;
     private final AuditLog audit;
-    final Namespace namespace;
+    final SupernodeState state;
     final SecurityService service;
     final CapabilityService capabilities;
     final ExportsService exports;
@@ -60,22 +61,22 @@ final class AuthoritySystem implements AutoCloseable {
     AuthoritySystem(Path directory) {
         InstantSource clock = InstantSource.system();
         files = new AuthorityFiles(directory);
-        namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+        state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
         AuthorityKeys keys = new AuthorityKeys(Optional.of(files));
-        SystemAuthority authority = new SystemAuthority(namespace, keys, clock);
+        SystemAuthority authority = new SystemAuthority(state, keys, clock);
         SharedSecrets secrets = new SharedSecrets(keys, clock);
-        capabilities = new CapabilityService(namespace, secrets);
-        upkeep = new AuthorityUpkeep(namespace, authority, Optional.of(files), secrets);
+        capabilities = new CapabilityService(state, secrets);
+        upkeep = new AuthorityUpkeep(state, authority, Optional.of(files), secrets);
         audit = new AuditLog(Optional.of(directory.resolve("audit.log")), AuditLog.DEFAULT_BYTES_MAX, clock);
         TokenRequests tokens = new TokenRequests(authority, () -> List.of("a:7400"));
-        service = new SecurityService(namespace, authority, keys, tokens, secrets, audit);
-        exports = new ExportsService(namespace, authority, audit);
+        service = new SecurityService(state, authority, keys, tokens, secrets, audit);
+        exports = new ExportsService(state, authority, audit);
         LongSupplier nanoTime = System::nanoTime;
-        OrphanHolders orphans = new OrphanHolders(namespace);
+        OrphanHolders orphans = new OrphanHolders(state);
         names = new ExportedNames(
-                namespace,
+                state,
                 new NamesService(
-                        namespace,
+                        state,
                         new ClusterRegistry(nanoTime, new SplittableRandom(1)),
                         orphans,
                         new InvalidationSubscribers(nanoTime),
@@ -83,11 +84,11 @@ final class AuthoritySystem implements AutoCloseable {
                 (scope, reader, operation) -> {});
         SessionLeases leases = new SessionLeases(SupernodeConfig.DEFAULT_SESSION_LEASE, nanoTime);
         sessions = new SessionsService(
-                namespace,
+                state,
                 leases,
-                new SessionKeeper(namespace, leases),
+                new SessionKeeper(state, leases),
                 orphans,
-                new SessionOwners(namespace),
+                new SessionOwners(state),
                 new MountProfiles(System::nanoTime));
     }
 

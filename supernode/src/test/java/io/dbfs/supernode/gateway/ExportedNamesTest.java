@@ -310,7 +310,7 @@ class ExportedNamesTest {
         export(ExportRules.newBuilder());
         LeaseHolder unused = lease(outside);
         assertEquals(Errno.ESTALE.code(), lookup(outside, "x").getRefusal().getErrno());
-        assertFalse(system.namespace.recalls().isRecalling());
+        assertFalse(system.state.recalls().isRecalling());
     }
 
     /** A new mount that holds these directories. */
@@ -326,7 +326,7 @@ class ExportedNamesTest {
                     .setGrant(AcquireLeaseRequest.newBuilder()
                             .setJournal(holder.journal().id())
                             .setInode(lease)));
-            LeasedNames covered = system.namespace.readHere(names -> LeasedRecords.read(names, lease));
+            LeasedNames covered = system.state.readHere(names -> LeasedRecords.read(names, lease));
             holder.granted(lease, granted.toBuilder().setNames(covered).build(), 0);
         }
         return holder;
@@ -340,7 +340,7 @@ class ExportedNamesTest {
     }
 
     private JournalReply apply(LeaseCommand.Builder command) {
-        return system.namespace.lease(command).join();
+        return system.state.lease(command).join();
     }
 
     @Test

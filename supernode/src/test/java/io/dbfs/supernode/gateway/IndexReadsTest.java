@@ -13,7 +13,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.operation.HomeChoice;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.GetPlacesRequest;
@@ -22,7 +22,7 @@ import io.dbfs.proto.ListOwnedReply;
 import io.dbfs.proto.ListOwnedRequest;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.SessionRecord;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -35,15 +35,15 @@ class IndexReadsTest {
     @Test
     void directoriesComeWithThoseAboveThem() {
         try (LocalGroup group = group(FeatureLevel.NEWEST)) {
-            Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
-            long a = make(namespace, ROOT, "a");
-            long b = make(namespace, a, "b");
-            long c = make(namespace, a, "c");
-            assertEquals(List.of("c", "b", "a", ""), places(namespace, c, b, InodeId.TRANSFERS.value(), 12345L));
-            assertEquals(List.of(""), places(namespace, ROOT));
+            SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
+            long a = make(state, ROOT, "a");
+            long b = make(state, a, "b");
+            long c = make(state, a, "c");
+            assertEquals(List.of("c", "b", "a", ""), places(state, c, b, InodeId.TRANSFERS.value(), 12345L));
+            assertEquals(List.of(""), places(state, ROOT));
             assertFails(
                     Errno.EINVAL,
-                    namespace,
+                    state,
                     GetPlacesRequest.newBuilder()
                             .addAllDirectories(Collections.nCopies(IndexReads.LIMIT_MAX + 1, ROOT)));
         }
@@ -52,14 +52,14 @@ class IndexReadsTest {
     @Test
     void theLastPageSaysSo() {
         try (LocalGroup group = group(FeatureLevel.NEWEST)) {
-            Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
-            long unused = make(namespace, ROOT, "a") + make(namespace, ROOT, "b") + make(namespace, ROOT, "c");
+            SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
+            long unused = make(state, ROOT, "a") + make(state, ROOT, "b") + make(state, ROOT, "c");
             ListOwnedRequest.Builder request = ListOwnedRequest.newBuilder().setLimit(2);
-            ListOwnedReply first = namespace.readHere(names -> IndexReads.listOwned(names, request.build()));
+            ListOwnedReply first = state.readHere(names -> IndexReads.listOwned(names, request.build()));
             assertEquals(2, first.getNamesCount());
             assertTrue(first.hasNext());
             request.setAfter(first.getNext());
-            ListOwnedReply last = namespace.readHere(names -> IndexReads.listOwned(names, request.build()));
+            ListOwnedReply last = state.readHere(names -> IndexReads.listOwned(names, request.build()));
             assertEquals("c", last.getNames(0).getName().toStringUtf8());
             assertFalse(last.hasNext());
         }
@@ -68,61 +68,61 @@ class IndexReadsTest {
     @Test
     void aListingByOwnerOmitsInodesThatAreCreatedAfterItsFirstPage() {
         try (LocalGroup group = group(FeatureLevel.NEWEST)) {
-            Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+            SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
             ListOwnedRequest.Builder request = ListOwnedRequest.newBuilder().setLimit(1);
-            for (long inode : List.of(make(namespace, ROOT, "a"), make(namespace, ROOT, "b"))) {
-                ListOwnedReply page = namespace.readHere(names -> IndexReads.listOwned(names, request.build()));
+            for (long inode : List.of(make(state, ROOT, "a"), make(state, ROOT, "b"))) {
+                ListOwnedReply page = state.readHere(names -> IndexReads.listOwned(names, request.build()));
                 assertEquals(inode, page.getNames(0).getInode().getId());
                 request.setAfter(page.getNext());
-                make(namespace, ROOT, "new" + inode);
+                make(state, ROOT, "new" + inode);
             }
             assertEquals(
                     ListOwnedReply.getDefaultInstance(),
-                    namespace.readHere(names -> IndexReads.listOwned(names, request.build())));
+                    state.readHere(names -> IndexReads.listOwned(names, request.build())));
         }
     }
 
     @Test
     void anIncompleteIndexIsRefusedWithHowFarItIs() {
         try (LocalGroup group = group(FeatureLevel.FIRST)) {
-            Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
-            namespace.openSession(SessionRecord.getDefaultInstance()).join();
-            long unused = make(namespace, ROOT, "a") + make(namespace, ROOT, "b");
-            namespace.raiseFeatureLevel(FeatureLevel.NEWEST).join();
-            assertFalse(namespace.indexNames(1).join());
+            SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
+            state.openSession(SessionRecord.getDefaultInstance()).join();
+            long unused = make(state, ROOT, "a") + make(state, ROOT, "b");
+            state.raiseFeatureLevel(FeatureLevel.NEWEST).join();
+            assertFalse(state.indexNames(1).join());
             FsException failure = assertFails(
-                    Errno.EBUSY, namespace, GetPlacesRequest.newBuilder().addDirectories(ROOT));
+                    Errno.EBUSY, state, GetPlacesRequest.newBuilder().addDirectories(ROOT));
             assertTrue(String.valueOf(failure.getMessage()).endsWith(": 1 of about 3"), failure.getMessage());
         }
     }
 
     private static LocalGroup group(int level) {
-        return new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1), level);
+        return new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1), level);
     }
 
-    private static FsException assertFails(Errno errno, Namespace namespace, GetPlacesRequest.Builder request) {
+    private static FsException assertFails(Errno errno, SupernodeState state, GetPlacesRequest.Builder request) {
         FsException failure = assertThrows(
-                FsException.class, () -> namespace.readHere(names -> IndexReads.getPlaces(names, request.build())));
+                FsException.class, () -> state.readHere(names -> IndexReads.getPlaces(names, request.build())));
         assertEquals(errno, failure.errno());
         return failure;
     }
 
-    private static List<String> places(Namespace namespace, Long... directories) {
+    private static List<String> places(SupernodeState state, Long... directories) {
         GetPlacesRequest request = GetPlacesRequest.newBuilder()
                 .addAllDirectories(List.of(directories))
                 .build();
-        return namespace.readHere(names -> IndexReads.getPlaces(names, request)).getPlacesList().stream()
+        return state.readHere(names -> IndexReads.getPlaces(names, request)).getPlacesList().stream()
                 .map(place -> place.getName().toStringUtf8())
                 .toList();
     }
 
-    private static long make(Namespace namespace, long parent, String name) {
+    private static long make(SupernodeState state, long parent, String name) {
         NameOperation operation = NameOperation.newBuilder()
                 .setCreate(CreateOperation.newBuilder()
                         .setParent(parent)
                         .setName(ByteString.copyFromUtf8(name))
                         .setType(InodeType.DIRECTORY))
                 .build();
-        return namespace.execute(operation, HomeChoice.NONE).join().getInode().getId();
+        return state.execute(operation, HomeChoice.NONE).join().getInode().getId();
     }
 }

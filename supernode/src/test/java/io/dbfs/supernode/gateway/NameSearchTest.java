@@ -10,7 +10,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.operation.HomeChoice;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.FindNamesReply;
@@ -18,7 +18,7 @@ import io.dbfs.proto.FindNamesRequest;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.LinkOperation;
 import io.dbfs.proto.NameOperation;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,8 +31,8 @@ class NameSearchTest {
     private static final long ROOT = 1;
 
     private final LocalGroup group =
-            new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
-    private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+            new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
+    private final SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
     private long scanned;
 
     @AfterEach
@@ -73,7 +73,7 @@ class NameSearchTest {
                 .addAllInodes(Collections.nCopies(NameSearch.INODES_MAX + 1, 5L))
                 .build();
         FsException failure =
-                assertThrows(FsException.class, () -> namespace.readHere(names -> NameSearch.find(names, request)));
+                assertThrows(FsException.class, () -> state.readHere(names -> NameSearch.find(names, request)));
         assertEquals(Errno.EINVAL, failure.errno());
     }
 
@@ -81,7 +81,7 @@ class NameSearchTest {
         List<String> all = new ArrayList<>();
         FindNamesRequest.Builder request = FindNamesRequest.newBuilder().addAllInodes(inodes);
         for (boolean end = false; !end; ) {
-            FindNamesReply page = namespace.readHere(names -> NameSearch.find(names, request.build()));
+            FindNamesReply page = state.readHere(names -> NameSearch.find(names, request.build()));
             page.getFoundList()
                     .forEach(found -> all.add(found.getInode() + " " + found.getDirectory() + " "
                             + found.getName().toStringUtf8()));
@@ -93,8 +93,7 @@ class NameSearchTest {
     }
 
     private long make(long parent, String name, InodeType type) {
-        return namespace
-                .execute(
+        return state.execute(
                         NameOperation.newBuilder()
                                 .setCreate(CreateOperation.newBuilder()
                                         .setParent(parent)
@@ -109,8 +108,7 @@ class NameSearchTest {
     }
 
     private void link(long inode, long parent, String name) {
-        int errno = namespace
-                .execute(
+        int errno = state.execute(
                         NameOperation.newBuilder()
                                 .setLink(LinkOperation.newBuilder()
                                         .setInode(inode)

@@ -10,7 +10,7 @@ import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.machine.ReplicatedGroup.Leadership;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.NameOperation;
@@ -18,7 +18,7 @@ import io.dbfs.proto.NameOutcome;
 import io.dbfs.proto.UnlinkOperation;
 import io.dbfs.rpc.invalidation.InvalidationSubscribers;
 import io.dbfs.supernode.registry.ClusterRegistry;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.dbfs.supernode.session.OrphanHolders;
 import io.grpc.stub.StreamObserver;
 import java.lang.reflect.Proxy;
@@ -33,14 +33,14 @@ class NamesServiceTest {
     private static final ByteString NAME = ByteString.copyFromUtf8("d");
 
     private final LocalGroup group =
-            new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
+            new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
     private boolean diskExhausted;
     private boolean leads = true;
-    private final Namespace namespace = new Namespace(withLeadership(), raftAddress -> "", Caller.ROOT);
+    private final SupernodeState state = new SupernodeState(withLeadership(), raftAddress -> "", Caller.ROOT);
     private final NamesService service = new NamesService(
-            namespace,
+            state,
             new ClusterRegistry(() -> 0, new SplittableRandom(1)),
-            new OrphanHolders(namespace),
+            new OrphanHolders(state),
             new InvalidationSubscribers(() -> 0),
             () -> diskExhausted);
 

@@ -359,7 +359,7 @@ class SecurityServiceTest {
     }
 
     private int newestCapabilityKey() {
-        return system.namespace.readHere(names -> SharedSecrets.newest(names.security()));
+        return system.state.readHere(names -> SharedSecrets.newest(names.security()));
     }
 
     private RotateAuthorityReply rotate(ByteString replaced) {

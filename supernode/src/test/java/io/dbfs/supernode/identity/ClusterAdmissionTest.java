@@ -14,14 +14,14 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.StateMachine;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.ClusterDuty;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.InodeMark;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.RegisteredCluster;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,29 +34,31 @@ final class ClusterAdmissionTest {
 
     /** A leading supernode of an earlier release that has registered the cluster "first". */
     private static final class Leader {
-        final Namespace namespace = new Namespace(
+        final SupernodeState state = new SupernodeState(
                 new LocalGroup(
-                        new NamesMachine(), new MemoryKvStore(), InstantSource.system(), FeatureLevel.LOCAL_DECISIONS),
+                        new SupernodeMachine(),
+                        new MemoryKvStore(),
+                        InstantSource.system(),
+                        FeatureLevel.LOCAL_DECISIONS),
                 raft -> raft,
                 Caller.ROOT);
         final SystemIdentity identity = new SystemIdentity();
         final List<String> failures = new ArrayList<>();
-        final SystemIdKeeper ids = new SystemIdKeeper(namespace, identity, UUID::randomUUID, failures::add);
-        final RollbackGuard rollbacks = new RollbackGuard(namespace);
-        final ClusterAdmission admission = new ClusterAdmission(namespace, ids, rollbacks);
+        final SystemIdKeeper ids = new SystemIdKeeper(state, identity, UUID::randomUUID, failures::add);
+        final RollbackGuard rollbacks = new RollbackGuard(state);
+        final ClusterAdmission admission = new ClusterAdmission(state, ids, rollbacks);
 
         Leader(String clusterUuid) {
-            namespace
-                    .registerCluster(RegisteredCluster.newBuilder()
+            state.registerCluster(RegisteredCluster.newBuilder()
                             .setName("first")
                             .setUuid(clusterUuid)
                             .build())
                     .join();
-            rollbacks.begin(namespace.term(), ISSUER);
+            rollbacks.begin(state.term(), ISSUER);
         }
 
         String finalizeUpgrade() {
-            namespace.raiseFeatureLevel(FeatureLevel.NEWEST).join();
+            state.raiseFeatureLevel(FeatureLevel.NEWEST).join();
             return ids.id().join();
         }
 
@@ -72,7 +74,7 @@ final class ClusterAdmissionTest {
         }
 
         long lastInode() {
-            return namespace.readHere(NamesReader::namespace).getLastInode();
+            return state.readHere(NamesReader::namespace).getLastInode();
         }
     }
 
@@ -101,8 +103,8 @@ final class ClusterAdmissionTest {
     @Test
     void metadataOfAnotherSystemStopsTheProcess() {
         leader.identity.adopt(new UUID(1, 1).toString());
-        leader.namespace.raiseFeatureLevel(FeatureLevel.NEWEST).join();
-        leader.namespace.assignSystemId(new UUID(2, 2).toString()).join();
+        leader.state.raiseFeatureLevel(FeatureLevel.NEWEST).join();
+        leader.state.assignSystemId(new UUID(2, 2).toString()).join();
 
         leader.ids.tick();
 
@@ -159,18 +161,16 @@ final class ClusterAdmissionTest {
 
     @Test
     void anUnknownEpochIsNotDeletedEvenBeforeTheUpgradeIsFinalized() {
-        leader.namespace.raiseFeatureLevel(FeatureLevel.RELEASE_0_3).join();
+        leader.state.raiseFeatureLevel(FeatureLevel.RELEASE_0_3).join();
         NodeReport.Builder report =
                 report("first", "u1").setFigures(ClusterFigures.newBuilder().addEpochs(1));
 
         leader.admit(report);
 
-        assertEquals(
-                List.of(), leader.namespace.readHere(names -> names.snapshots().deletedOf(List.of(1L))));
-        assertTrue(leader.namespace.rollback().getSuspected());
+        assertEquals(List.of(), leader.state.readHere(names -> names.snapshots().deletedOf(List.of(1L))));
+        assertTrue(leader.state.rollback().getSuspected());
         leader.finalizeUpgrade();
         leader.admit(report);
-        assertTrue(
-                leader.namespace.readHere(names -> names.timeline().rollback()).getSuspected());
+        assertTrue(leader.state.readHere(names -> names.timeline().rollback()).getSuspected());
     }
 }

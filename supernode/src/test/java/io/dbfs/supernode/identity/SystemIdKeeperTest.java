@@ -7,8 +7,8 @@ import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.names.SupernodeMachine;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.dbfs.testing.Await;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 final class SystemIdKeeperTest {
-    private final LocalGroup group = new LocalGroup(new NamesMachine(), new MemoryKvStore(), InstantSource.system());
-    private final Namespace namespace = new Namespace(group, raft -> raft, Caller.ROOT);
+    private final LocalGroup group =
+            new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), InstantSource.system());
+    private final SupernodeState state = new SupernodeState(group, raft -> raft, Caller.ROOT);
 
     @AfterEach
     void close() {
@@ -31,10 +32,10 @@ final class SystemIdKeeperTest {
     void aNewNamespaceRefusesClientsOfOtherSystemsWhileItsIdIsBeingAssigned() {
         SystemIdentity identity = new SystemIdentity();
         List<Boolean> refused = new ArrayList<>();
-        namespace.raiseFeatureLevel(FeatureLevel.NEWEST).join();
+        state.raiseFeatureLevel(FeatureLevel.NEWEST).join();
 
         new SystemIdKeeper(
-                        namespace,
+                        state,
                         identity,
                         () -> {
                             refused.add(identity.isNew());

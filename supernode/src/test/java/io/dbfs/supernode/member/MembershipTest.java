@@ -11,13 +11,13 @@ import io.dbfs.common.FsException;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ReplicaStatus;
 import io.dbfs.proto.SupernodeRecord;
 import io.dbfs.proto.SupernodeStatus;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -36,10 +36,10 @@ final class MembershipTest {
             .build();
 
     private final LocalGroup group =
-            new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
-    private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+            new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
+    private final SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
     private final Map<String, SupernodeStatus> others = new HashMap<>();
-    private final Membership membership = new Membership(namespace, group, () -> List.of(FIRST), this::status, () -> 0);
+    private final Membership membership = new Membership(state, group, () -> List.of(FIRST), this::status, () -> 0);
 
     @AfterEach
     void close() {
@@ -49,9 +49,9 @@ final class MembershipTest {
     @Test
     void theFirstTickRecordsTheInitialProcesses() {
         assertEquals(List.of(FIRST), membership.list());
-        assertEquals(List.of(), namespace.readHere(Membership::addresses));
+        assertEquals(List.of(), state.readHere(Membership::addresses));
         membership.tick();
-        assertEquals(List.of("a:1"), namespace.readHere(Membership::addresses));
+        assertEquals(List.of("a:1"), state.readHere(Membership::addresses));
     }
 
     @Test
@@ -60,7 +60,7 @@ final class MembershipTest {
         others.put("b:1", joining().build());
         assertEquals(false, membership.add("b:1").join());
         assertEquals(true, membership.add("b:1").join());
-        assertEquals(List.of("b:1", "a:1"), namespace.readHere(Membership::addresses));
+        assertEquals(List.of("b:1", "a:1"), state.readHere(Membership::addresses));
         assertEquals("b:1", membership.apiAddress("b:2"));
     }
 
@@ -70,9 +70,9 @@ final class MembershipTest {
         others.put("b:1", joining().build());
         membership.add("b:1").join();
         assertEquals(false, membership.remove("b:1").join());
-        assertEquals(List.of("a:1"), namespace.readHere(Membership::addresses));
+        assertEquals(List.of("a:1"), state.readHere(Membership::addresses));
         assertEquals(false, membership.add("b:1").join());
-        assertEquals(List.of("b:1", "a:1"), namespace.readHere(Membership::addresses));
+        assertEquals(List.of("b:1", "a:1"), state.readHere(Membership::addresses));
     }
 
     @Test

@@ -14,7 +14,7 @@ import io.dbfs.common.TimeSource;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.ChangeMirrorRequest;
 import io.dbfs.proto.ClusterDuty;
@@ -27,7 +27,7 @@ import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.RollbackStatus;
 import io.dbfs.supernode.registry.ClusterRegistry;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -47,12 +47,12 @@ class MirrorPairsTest {
     private static final Duration DEAD_AFTER = Duration.ofMinutes(1);
 
     private final LocalGroup group =
-            new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
-    private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+            new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
+    private final SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
     private long nanos;
     private final ClusterRegistry registry = new ClusterRegistry(() -> nanos, new SplittableRandom(1));
     private final TimeSource time = new TimeSource(InstantSource.fixed(Instant.ofEpochSecond(1)), () -> nanos);
-    private final MirrorPairs pairs = new MirrorPairs(namespace, registry, Optional.of(DEAD_AFTER), time);
+    private final MirrorPairs pairs = new MirrorPairs(state, registry, Optional.of(DEAD_AFTER), time);
 
     @BeforeEach
     void begin() {
@@ -226,7 +226,7 @@ class MirrorPairsTest {
     void onlyAFailoverThatMayHaveLostDataIsRecordedAsAGap() {
         becomeInSync();
         fail();
-        assertEquals(0, namespace.readHere(NamesReader::clusterPairs).get(0).getGapsCount());
+        assertEquals(0, state.readHere(NamesReader::clusterPairs).get(0).getGapsCount());
         report(HOME, 2, false, COPIED);
         assertFalse(pairs.change(request(MirrorChange.FAIL).toBuilder()
                         .setCluster(MIRROR)
@@ -235,11 +235,11 @@ class MirrorPairsTest {
                 .getDone());
         report(MIRROR, 2, false, COPIED);
         pairs.tick();
-        assertEquals(1, namespace.readHere(NamesReader::clusterPairs).get(0).getGapsCount());
+        assertEquals(1, state.readHere(NamesReader::clusterPairs).get(0).getGapsCount());
     }
 
     private MirrorSync sync() {
-        return namespace.readHere(NamesReader::clusterPairs).get(0).getSyncState();
+        return state.readHere(NamesReader::clusterPairs).get(0).getSyncState();
     }
 
     private ClusterDuty homeReports(boolean awaitsCopies, boolean late) {
@@ -304,12 +304,12 @@ class MirrorPairsTest {
         fail();
         ClusterDuty mirror = report(MIRROR, 2, true, COPIED);
         ClusterDuty home = report(HOME, 2, false, COPIED);
-        ClusterPair expected = namespace.readHere(NamesReader::clusterPairs).get(0);
+        ClusterPair expected = state.readHere(NamesReader::clusterPairs).get(0);
         for (String cluster : List.of(MIRROR, HOME)) {
             ClusterDuty duty = cluster.equals(MIRROR) ? mirror : home;
             try (LocalGroup restored =
-                    new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1))) {
-                Namespace older = new Namespace(restored, raftAddress -> "", Caller.ROOT);
+                    new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1))) {
+                SupernodeState older = new SupernodeState(restored, raftAddress -> "", Caller.ROOT);
                 MirrorPairs recalling = new MirrorPairs(older, registry, Optional.empty(), time);
                 recalling.recall(recorded(HOME, first)).join();
                 assertFalse(older.readHere(NamesReader::clusterPairs).get(0).getMirrorServes());
@@ -336,8 +336,7 @@ class MirrorPairsTest {
     }
 
     private void register(String name) {
-        assertTrue(namespace
-                        .registerCluster(RegisteredCluster.newBuilder()
+        assertTrue(state.registerCluster(RegisteredCluster.newBuilder()
                                 .setName(name)
                                 .setUuid(name)
                                 .build())
@@ -361,8 +360,7 @@ class MirrorPairsTest {
     }
 
     private ClusterDuty report(NodeReport.Builder report) {
-        ClusterId id = new ClusterId(namespace
-                .readHere(names -> names.cluster(report.getCluster()))
+        ClusterId id = new ClusterId(state.readHere(names -> names.cluster(report.getCluster()))
                 .orElseThrow()
                 .getId());
         registry.onReport(id, report.build());

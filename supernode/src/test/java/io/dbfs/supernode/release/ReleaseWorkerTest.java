@@ -8,7 +8,7 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.operation.HomeChoice;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.CreateOperation;
@@ -19,7 +19,7 @@ import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.UnlinkOperation;
 import io.dbfs.supernode.registry.ClusterRegistry;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import io.dbfs.supernode.session.OrphanHolders;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,19 +32,18 @@ import org.junit.jupiter.api.Test;
 
 class ReleaseWorkerTest implements ContentsDropper {
     private final LocalGroup group =
-            new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
-    private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+            new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
+    private final SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
     private final ClusterRegistry registry = new ClusterRegistry(() -> 0, new SplittableRandom(1));
     private final List<List<InodeId>> drops = new ArrayList<>();
     private CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
-    private final ReleaseWorker worker = new ReleaseWorker(namespace, registry, this);
+    private final ReleaseWorker worker = new ReleaseWorker(state, registry, this);
     private boolean isClosed;
     private ClusterId cluster = new ClusterId(1);
 
     @BeforeEach
     void register() {
-        cluster = new ClusterId(namespace
-                .registerCluster(RegisteredCluster.newBuilder()
+        cluster = new ClusterId(state.registerCluster(RegisteredCluster.newBuilder()
                         .setName("local")
                         .setUuid("u")
                         .build())
@@ -161,8 +160,7 @@ class ReleaseWorkerTest implements ContentsDropper {
     private void unlinkFiles(int count) {
         for (int i = 0; i < count; i++) {
             ByteString name = ByteString.copyFromUtf8("f" + i);
-            namespace
-                    .execute(
+            state.execute(
                             NameOperation.newBuilder()
                                     .setCreate(CreateOperation.newBuilder()
                                             .setParent(1)
@@ -171,8 +169,7 @@ class ReleaseWorkerTest implements ContentsDropper {
                                     .build(),
                             new HomeChoice(cluster.value(), 0))
                     .join();
-            namespace
-                    .execute(
+            state.execute(
                             NameOperation.newBuilder()
                                     .setUnlink(UnlinkOperation.newBuilder()
                                             .setParent(1)
@@ -181,10 +178,10 @@ class ReleaseWorkerTest implements ContentsDropper {
                             HomeChoice.NONE)
                     .join();
         }
-        new OrphanHolders(namespace).tick();
+        new OrphanHolders(state).tick();
     }
 
     private long pending() {
-        return namespace.readHere(NamesReader::namespace).getReleasesPending();
+        return state.readHere(NamesReader::namespace).getReleasesPending();
     }
 }

@@ -6,10 +6,10 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.SessionId;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.SessionRecord;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -21,10 +21,10 @@ class SessionKeeperTest {
 
     private long nanos = 5;
     private final LocalGroup group =
-            new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
-    private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+            new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
+    private final SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
     private final SessionLeases leases = new SessionLeases(LEASE, () -> nanos);
-    private final SessionKeeper keeper = new SessionKeeper(namespace, leases);
+    private final SessionKeeper keeper = new SessionKeeper(state, leases);
 
     @AfterEach
     void close() {
@@ -77,14 +77,14 @@ class SessionKeeperTest {
     }
 
     private SessionId open() {
-        return new SessionId(namespace
-                .openSession(SessionRecord.newBuilder().setHost("here").build())
-                .join()
-                .getSession());
+        return new SessionId(
+                state.openSession(SessionRecord.newBuilder().setHost("here").build())
+                        .join()
+                        .getSession());
     }
 
     private Set<SessionId> sessions() {
-        return namespace.readHere(NamesReader::sessions).keySet();
+        return state.readHere(NamesReader::sessions).keySet();
     }
 
     private void pass(Duration time) {

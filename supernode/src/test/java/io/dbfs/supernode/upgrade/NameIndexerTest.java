@@ -11,7 +11,7 @@ import io.dbfs.machine.KvStore;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.operation.HomeChoice;
 import io.dbfs.names.state.NamesTables.Link;
 import io.dbfs.proto.CreateOperation;
@@ -19,7 +19,7 @@ import io.dbfs.proto.InodeType;
 import io.dbfs.proto.NameIndexRecord;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.SessionRecord;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,8 +30,8 @@ class NameIndexerTest {
 
     private final MemoryKvStore store = new MemoryKvStore();
     private final LocalGroup group =
-            new LocalGroup(new NamesMachine(), store, () -> Instant.ofEpochSecond(1), FeatureLevel.FIRST);
-    private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+            new LocalGroup(new SupernodeMachine(), store, () -> Instant.ofEpochSecond(1), FeatureLevel.FIRST);
+    private final SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
 
     @AfterEach
     void close() {
@@ -40,26 +40,25 @@ class NameIndexerTest {
 
     @Test
     void anotherLeaderGoesOnWhereTheFirstStopped() {
-        namespace.openSession(SessionRecord.getDefaultInstance()).join();
+        state.openSession(SessionRecord.getDefaultInstance()).join();
         for (int i = 0; i < NAMES; i++) {
             make("f" + i);
         }
-        NameIndexer first = new NameIndexer(namespace);
+        NameIndexer first = new NameIndexer(state);
         first.tick();
         assertEquals(NameIndexRecord.getDefaultInstance(), progress(), "not before the upgrade is finalized");
 
-        namespace.raiseFeatureLevel(FeatureLevel.NEWEST).join();
+        state.raiseFeatureLevel(FeatureLevel.NEWEST).join();
         first.tick();
         assertEquals(NAMES - 10, progress().getEntries());
         assertFalse(progress().getComplete());
-        NameIndexer second = new NameIndexer(namespace);
+        NameIndexer second = new NameIndexer(state);
         second.tick();
         assertTrue(progress().getComplete());
         assertEquals(NAMES, progress().getEntries());
         assertEquals(
                 NAMES,
-                namespace
-                        .readHere(names -> names.index().ownedAfter(7, new Link(0, 0, 0), NAMES + 1))
+                state.readHere(names -> names.index().ownedAfter(7, new Link(0, 0, 0), NAMES + 1))
                         .size());
 
         long before = appliedIndex();
@@ -68,7 +67,7 @@ class NameIndexerTest {
     }
 
     private NameIndexRecord progress() {
-        return namespace.readHere(names -> names.index().progress());
+        return state.readHere(names -> names.index().progress());
     }
 
     private long appliedIndex() {
@@ -85,6 +84,6 @@ class NameIndexerTest {
                         .setName(ByteString.copyFromUtf8(name))
                         .setType(InodeType.FIFO))
                 .build();
-        assertTrue(namespace.execute(operation, HomeChoice.NONE).join().getCreated());
+        assertTrue(state.execute(operation, HomeChoice.NONE).join().getCreated());
     }
 }

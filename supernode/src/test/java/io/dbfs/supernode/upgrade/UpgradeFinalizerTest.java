@@ -11,7 +11,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.proto.ClusterFigures;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.NodeReport;
@@ -19,7 +19,7 @@ import io.dbfs.proto.NodeStatus;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.supernode.registry.ClusterRegistry;
-import io.dbfs.supernode.replica.Namespace;
+import io.dbfs.supernode.replica.SupernodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,20 +34,18 @@ import org.junit.jupiter.api.Test;
 final class UpgradeFinalizerTest {
     private static final String SECOND = "b:1";
 
-    private final LocalGroup group =
-            new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1), FeatureLevel.FIRST);
-    private final Namespace namespace = new Namespace(group, raftAddress -> "", Caller.ROOT);
+    private final LocalGroup group = new LocalGroup(
+            new SupernodeMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1), FeatureLevel.FIRST);
+    private final SupernodeState state = new SupernodeState(group, raftAddress -> "", Caller.ROOT);
     private Duration now = Duration.ZERO;
     private final ClusterRegistry registry = new ClusterRegistry(() -> now.toNanos(), new SplittableRandom(1));
     private Map<String, Integer> supernodes = Map.of(SECOND, FeatureLevel.NEWEST);
-    private final UpgradeFinalizer upgrade =
-            new UpgradeFinalizer(namespace, registry, () -> List.of(SECOND), this::status);
+    private final UpgradeFinalizer upgrade = new UpgradeFinalizer(state, registry, () -> List.of(SECOND), this::status);
     private ClusterId cluster = new ClusterId(1);
 
     @BeforeEach
     void register() {
-        cluster = new ClusterId(namespace
-                .registerCluster(RegisteredCluster.newBuilder()
+        cluster = new ClusterId(state.registerCluster(RegisteredCluster.newBuilder()
                         .setName("first")
                         .setUuid("uuid")
                         .build())
@@ -68,7 +66,7 @@ final class UpgradeFinalizerTest {
 
         assertEquals(FeatureLevel.NEWEST, upgrade.run().join().getFeatureLevel());
 
-        assertEquals(FeatureLevel.NEWEST, namespace.featureLevel());
+        assertEquals(FeatureLevel.NEWEST, state.featureLevel());
         assertEquals(FeatureLevel.NEWEST, upgrade.levelFor(cluster));
     }
 
@@ -78,7 +76,7 @@ final class UpgradeFinalizerTest {
         report(2, FeatureLevel.FIRST);
 
         assertTrue(refusal().contains("node n2 of cluster first runs 0.1.0"), refusal());
-        assertEquals(FeatureLevel.FIRST, namespace.featureLevel());
+        assertEquals(FeatureLevel.FIRST, state.featureLevel());
     }
 
     @Test

@@ -19,7 +19,7 @@ import io.dbfs.host.local.LocalSystem;
 import io.dbfs.machine.MessageCommand;
 import io.dbfs.machine.runtime.CommandEntry;
 import io.dbfs.machine.runtime.LogEntry;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.proto.JournalEntry;
 import io.dbfs.proto.NamesCommand;
 import io.dbfs.raft.log.LogRecord;
@@ -219,7 +219,7 @@ final class ReleaseDataTest {
 
     private static List<JournalEntry> journalEntries(LogRecord record) {
         if (record.kind() == EntryType.ENTRY_TYPE_DATA_VALUE
-                && LogEntry.decode(record.bytes(), new NamesMachine()) instanceof CommandEntry<?> entry
+                && LogEntry.decode(record.bytes(), new SupernodeMachine()) instanceof CommandEntry<?> entry
                 && entry.proposal().command() instanceof MessageCommand<?, ?> command
                 && command.message() instanceof NamesCommand names) {
             return names.getLease().getBatch().getEntriesList();

@@ -13,7 +13,7 @@ import io.dbfs.machine.StateReader;
 import io.dbfs.machine.Transaction;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.names.NameReads;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.NamesTables;
 import io.dbfs.proto.CreateOperation;
@@ -43,7 +43,7 @@ import java.util.SplittableRandom;
 
 /** A whole namespace, decided by the supernode's state machine. */
 final class ModelNames {
-    static final NamesMachine MACHINE = new NamesMachine();
+    static final SupernodeMachine MACHINE = new SupernodeMachine();
 
     private static final StateReader NOTHING = new MemoryKvStore().live();
     private static final ModelNames FIRST = withRoot();

@@ -11,7 +11,7 @@ import io.dbfs.machine.Proposal;
 import io.dbfs.machine.StateView;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.Caller;
 import io.dbfs.proto.ChangePosition;
@@ -50,7 +50,7 @@ public final class IndexedNamespace implements AutoCloseable {
 
     private final MemoryKvStore state = new MemoryKvStore();
     private final LocalGroup group =
-            new LocalGroup(new NamesMachine(), state, () -> Instant.ofEpochSecond(0, state.appliedIndex() + 1));
+            new LocalGroup(new SupernodeMachine(), state, () -> Instant.ofEpochSecond(0, state.appliedIndex() + 1));
     private final Channels channels = new Channels();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("test"));

@@ -11,7 +11,7 @@ import io.dbfs.machine.StateView;
 import io.dbfs.machine.changes.ChangeLogReader;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.QuotaTable;
 import io.dbfs.proto.ConfirmReleasedCommand;
@@ -58,8 +58,8 @@ final class UsageIndexTest {
     private static final int OWNERS = 3;
 
     private final SplittableRandom random = new SplittableRandom(Seeds.ofRun());
-    private final LocalGroup names =
-            new LocalGroup(new NamesMachine(), new MemoryKvStore(), InstantSource.fixed(Instant.EPOCH.plusSeconds(1)));
+    private final LocalGroup names = new LocalGroup(
+            new SupernodeMachine(), new MemoryKvStore(), InstantSource.fixed(Instant.EPOCH.plusSeconds(1)));
     private final Map<Long, Long> sizes = new HashMap<>();
     private final List<Long> inodes = new ArrayList<>(List.of(1L));
     private final List<Long> directories = new ArrayList<>(List.of(1L));

@@ -1,4 +1,4 @@
 @NullMarked
-package io.dbfs.names.security;
+package io.dbfs.names.system;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.dbfs.names.security;
+package io.dbfs.names.system;
 
 import io.dbfs.machine.Transaction;
 import io.dbfs.proto.SecurityCommand;

@@ -1,4 +1,4 @@
-package io.dbfs.names.security;
+package io.dbfs.names.system;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
@@ -9,7 +9,7 @@ import io.dbfs.machine.StateView;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.machine.runtime.LogState;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.names.state.SecurityTables;
@@ -39,7 +39,7 @@ final class AuthorityFixture implements AutoCloseable {
     private long now = 1_000_000_000;
 
     private final LocalGroup group =
-            new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(now));
+            new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(now));
 
     long now() {
         return now;

@@ -1,4 +1,4 @@
-package io.dbfs.names;
+package io.dbfs.names.system;
 
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
@@ -16,16 +16,16 @@ import java.util.List;
 import java.util.Optional;
 
 /** Commands that open and end sessions. */
-final class SessionCommands {
+public final class SessionCommands {
     private SessionCommands() {}
 
     /** The id is the command's number, so it is never 0 and never reused. */
-    static OpenSessionReply open(NamesTransaction transaction, OpenSessionCommand command) {
+    public static OpenSessionReply open(NamesTransaction transaction, OpenSessionCommand command) {
         NamesTables.SESSIONS.put(transaction.state(), new SessionId(transaction.number()), command.getSession());
         return OpenSessionReply.newBuilder().setSession(transaction.number()).build();
     }
 
-    static EndSessionOutcome end(NamesTransaction transaction, EndSessionCommand command) {
+    public static EndSessionOutcome end(NamesTransaction transaction, EndSessionCommand command) {
         SessionId id = new SessionId(command.getSession());
         Optional<SessionRecord> session = transaction.reader().session(id);
         if (session.isEmpty()) {

@@ -1,4 +1,4 @@
-package io.dbfs.names;
+package io.dbfs.names.system;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -11,15 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Maintains the list of persistent mounts. A mount that is limited to an export can change only its own entries. */
-final class ExpectedMounts {
-    static final int MOUNTS_PER_HOLDER_MAX = 16;
-    static final int MOUNT_BYTES_MAX = 1024;
+public final class ExpectedMounts {
+    public static final int MOUNTS_PER_HOLDER_MAX = 16;
+    public static final int MOUNT_BYTES_MAX = 1024;
     /** Enough for about 20,000 mounts with names of typical length. */
     static final int RECORD_BYTES_MAX = 1 << 20;
 
     private ExpectedMounts() {}
 
-    static void change(NamesTransaction transaction, ExpectMountCommand command) {
+    public static void change(NamesTransaction transaction, ExpectMountCommand command) {
         List<ExpectedMount> mounts = new ArrayList<>(transaction.reader().expectedMounts());
         ExpectedMount mount = command.getMount();
         if (command.getExpected()) {

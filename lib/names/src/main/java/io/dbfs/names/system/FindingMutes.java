@@ -1,4 +1,4 @@
-package io.dbfs.names;
+package io.dbfs.names.system;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Commands that hide findings of the health checks for some time. */
-final class FindingMutes {
+public final class FindingMutes {
     private static final int MUTES_MAX = 1000;
 
     private FindingMutes() {}
 
-    static void mute(NamesTransaction transaction, MuteFindingsCommand command) {
+    public static void mute(NamesTransaction transaction, MuteFindingsCommand command) {
         FindingMute mute = command.getMute();
         List<FindingMute> mutes = new ArrayList<>(transaction.reader().findingMutes());
         mutes.removeIf(other -> other.getUntilMillis() <= command.getNowMillis()

@@ -1,4 +1,4 @@
-package io.dbfs.names;
+package io.dbfs.names.system;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -19,12 +19,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Commands on the namespace's records of clusters: their names, and the contents they still have to drop. */
-final class ClusterCommands {
+/** Commands on the records of clusters: their names, their mirrors, and the contents that they still have to delete. */
+public final class ClusterCommands {
     private ClusterCommands() {}
 
     /** Assigns an id to a new cluster, or returns the existing one; EEXIST if another cluster has the name and keeps it. */
-    static NodeReportReply register(NamesTransaction transaction, RegisterClusterCommand command) {
+    public static NodeReportReply register(NamesTransaction transaction, RegisterClusterCommand command) {
         RegisteredCluster wanted = command.getCluster();
         Optional<RegisteredCluster> known = transaction.reader().cluster(wanted.getName());
         if (known.isPresent()) {
@@ -56,7 +56,7 @@ final class ClusterCommands {
     }
 
     /** Adds or replaces a mirror pair; EAGAIN if its record has changed since the caller read it. */
-    static void putPair(NamesTransaction transaction, PutPairCommand command) {
+    public static void putPair(NamesTransaction transaction, PutPairCommand command) {
         ClusterPair pair = command.getPair();
         List<ClusterPair> pairs = new ArrayList<>(transaction.reader().clusterPairs());
         long revision = pairs.stream()
@@ -85,7 +85,7 @@ final class ClusterCommands {
     }
 
     /** Removes from the release queue what a cluster has dropped. */
-    static void confirmReleased(NamesTransaction transaction, ConfirmReleasedCommand command) {
+    public static void confirmReleased(NamesTransaction transaction, ConfirmReleasedCommand command) {
         NamespaceRecord.Builder namespace = transaction.namespace();
         for (long inode : new LinkedHashSet<>(command.getInodesList())) {
             Pair release = new Pair(command.getCluster(), inode);

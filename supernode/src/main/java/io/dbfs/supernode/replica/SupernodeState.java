@@ -69,8 +69,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Typed access to the replicated namespace. Thread-safe. Futures fail as those of {@link ReplicatedGroup}. */
-public final class Namespace {
+/**
+ * Reads the supernode's replicated state, both the namespace and the system state, and proposes commands that change it.
+ * Thread-safe. Futures fail as those of {@link ReplicatedGroup}.
+ */
+public final class SupernodeState {
 
     /** Inode ids reserved at a time. */
     private static final int INODE_RANGE = 1 << 16;
@@ -88,7 +91,7 @@ public final class Namespace {
      * @param apiAddresses maps "host:port" of a member's Raft endpoint to that of its API; empty if unknown
      * @param rootOwner uid and gid of the root directory, if the namespace is still to be created
      */
-    public Namespace(ReplicatedGroup group, UnaryOperator<String> apiAddresses, Caller rootOwner) {
+    public SupernodeState(ReplicatedGroup group, UnaryOperator<String> apiAddresses, Caller rootOwner) {
         this.group = group;
         this.leases = new LeaseWaits(group, System::nanoTime);
         this.replies = new Replies(

@@ -1,7 +1,7 @@
-package io.dbfs.names.security;
+package io.dbfs.names.system;
 
-import static io.dbfs.names.security.AuthorityFixture.Errnos.assertDone;
-import static io.dbfs.names.security.AuthorityFixture.Errnos.assertRefused;
+import static io.dbfs.names.system.AuthorityFixture.Errnos.assertDone;
+import static io.dbfs.names.system.AuthorityFixture.Errnos.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 

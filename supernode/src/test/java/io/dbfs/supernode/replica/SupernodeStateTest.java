@@ -6,16 +6,16 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;
-import io.dbfs.names.NamesMachine;
+import io.dbfs.names.SupernodeMachine;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.SessionRecord;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class NamespaceTest {
+class SupernodeStateTest {
     private final LocalGroup group =
-            new LocalGroup(new NamesMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
+            new LocalGroup(new SupernodeMachine(), new MemoryKvStore(), () -> Instant.ofEpochSecond(1));
 
     @AfterEach
     void close() {
@@ -32,13 +32,13 @@ class NamespaceTest {
     }
 
     private void openSession(Caller rootOwner) {
-        new Namespace(group, raftAddress -> "", rootOwner)
+        new SupernodeState(group, raftAddress -> "", rootOwner)
                 .openSession(SessionRecord.getDefaultInstance())
                 .join();
     }
 
     private void assertRootOwner(int uid, int gid) {
-        Inode root = new Namespace(group, raftAddress -> "", Caller.ROOT)
+        Inode root = new SupernodeState(group, raftAddress -> "", Caller.ROOT)
                 .readHere(names -> names.inode(InodeId.ROOT))
                 .orElseThrow();
         assertEquals(uid, root.getUid());

@@ -1,4 +1,4 @@
-package io.dbfs.names.security;
+package io.dbfs.names.system;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.machine.Transaction;

@@ -1,4 +1,4 @@
-package io.dbfs.names.security;
+package io.dbfs.names.system;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
