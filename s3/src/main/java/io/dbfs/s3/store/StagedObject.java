@@ -13,25 +13,19 @@ import io.dbfs.proto.S3ObjectRecord;
 import io.dbfs.s3.protocol.ByteRange;
 import io.dbfs.s3.protocol.Validators;
 import io.dbfs.services.file.FileAccess;
-import io.dbfs.services.path.References;
+import io.dbfs.services.file.StagedFile;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An object or part that is being written. Its file has no name in the bucket until it is complete and durable, and is deleted if it
  * is closed before that, or if the gateway dies. Used by one thread at a time.
  */
 public final class StagedObject implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(StagedObject.class);
-
     /** Small enough to be copied between clusters within a few seconds. */
     private static final long COPY_STEP_BYTES = 64 << 20;
 
@@ -40,8 +34,7 @@ public final class StagedObject implements AutoCloseable {
     private final FileSystem fileSystem;
     private final FileAccess file;
     private final CopyLimits limits;
-    /** Its name among the transfers, from which a rename can replace an object in one step. */
-    private @Nullable Name waiting;
+    private final StagedFile staged;
 
     private long sizeBytes;
 
@@ -51,6 +44,7 @@ public final class StagedObject implements AutoCloseable {
         this.fileSystem = tree.fileSystem();
         this.file = file;
         this.limits = new CopyLimits(tree);
+        this.staged = StagedFile.unnamed(fileSystem, tree.user().caller(), file.inode());
     }
 
     /** Closes the file if a step fails. */
@@ -128,19 +122,13 @@ public final class StagedObject implements AutoCloseable {
                 setPermissions(place.object(), sources);
             }
             InodeId directory = place.makeParents(tree, limits).inode();
+            Name name = target.key().last();
             if (target.condition().etags().isPresent()) {
-                fileSystem
-                        .objects()
-                        .replace(
-                                tree.user().caller(),
-                                InodeId.TRANSFERS,
-                                setAside(),
-                                directory,
-                                target.key().last(),
-                                place.object().orElseThrow().inode());
-                waiting = null;
+                staged.publishInPlaceOf(
+                        directory, name, place.object().orElseThrow().inode());
             } else {
-                name(directory, target.key().last(), place.object().isPresent());
+                staged.publish(
+                        directory, name, place.object().isPresent() ? RenameMode.REPLACE : RenameMode.NO_REPLACE);
             }
         });
         return sealed;
@@ -164,12 +152,12 @@ public final class StagedObject implements AutoCloseable {
         Validators sealed =
                 seal(record.toBuilder().setRestricted(!limits.isEmpty()).build());
         try {
-            name(upload, name, false);
+            staged.publish(upload, name, RenameMode.NO_REPLACE);
         } catch (FsException e) {
             if (e.errno() != Errno.EEXIST) {
                 throw e;
             }
-            name(upload, name, true);
+            staged.publish(upload, name, RenameMode.REPLACE);
         }
         return sealed;
     }
@@ -191,47 +179,13 @@ public final class StagedObject implements AutoCloseable {
                 Instant.EPOCH.plusNanos(file.attributes().mtimeNanos()).truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** Fails with EEXIST if the name exists but is not to be replaced. */
-    private void name(InodeId directory, Name name, boolean replaces) {
-        if (waiting == null && !replaces) {
-            link(directory, name);
-            return;
-        }
-        fileSystem.rename(
-                tree.user().caller(),
-                InodeId.TRANSFERS,
-                setAside(),
-                directory,
-                name,
-                replaces ? RenameMode.REPLACE : RenameMode.NO_REPLACE);
-        waiting = null;
-    }
-
-    @CanIgnoreReturnValue
-    Name setAside() {
-        if (waiting == null) {
-            Name name = Name.of("upload-" + UUID.randomUUID());
-            link(InodeId.TRANSFERS, name);
-            waiting = name;
-        }
-        return waiting;
-    }
-
-    private void link(InodeId directory, Name name) {
-        try (References references = new References(fileSystem)) {
-            references.add(fileSystem.link(tree.user().caller(), file.inode(), directory, name));
-        }
+    void setAside() {
+        staged.setAside();
     }
 
     @Override
     public void close() {
         file.close();
-        if (waiting != null) {
-            try {
-                fileSystem.unlink(tree.user().caller(), InodeId.TRANSFERS, waiting);
-            } catch (FsException e) {
-                LOG.warn("the incomplete upload {} will be deleted when it expires: {}", waiting, e.explanation());
-            }
-        }
+        staged.discard();
     }
 }

@@ -193,7 +193,7 @@ public final class Transfers {
             Place place = uploads.requirePlace(user, transfer.destination(), references);
             try {
                 uploads.copyAttributes(user, transfer.destination(), place, inode);
-                uploads.move(name, place, transfer.destination());
+                Uploads.move(StagedFile.ofTransfer(fileSystem, inode, name), place, transfer.destination());
             } catch (FsException e) {
                 if (e.errno() == Errno.ENOENT && names.lookup(name, references).isEmpty()) {
                     names.find(transfer.id());

@@ -26,9 +26,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Begins uploads, and gives complete ones their names. Thread-safe. */
+/** Starts uploads, checks their destinations, and publishes each complete one as a {@link StagedFile}. Thread-safe. */
 public final class Uploads {
-    private static final Logger LOG = LoggerFactory.getLogger(Uploads.class);
     private static final int DEFAULT_MODE = 0644;
     private static final int DIRECTORY_MODE = 0755;
     private static final int MKDIR_BITS = 01777;
@@ -61,7 +60,7 @@ public final class Uploads {
                     return new Upload(
                             fileSystem, inode -> publish(user, destination, inode), destination, file, 0, size -> {});
                 }
-                return beginAside(user, destination, place, file, references);
+                return beginAside(user, destination, place, file);
             } catch (FsException e) {
                 file.close();
                 throw e;
@@ -70,38 +69,23 @@ public final class Uploads {
     }
 
     /** Keeps a replacement among the transfers, so that a directory quota need not have room for both versions. */
-    private Upload beginAside(
-            ServiceUser user, Destination destination, Place place, FileAccess file, References references) {
-        Name waiting = setAside(file.inode(), references);
-        file.atClose(() -> discard(waiting));
-        Upload.Publisher publisher = inode -> {
-            try (References later = new References(fileSystem)) {
-                Place now = requirePlace(user, destination, later);
-                copyAttributes(user, destination, now, inode);
-                move(waiting, now, destination);
-                file.atClose(() -> {});
-            }
-        };
-        return new Upload(fileSystem, publisher, destination, file, 0, room(destination, place)::require);
-    }
+private Upload beginAside(ServiceUser user, Destination destination, Place place, FileAccess file) {
+StagedFile staged = StagedFile.unnamed(fileSystem, Caller.ROOT, file.inode());
+setAside(staged);
+file.atClose(staged::discard);
+Upload.Publisher publisher = inode -> {
+try (References references = new References(fileSystem)) {
+Place now = requirePlace(user, destination, references);
+copyAttributes(user, destination, now, inode);
+move(staged, now, destination);
+}
+};
+return new Upload(fileSystem, publisher, destination, file, 0, room(destination, place)::require);
+}
 
-    private Name setAside(InodeId inode, References references) {
-        Name waiting = Name.of("upload-" + UUID.randomUUID());
-        try {
-            references.add(fileSystem.link(Caller.ROOT, inode, InodeId.TRANSFERS, waiting));
-        } catch (FsException e) {
-            throw e.errno() == Errno.ENOENT ? sessionExpired(e) : e;
-        }
-        return waiting;
-    }
-
-    private void discard(Name waiting) {
-        try {
-            fileSystem.unlink(Caller.ROOT, InodeId.TRANSFERS, waiting);
-        } catch (FsException e) {
-            LOG.warn("the incomplete upload {} will be deleted when it expires: {}", waiting, e.explanation());
-        }
-    }
+private static void setAside(StagedFile staged) {
+try { staged.setAside(); } catch (FsException e) { throw e.errno() == Errno.ENOENT ? sessionExpired(e) : e; }
+}
 
     /** Returns the quota checks for a transfer that continues. */
     UploadRoom room(ServiceUser user, Destination destination) {
@@ -297,29 +281,30 @@ public final class Uploads {
         }
     }
 
-    /** Names an unnamed file: by a link, or by a rename where it replaces another. */
+    /** Publishes an unnamed file. */
     private void publish(ServiceUser user, Destination destination, InodeId inode) {
         try (References references = new References(fileSystem)) {
             Place place = requirePlace(user, destination, references);
             copyAttributes(user, destination, place, inode);
-            if (place.entry().isEmpty() && link(inode, place, destination, references)) {
+            StagedFile staged = StagedFile.unnamed(fileSystem, Caller.ROOT, inode);
+if (place.entry().isEmpty() && tryFreeName(staged, place, destination)) {
                 return;
             }
-            Name waiting = setAside(inode, references);
+            setAside(staged);
             try {
-                move(waiting, place, destination);
+                move(staged, place, destination);
             } catch (FsException e) {
                 if (e.errno() == Errno.EDQUOT || e.errno() == Errno.ENOENT) {
-                    discard(waiting);
+                    staged.discard();
                 }
                 throw e;
             }
         }
     }
 
-    private boolean link(InodeId inode, Place place, Destination destination, References references) {
+    private static boolean tryFreeName(StagedFile staged, Place place, Destination destination) {
         try {
-            references.add(fileSystem.link(Caller.ROOT, inode, place.directory().inode(), place.requireName()));
+            staged.publish(place.directory().inode(), place.requireName(), RenameMode.NO_REPLACE);
             return true;
         } catch (FsException e) {
             // After ENOENT, the two steps of a replacement show whether the file or the directory is gone.
@@ -331,13 +316,8 @@ public final class Uploads {
     }
 
     /** Moves a complete file to its destination in one step. */
-    void move(Name waiting, Place place, Destination destination) {
-        fileSystem.rename(
-                Caller.ROOT,
-                InodeId.TRANSFERS,
-                waiting,
-                place.directory().inode(),
-                place.requireName(),
-                destination.replaces() ? RenameMode.REPLACE : RenameMode.NO_REPLACE);
-    }
+static void move(StagedFile staged, Place place, Destination destination) {
+RenameMode mode = destination.replaces() ? RenameMode.REPLACE : RenameMode.NO_REPLACE;
+staged.publish(place.directory().inode(), place.requireName(), mode);
+}
 }
