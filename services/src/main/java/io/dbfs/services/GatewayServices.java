@@ -64,7 +64,7 @@ public final class GatewayServices implements AutoCloseable {
     /** Not guarded by the lock, which is held while the gateway connects: the node that it runs in must not wait for that. */
     private volatile List<String> supernodes;
 
-    private String sessionName = GatewayName.PLAIN;
+    private GatewayName sessionName = GatewayName.WITHOUT_S3;
     private boolean isFinalized;
     private boolean closed;
 
@@ -138,7 +138,7 @@ public final class GatewayServices implements AutoCloseable {
             throw new FsException(Errno.ENOTCONN, "the gateway is stopping");
         }
         if (backend == null) {
-            MountConfig mount = MountConfig.of(supernodes, sessionName, config.host(), Version.current())
+            MountConfig mount = MountConfig.of(supernodes, sessionName.toMountPoint(), config.host(), Version.current())
                     .withFileReadAhead(config.readAheadBytes());
             Channels channels = new Channels(config.security());
             DbfsFileSystem connected = DbfsFileSystem.connect(mount, channels);

@@ -78,9 +78,8 @@ public final class RemoveCommand extends FilesCommand implements PathOperands.So
         try {
             printer.deleted(JsonText.path(path.toBytes()), client.delete(path.toBytes(), recursive));
         } catch (StatusRuntimeException e) {
-            CommandError error = CommandError.about(e);
-            if (!recursive && error.line().startsWith(Errno.ENOTEMPTY.name())) {
-                throw CommandFailure.failed(error.line() + "; use -r to remove its contents too");
+            if (!recursive && CommandError.hasErrno(e, Errno.ENOTEMPTY)) {
+                throw CommandFailure.failed(CommandError.about(e).line() + "; use -r to remove its contents too");
             }
             throw e;
         }

@@ -89,9 +89,8 @@ record RestoreRun(FilesClient client, FilePrinter printer, Progress progress, St
             AtomicLong shown = new AtomicLong();
             return client.restore(request, now -> step.add(now.getFiles() - shown.getAndSet(now.getFiles())));
         } catch (StatusRuntimeException e) {
-            CommandError error = CommandError.about(e);
-            if (error.line().startsWith(Errno.EEXIST.name())) {
-                throw CommandFailure.failed(error.line() + "; " + ifExists);
+            if (CommandError.hasErrno(e, Errno.EEXIST)) {
+                throw CommandFailure.failed(CommandError.about(e).line() + "; " + ifExists);
             }
             throw explained(e);
         }
@@ -100,11 +99,12 @@ record RestoreRun(FilesClient client, FilePrinter printer, Progress progress, St
     /** Adds the remedy to the failures that all requests about snapshots have. */
     static RuntimeException explained(StatusRuntimeException failure) {
         String line = CommandError.about(failure).line();
-        if (line.startsWith(Errno.ETIMEDOUT.name()) || line.startsWith(Errno.EIO.name())) {
+        if (CommandError.hasErrno(failure, Errno.ETIMEDOUT) || CommandError.hasErrno(failure, Errno.EIO)) {
             return CommandFailure.unavailable(
                     line + "; a cluster may be down, so check `dbfs status` and repeat the command");
         }
-        if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED && !line.startsWith(Errno.EOPNOTSUPP.name())) {
+        if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                && !CommandError.hasErrno(failure, Errno.EOPNOTSUPP)) {
             return CommandFailure.failed("the gateway does not support snapshots; upgrade it to 0.3.0 or later");
         }
         return failure;

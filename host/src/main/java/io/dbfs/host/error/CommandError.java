@@ -1,5 +1,6 @@
 package io.dbfs.host.error;
 
+import io.dbfs.common.Errno;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.ExitCode;
@@ -89,10 +90,17 @@ public record CommandError(String line, int exitCode, boolean expected) {
         return new CommandError("internal error: " + thrown, ExitCode.FAILED, false);
     }
 
-    private static CommandError transport(StatusRuntimeException rpc) {
+    /** Returns whether a gateway refused a request with this errno. */
+public static boolean hasErrno(StatusRuntimeException rpc, Errno errno) { return errno.name().equals(reason(rpc)); }
+
+private static @Nullable String reason(StatusRuntimeException rpc) {
+Metadata trailers = rpc.getTrailers();
+return trailers == null ? null : trailers.get(Failures.REASON);
+}
+
+private static CommandError transport(StatusRuntimeException rpc) {
         Status status = rpc.getStatus();
-        Metadata trailers = rpc.getTrailers();
-        String reason = trailers == null ? null : trailers.get(Failures.REASON);
+        String reason = reason(rpc);
         if (reason != null) {
             return new CommandError(reason + ": " + firstLine(describe(status)), ExitCode.FAILED, true);
         }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Of mounts, and of what they wait for. */
+/** Health rules for mounts and their slow operations. */
 final class MountRules {
     private static final Duration SILENT_MAX = Duration.ofSeconds(10);
     private static final Duration CRASH_SHOWN = Duration.ofHours(1);
@@ -75,20 +75,20 @@ final class MountRules {
 
     /** A program may have a lock for as long as it likes. */
     private static boolean isForLock(SlowOperation operation) {
-        return operation.getWaitsFor().startsWith("lock");
+        return WaitTarget.of(operation).isLock();
     }
 
     private static void slowNodes(HealthSnapshot system, Consumer<Finding> found) {
-        List<SlowOperation> slow = system.slow().stream()
+        List<WaitTarget> slow = system.slow().stream()
                 .flatMap(mount -> mount.getOperationsList().stream())
                 .filter(operation -> operation.getWaitingMillis() > SLOW_MIN.toMillis())
+                .map(WaitTarget::of)
                 .toList();
         Map<String, Long> waiting = new LinkedHashMap<>();
         system.status().getClustersList().forEach(cluster -> {
             for (NodeStatus node : cluster.getNodesList()) {
                 long count = slow.stream()
-                        .filter(operation ->
-                                List.of(operation.getWaitsFor().split(", ")).contains("node " + node.getAddress()))
+                        .filter(target -> target.nodes().contains(node.getAddress()))
                         .count();
                 if (count > 0) {
                     waiting.put(node.getName(), count);

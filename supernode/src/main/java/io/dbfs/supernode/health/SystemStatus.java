@@ -118,7 +118,7 @@ public final class SystemStatus {
         SessionRecord holder = sessions.get(new SessionId(operation.getHolderSession()));
         String host = holder == null ? "an unknown host" : holder.getHost();
         return operation.toBuilder()
-                .setWaitsFor("lock of pid " + operation.getHolderPid() + " on " + host)
+                .setWaitsFor(WaitTarget.describeLock(operation.getHolderPid(), host))
                 .build();
     }
 

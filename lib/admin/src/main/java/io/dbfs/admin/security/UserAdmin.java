@@ -81,7 +81,8 @@ public record UserAdmin(SystemAccess access) {
     public UserViews.NewS3Key createS3Key(String name) {
         // The key comes last, so that no failure can lose its secret.
         List<String> endpoints = access.statusFromLeader().getMountsList().stream()
-                .flatMap(mount -> GatewayName.s3Url(mount.getMountPoint()).stream())
+                .flatMap(mount -> GatewayName.fromMountPoint(mount.getMountPoint()).stream())
+                .flatMap(gateway -> gateway.s3Url().stream())
                 .distinct()
                 .sorted()
                 .toList();
