@@ -2,7 +2,6 @@ package io.dbfs.bench;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
-import io.dbfs.common.Progress;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.test.harness.Shell;
 import java.io.IOException;
@@ -132,12 +131,9 @@ final class SnapshotExperiment {
 
     private void deleteSnapshots() throws IOException {
         admin.snapshots()
-                .delete(
-                        admin.snapshots().snapshots().stream()
-                                .map(Snapshot::getName)
-                                .toList(),
-                        false,
-                        Progress.SILENT);
+                .delete(admin.snapshots().snapshots().stream()
+                        .map(Snapshot::getName)
+                        .toList());
         MeasuredSystem.await(
                 "the snapshots hold no metadata",
                 () -> admin.snapshots().list().held().metadataBytes() == 0);

@@ -1,5 +1,6 @@
 package io.dbfs.cli.security;
 
+import io.dbfs.admin.security.CertificateAdmin;
 import io.dbfs.admin.security.HostViews;
 import io.dbfs.admin.security.RoleNames;
 import io.dbfs.cli.base.BaseCommand;
@@ -37,7 +38,8 @@ public final class CertCommand extends BaseCommand {
                             names = "--all",
                             description = "Also list members whose certificates have expired and can still be renewed.")
                     boolean all) {
-        List<HostViews.Certificate> certificates = system.admin().certificates().list(all);
+        CertificateAdmin admin = system.admin().certificates();
+        List<HostViews.Certificate> certificates = all ? admin.listWithExpired() : admin.list();
         AlignedTable table = new AlignedTable("HOLDER", "STATE", "ISSUED", "EXPIRES", "SERIAL", "TOKEN");
         certificates.forEach(one -> table.row(
                 one.role() + "/" + one.name(),

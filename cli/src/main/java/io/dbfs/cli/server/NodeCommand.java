@@ -143,7 +143,7 @@ public final class NodeCommand extends BaseCommand {
                     boolean wait) {
         NodeAdmin nodes = system.admin().nodes();
         ClusterNode node = nodes.named(name);
-        nodes.drain(node, false);
+        nodes.drain(node);
         if (wait) {
             new DrainProgress(TerminalLine.onStandardError(err()), TimeSource.SYSTEM).follow(nodes, node);
         }
@@ -160,7 +160,7 @@ public final class NodeCommand extends BaseCommand {
             @Parameters(index = "0", paramLabel = "NAME", description = "The node name, as shown by `dbfs node list`.")
                     String name) {
         NodeAdmin nodes = system.admin().nodes();
-        nodes.drain(nodes.named(name), true);
+        nodes.undrain(nodes.named(name));
         out().println("node " + name + " stores chunks again");
     }
 
@@ -223,7 +223,7 @@ public final class NodeCommand extends BaseCommand {
         if (force) {
             LossText.lostFiles(system.admin().replicas().forecastRemoval(node, progress()))
                     .forEach(out()::println);
-            nodes.remove(node, true);
+            nodes.forceRemove(node);
         } else {
             nodes.removeEmpty(node);
         }

@@ -1,6 +1,7 @@
 package io.dbfs.cli.storage;
 
 import com.google.gson.JsonObject;
+import io.dbfs.admin.connection.UsageAge;
 import io.dbfs.admin.json.JsonText;
 import io.dbfs.admin.quota.QuotaAdmin;
 import io.dbfs.admin.quota.QuotaView;
@@ -194,13 +195,14 @@ public final class QuotaCommand extends BaseCommand {
                             description = "List the groups by their usage instead, also those without a quota.")
                     boolean groups) {
         QuotaAdmin admin = system.admin().quotas();
-        List<QuotaView> quotas = new ArrayList<>(users || groups ? List.of() : admin.list(true));
+        List<QuotaView> quotas = new ArrayList<>(users || groups ? List.of() : admin.list(UsageAge.CURRENT));
         if (users) {
-            quotas.addAll(admin.owners(QuotaSubject.Kind.USER, OWNERS_MAX, true).owners());
+            quotas.addAll(admin.owners(QuotaSubject.Kind.USER, OWNERS_MAX, UsageAge.CURRENT)
+                    .owners());
         }
         if (groups) {
-            quotas.addAll(
-                    admin.owners(QuotaSubject.Kind.GROUP, OWNERS_MAX, true).owners());
+            quotas.addAll(admin.owners(QuotaSubject.Kind.GROUP, OWNERS_MAX, UsageAge.CURRENT)
+                    .owners());
         }
         output.print(
                 quotas,

@@ -1,5 +1,6 @@
 package io.dbfs.cli.storage;
 
+import io.dbfs.admin.snapshot.SnapshotAdmin;
 import io.dbfs.admin.snapshot.SnapshotViews;
 import io.dbfs.admin.snapshot.SnapshotViews.Created;
 import io.dbfs.admin.snapshot.SnapshotViews.Deleted;
@@ -111,7 +112,8 @@ public final class SnapshotCommand extends BaseCommand {
                     List<String> names,
             @Option(names = "--dry-run", description = "Only show how much space the deletion would free.")
                     boolean dryRun) {
-        Deleted deleted = system.admin().snapshots().delete(names, dryRun, progress());
+        SnapshotAdmin snapshots = system.admin().snapshots();
+        Deleted deleted = dryRun ? snapshots.estimateDeletion(names, progress()) : snapshots.delete(names);
         String what = deleted.snapshots().size() == 1
                 ? "snapshot " + deleted.snapshots().get(0)
                 : deleted.snapshots().size() + " snapshots";

@@ -27,8 +27,8 @@ record SnapshotActions(SnapshotAdmin snapshots, LongSupplier nanoTime) {
         PageArguments arguments = order.arguments();
         Object result = switch (order.action()) {
             case "create" -> snapshots.create(arguments.find("name").filter(name -> !name.isEmpty()));
-            case "estimate" -> snapshots.delete(names(arguments), true, timeLimit());
-            case "delete" -> snapshots.delete(names(arguments), false, Progress.SILENT);
+            case "estimate" -> snapshots.estimateDeletion(names(arguments), timeLimit());
+            case "delete" -> snapshots.delete(names(arguments));
             case "schedule" -> Map.of("schedule", snapshots.setSchedule(rules(arguments.text("rules"))));
             default ->
                 throw new ConsoleRefusal(

@@ -3,6 +3,7 @@ package io.dbfs.console.backend;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.connection.UsageAge;
 import io.dbfs.admin.json.JsonText;
 import io.dbfs.admin.quota.QuotaAdmin;
 import io.dbfs.admin.quota.QuotaView;
@@ -28,7 +29,7 @@ record SpacePages(AdminClient admin, Supplier<OwnerNames> names) {
     String directory(PageArguments arguments) {
         String path = ByteText.decode(FileQueries.path(arguments));
         QuotaSubject directory = admin.quotas().directory(path);
-        List<UsageRow> rows = CountedUsage.run(admin.access(), directory.getId(), path, 1, false)
+        List<UsageRow> rows = CountedUsage.run(admin.access(), directory.getId(), path, 1, UsageAge.RECENT)
                 .orElseThrow(() ->
                         new ConsoleRefusal(Refused.UNAVAILABLE, "the usage is still being counted; try again later"));
         JsonArray largest = new JsonArray();
@@ -39,7 +40,7 @@ record SpacePages(AdminClient admin, Supplier<OwnerNames> names) {
                 .forEach(row -> largest.add(withPath(row, row.path())));
         JsonObject page = new JsonObject();
         page.add("total", withPath(rows.get(0), path));
-        page.add("quota", describe(admin.quotas().get(directory, false), names.get()));
+        page.add("quota", describe(admin.quotas().get(directory, UsageAge.RECENT), names.get()));
         page.add("directories", largest);
         page.addProperty("count", rows.size() - 1);
         return page.toString();
@@ -53,7 +54,7 @@ record SpacePages(AdminClient admin, Supplier<OwnerNames> names) {
             case "group" -> QuotaSubject.Kind.GROUP;
             default -> throw new ConsoleRefusal(Refused.BAD_REQUEST, "by: " + by + " (expected: user or group)");
         };
-        QuotaAdmin.Owners largest = admin.quotas().owners(kind, ROWS_MAX, false);
+        QuotaAdmin.Owners largest = admin.quotas().owners(kind, ROWS_MAX, UsageAge.RECENT);
         JsonObject page = new JsonObject();
         page.add("owners", describe(largest.owners()));
         page.addProperty("count", largest.count());
@@ -64,7 +65,7 @@ record SpacePages(AdminClient admin, Supplier<OwnerNames> names) {
     String quotas(PageArguments arguments) {
         String filter = arguments.find("filter").orElse("").toLowerCase(Locale.ROOT);
         OwnerNames known = names.get();
-        List<QuotaView> all = admin.quotas().list(false);
+        List<QuotaView> all = admin.quotas().list(UsageAge.RECENT);
         List<QuotaView> matching = all.stream()
                 .filter(quota -> (quota.subject() + " " + name(quota, known).orElse(""))
                         .toLowerCase(Locale.ROOT)

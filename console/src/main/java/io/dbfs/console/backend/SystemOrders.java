@@ -39,8 +39,8 @@ record SystemOrders(AdminClient admin) {
             case "status mute" ->
                 done(() -> admin.health()
                         .mute(arguments.text("code"), arguments.find("subject").orElse(""), minutes(arguments)));
-            case "nodes drain" -> done(() -> admin.nodes().drain(node(arguments), false));
-            case "nodes undrain" -> done(() -> admin.nodes().drain(node(arguments), true));
+            case "nodes drain" -> done(() -> admin.nodes().drain(node(arguments)));
+            case "nodes undrain" -> done(() -> admin.nodes().undrain(node(arguments)));
             case "nodes maintenance" -> {
                 Duration duration = minutes(arguments);
                 yield done(() -> admin.nodes().maintain(node(arguments), duration));

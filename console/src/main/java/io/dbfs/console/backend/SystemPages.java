@@ -51,7 +51,7 @@ final class SystemPages {
             case OWNERS -> new SpacePages(admin, owners).owners(arguments);
             case QUOTAS -> new SpacePages(admin, owners).quotas(arguments);
             case TOKENS -> json(admin.tokens().list());
-            case CERTIFICATES -> json(admin.certificates().list(false));
+            case CERTIFICATES -> json(admin.certificates().list());
             case USERS -> json(admin.users().list());
             case EXPORTS -> json(admin.exports().list());
             case AUDIT -> {

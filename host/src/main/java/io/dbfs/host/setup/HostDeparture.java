@@ -177,7 +177,7 @@ public final class HostDeparture {
         boolean unused = agreed(() -> {
             try (AdminClient admin = connect(Role.NODE)) {
                 List<ClusterNode> leaving = listed(admin, nodes);
-                leaving.forEach(node -> admin.nodes().remove(node, false));
+                leaving.forEach(node -> admin.nodes().remove(node));
                 leaving.forEach(node -> steps.accept("copying", "the data of node " + node.name() + " to the others"));
                 if (!Polling.await(() -> listed(admin, nodes).isEmpty(), patience)) {
                     throw CommandFailure.failed(

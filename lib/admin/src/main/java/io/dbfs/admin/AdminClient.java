@@ -4,6 +4,7 @@ import io.dbfs.admin.check.CheckAdmin;
 import io.dbfs.admin.check.RollbackAdmin;
 import io.dbfs.admin.connection.FailureCauses;
 import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.connection.UsageAge;
 import io.dbfs.admin.health.HealthAdmin;
 import io.dbfs.admin.node.EncryptionAdmin;
 import io.dbfs.admin.node.NodeAdmin;
@@ -79,7 +80,7 @@ public record AdminClient(SystemAccess access) implements AutoCloseable {
         Inode top = SystemTree.find(access, path);
         Optional<List<UsageRow>> counted = scan || top.getType() != InodeType.DIRECTORY
                 ? Optional.empty()
-                : CountedUsage.run(access, top.getId(), path, depth, true);
+                : CountedUsage.run(access, top.getId(), path, depth, UsageAge.CURRENT);
         return counted.orElseGet(() -> UsageWalk.run(access, top, path, depth, progress));
     }
 

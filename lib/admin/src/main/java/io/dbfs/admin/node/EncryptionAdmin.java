@@ -173,15 +173,20 @@ public record EncryptionAdmin(SystemAccess access) {
         return await(view -> view.members().stream().allMatch(Member::rotated), REPORTS);
     }
 
-    /** Marks the keys of a node for destruction after it has left its cluster, or removes the mark. Does nothing if the system is not encrypted. */
-    public void retire(ClusterNode node, boolean undo) {
+    /** Marks the keys of a node for destruction after it has left its cluster. Does nothing if the system is not encrypted. */
+    public void retire(ClusterNode node) {
+        sendRetirement(RetireNodeKeysRequest.newBuilder().setMember(node.member()));
+    }
+
+    /** Removes the mark that {@link #retire} has set. */
+    public void cancelRetirement(ClusterNode node) {
+        sendRetirement(
+                RetireNodeKeysRequest.newBuilder().setMember(node.member()).setUndo(true));
+    }
+
+    private void sendRetirement(RetireNodeKeysRequest.Builder request) {
         if (!access.statusFromLeader().getEncryption().getRecoveryKey().isEmpty()) {
-            call(
-                    EncryptionGrpc.getRetireNodeKeysMethod(),
-                    RetireNodeKeysRequest.newBuilder()
-                            .setMember(node.member())
-                            .setUndo(undo)
-                            .build());
+            call(EncryptionGrpc.getRetireNodeKeysMethod(), request.build());
         }
     }
 

@@ -78,18 +78,24 @@ public record NodeAdmin(SystemAccess access) {
     }
 
     /**
-     * Starts or cancels the drain of a node.
+     * Starts the drain of a node.
      *
      * @throws io.dbfs.common.FsException if the cluster needs it, with the reason
      */
-    public void drain(ClusterNode node, boolean undo) {
-        if (undo) {
-            new EncryptionAdmin(access).retire(node, true);
-        }
+    public void drain(ClusterNode node) {
         access.cluster(
                 node.cluster(),
                 MembersGrpc.getDrainMethod(),
-                DrainRequest.newBuilder().setNodeId(node.id()).setUndo(undo).build());
+                DrainRequest.newBuilder().setNodeId(node.id()).build());
+    }
+
+    /** Cancels the drain or removal of a node. */
+    public void undrain(ClusterNode node) {
+        new EncryptionAdmin(access).cancelRetirement(node);
+        access.cluster(
+                node.cluster(),
+                MembersGrpc.getDrainMethod(),
+                DrainRequest.newBuilder().setNodeId(node.id()).setUndo(true).build());
     }
 
     /**
@@ -108,26 +114,31 @@ public record NodeAdmin(SystemAccess access) {
     }
 
     /**
-     * Begins to remove it: its chunks are re-replicated to the others, then the cluster no longer lists it.
+     * Starts the removal of a node: its chunks are re-replicated to the others, then the cluster no longer lists it.
      *
-     * @param force does not wait for its chunks: those that are nowhere else are lost
      * @throws io.dbfs.common.FsException if the cluster needs it, with the reason
      */
-    public void remove(ClusterNode node, boolean force) {
+    public void remove(ClusterNode node) {
+        leave(node, LeaveRequest.newBuilder());
+    }
+
+    /** Removes a node without waiting for its chunks. Chunks that have no other replica are lost. */
+    public void forceRemove(ClusterNode node) {
+        leave(node, LeaveRequest.newBuilder().setForce(true));
+    }
+
+    private void leave(ClusterNode node, LeaveRequest.Builder request) {
         EncryptionAdmin keys = new EncryptionAdmin(access);
-        keys.retire(node, false);
+        keys.retire(node);
         try {
             access.cluster(
                     node.cluster(),
                     MembersGrpc.getLeaveMethod(),
-                    LeaveRequest.newBuilder()
-                            .setNodeId(node.id())
-                            .setForce(force)
-                            .build());
+                    request.setNodeId(node.id()).build());
         } catch (FsException | CommandFailure e) {
             // If the cluster did not respond, it may have accepted the removal.
             if (!(e instanceof CommandFailure failure && failure.exitCode() == ExitCode.UNAVAILABLE)) {
-                keys.retire(node, true);
+                keys.cancelRetirement(node);
             }
             throw e;
         }
@@ -140,7 +151,7 @@ public record NodeAdmin(SystemAccess access) {
      */
     public void removeEmpty(ClusterNode node) {
         requireEmpty(node.listed());
-        remove(node, false);
+        remove(node);
     }
 
     /** Prepares the promotion of a node, without asking the leader of its cluster. */

@@ -2,6 +2,7 @@ package io.dbfs.admin.quota;
 
 import io.dbfs.admin.connection.Polling;
 import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.connection.UsageAge;
 import io.dbfs.admin.tree.SystemTree;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
@@ -102,16 +103,16 @@ public record QuotaAdmin(SystemAccess access) {
 
     /** Returns the usage and the limits of a subject, which need not have a quota. */
     public QuotaView get(QuotaSubject subject) {
-        return get(subject, true);
+        return get(subject, UsageAge.CURRENT);
     }
 
-    /** As {@link #get(QuotaSubject)}. Unless it is fresh, the usage may lack the changes of the last second. */
-    public QuotaView get(QuotaSubject subject, boolean fresh) {
+    /** Returns the same as {@link #get(QuotaSubject)}, with usage of the given age. */
+    public QuotaView get(QuotaSubject subject, UsageAge age) {
         return QuotaView.of(call(
                         QuotasGrpc.getListQuotasMethod(),
                         ListQuotasRequest.newBuilder()
                                 .setSubject(subject)
-                                .setFresh(fresh)
+                                .setFresh(age == UsageAge.CURRENT)
                                 .build())
                 .getQuotas(0));
     }
@@ -122,7 +123,7 @@ public record QuotaAdmin(SystemAccess access) {
         String path = Objects.requireNonNullElse(subject.path(), "/");
         while (path.startsWith("/") && path.length() > 1) {
             path = path.substring(0, Math.max(1, path.lastIndexOf('/')));
-            QuotaView ancestor = get(directory(path), false);
+            QuotaView ancestor = get(directory(path), UsageAge.RECENT);
             if (ancestor.hasLimit()) {
                 quotas.add(ancestor);
             }
@@ -130,15 +131,11 @@ public record QuotaAdmin(SystemAccess access) {
         return quotas;
     }
 
-    /**
-     * Returns all quotas.
-     *
-     * @param fresh whether the usage must include the changes of the last second
-     */
-    public List<QuotaView> list(boolean fresh) {
+    /** Returns all quotas. */
+    public List<QuotaView> list(UsageAge age) {
         List<QuotaView> quotas = new ArrayList<>();
         ListQuotasRequest request =
-                ListQuotasRequest.newBuilder().setFresh(fresh).build();
+                ListQuotasRequest.newBuilder().setFresh(age == UsageAge.CURRENT).build();
         while (true) {
             ListQuotasReply page = call(QuotasGrpc.getListQuotasMethod(), request);
             page.getQuotasList().forEach(quota -> quotas.add(QuotaView.of(quota)));
@@ -153,13 +150,13 @@ public record QuotaAdmin(SystemAccess access) {
     }
 
     /** Returns the users or groups that use the most space, the largest first. */
-    public Owners owners(QuotaSubject.Kind kind, int limit, boolean fresh) {
+    public Owners owners(QuotaSubject.Kind kind, int limit, UsageAge age) {
         ListOwnerUsageReply reply = call(
                 QuotasGrpc.getListOwnerUsageMethod(),
                 ListOwnerUsageRequest.newBuilder()
                         .setKind(kind)
                         .setLimit(limit)
-                        .setFresh(fresh)
+                        .setFresh(age == UsageAge.CURRENT)
                         .build());
         return new Owners(reply.getOwnersList().stream().map(QuotaView::of).toList(), reply.getCount());
     }

@@ -19,17 +19,23 @@ import java.util.List;
 /** Lists and revokes certificates, and controls whether they are required. */
 public record CertificateAdmin(SystemAccess access) {
 
-    /** Those that have not expired, by role and name, and optionally the last one of each member whose certificates have. */
-    public List<HostViews.Certificate> list(boolean includeExpired) {
+    /** Returns the certificates that have not expired, by role and name. */
+    public List<HostViews.Certificate> list() {
+        return list(ListCertificatesRequest.newBuilder());
+    }
+
+    /** Returns the same as {@link #list()}, and the last certificate of each member whose certificates have all expired. */
+    public List<HostViews.Certificate> listWithExpired() {
+        return list(ListCertificatesRequest.newBuilder().setIncludeExpired(true));
+    }
+
+    private List<HostViews.Certificate> list(ListCertificatesRequest.Builder request) {
         List<CertificateInfo> found = new ArrayList<>();
         ByteString after = ByteString.EMPTY;
         do {
             ListCertificatesReply page = access.supernode(
                     SecurityGrpc.getListCertificatesMethod(),
-                    ListCertificatesRequest.newBuilder()
-                            .setAfter(after)
-                            .setIncludeExpired(includeExpired)
-                            .build());
+                    request.setAfter(after).build());
             found.addAll(page.getCertificatesList());
             after = page.getNext();
         } while (!after.isEmpty());

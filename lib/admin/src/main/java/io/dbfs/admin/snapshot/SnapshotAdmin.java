@@ -129,11 +129,28 @@ public record SnapshotAdmin(SystemAccess access) {
     }
 
     /** Deletes snapshots by name. If a name is unknown, none is deleted. */
-    public Deleted delete(List<String> names, boolean dryRun, Progress progress) {
+    public Deleted delete(List<String> names) {
+        List<String> distinct = names.stream().distinct().toList();
+        call(
+                SnapshotsGrpc.getDeleteSnapshotsMethod(),
+                DeleteSnapshotsRequest.newBuilder()
+                        .addAllEpochs(epochsOf(distinct))
+                        .addAllNames(distinct)
+                        .build());
+        return new Deleted(distinct, /* dryRun= */ false, null);
+    }
+
+    /** Estimates the space that {@link #delete} would release, and deletes nothing. */
+    public Deleted estimateDeletion(List<String> names, Progress progress) {
+        List<String> distinct = names.stream().distinct().toList();
+        List<Long> epochs = epochsOf(distinct);
+        return new Deleted(distinct, /* dryRun= */ true, new ReleaseForecast(access).of(epochs, progress));
+    }
+
+    private List<Long> epochsOf(List<String> names) {
         Map<String, Long> epochs =
                 snapshots().stream().collect(Collectors.toMap(Snapshot::getName, Snapshot::getEpoch));
-        List<String> distinct = names.stream().distinct().toList();
-        for (String name : distinct) {
+        for (String name : names) {
             if (name.startsWith("@")) {
                 throw CommandFailure.usage(
                         Quoting.name(name) + ": snapshots are deleted by name only; see: dbfs snapshot list");
@@ -142,17 +159,7 @@ public record SnapshotAdmin(SystemAccess access) {
                 throw unknown(name);
             }
         }
-        List<Long> deleted = distinct.stream().map(epochs::get).toList();
-        if (dryRun) {
-            return new Deleted(distinct, true, new ReleaseForecast(access).of(deleted, progress));
-        }
-        call(
-                SnapshotsGrpc.getDeleteSnapshotsMethod(),
-                DeleteSnapshotsRequest.newBuilder()
-                        .addAllEpochs(deleted)
-                        .addAllNames(distinct)
-                        .build());
-        return new Deleted(distinct, false, null);
+        return names.stream().map(epochs::get).toList();
     }
 
     public List<Rule> schedule() {

@@ -1,6 +1,7 @@
 package io.dbfs.admin.tree;
 
 import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.connection.UsageAge;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.text.ByteText;
@@ -32,14 +33,10 @@ public final class CountedUsage {
         this.system = system;
     }
 
-    /**
-     * Returns the usage of a directory, then of those below it, the largest first. Empty if the supernode has no totals.
-     *
-     * @param fresh whether the changes of the last second must be included
-     */
-    public static Optional<List<UsageRow>> run(SystemAccess system, long top, String path, int depth, boolean fresh) {
+    /** Returns the usage of a directory, then of those below it, the largest first. Empty if the supernode has no totals. */
+    public static Optional<List<UsageRow>> run(SystemAccess system, long top, String path, int depth, UsageAge age) {
         try {
-            return Optional.of(new CountedUsage(system).read(top, path, depth, fresh));
+            return Optional.of(new CountedUsage(system).read(top, path, depth, age));
         } catch (FsException refused) {
             if (refused.errno() != Errno.EBUSY) {
                 throw refused;
@@ -48,12 +45,12 @@ public final class CountedUsage {
         }
     }
 
-    private List<UsageRow> read(long top, String path, int depth, boolean fresh) {
+    private List<UsageRow> read(long top, String path, int depth, UsageAge age) {
         rows.put(
                 top,
                 row(
                         path,
-                        ask(GetTreeUsageRequest.newBuilder().addDirectories(top).setFresh(fresh))
+                        ask(GetTreeUsageRequest.newBuilder().addDirectories(top).setFresh(age == UsageAge.CURRENT))
                                 .getTrees(0)
                                 .getTotals()));
         List<Long> level = List.of(top);
