@@ -92,8 +92,7 @@ final class S3System {
             directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "s3-system")
                     .toAbsolutePath();
             certificates = new SecurityDirectory(directory.resolve("security"));
-            NewSystem.found(
-                    List.of(new NewSystem.Host(certificates, "one", List.of(Role.values()))), Instant.now(), false);
+            NewSystem.found(List.of(new NewSystem.Host(certificates, "one", List.of(Role.values()))), Instant.now());
             supernodes = List.of(MemorySupernode.start(
                             "127.0.0.1:0",
                             certificates.open(Role.SUPERNODE),

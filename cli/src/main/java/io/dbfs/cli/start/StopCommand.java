@@ -31,13 +31,13 @@ abstract class StopCommand extends BaseCommand {
     @Override
     protected void run() {
         try {
-            stop(directory, force, out());
+            stop(directory, force ? Stopper.Mode.FORCED : Stopper.Mode.SAFE, out());
         } catch (IOException e) {
             throw CommandFailure.failed(directory + ": " + e.getMessage());
         }
     }
 
-    void stop(Path mountPoint, boolean forced, PrintWriter out) throws IOException {
-        Stopper.stop(mountPoint, kind, forced, out);
+    void stop(Path mountPoint, Stopper.Mode mode, PrintWriter out) throws IOException {
+        Stopper.stop(mountPoint, kind, mode, out);
     }
 }

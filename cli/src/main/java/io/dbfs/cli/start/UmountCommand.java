@@ -2,6 +2,7 @@ package io.dbfs.cli.start;
 
 import io.dbfs.daemon.process.Run;
 import io.dbfs.host.persistent.PersistentMountRemoval;
+import io.dbfs.host.service.Stopper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -25,11 +26,11 @@ public final class UmountCommand extends StopCommand {
     }
 
     @Override
-    void stop(Path mountPoint, boolean forced, PrintWriter out) throws IOException {
+    void stop(Path mountPoint, Stopper.Mode mode, PrintWriter out) throws IOException {
         if (persistent) {
-            PersistentMountRemoval.run(mountPoint, forced, out);
+            PersistentMountRemoval.run(mountPoint, mode, out);
         } else {
-            super.stop(mountPoint, forced, out);
+            super.stop(mountPoint, mode, out);
         }
     }
 }

@@ -55,8 +55,7 @@ final class CertificateKeeperTest {
         host = new SecurityDirectory(directory.resolve("security"));
         NewSystem.found(
                 List.of(new NewSystem.Host(host, "one", List.of(Role.SUPERNODE, Role.MOUNT, Role.ADMIN))),
-                Instant.now(),
-                false);
+                Instant.now());
         SupernodeMember self = new SupernodeMember(TestPorts.nextLoopback(), TestPorts.nextLoopback());
         address = self.apiAddress();
         server = SupernodeServer.start(

@@ -11,11 +11,13 @@ public interface KeyCustody {
     /**
      * Returns the wrapping keys, the current one first.
      *
-     * @param create whether a key is created if there is none
      * @throws DataDirectoryException if there is no key
      * @throws KeyUnreachableException if it may be available later
      */
-    List<byte[]> keys(boolean create) throws IOException;
+    List<byte[]> keys() throws IOException;
+
+    /** Returns the same as {@link #keys}, but first creates a key if there is none. */
+    List<byte[]> ensureKeys() throws IOException;
 
     /** Returns whether a directory is known to have used this key. */
     default boolean hasServed() throws IOException {

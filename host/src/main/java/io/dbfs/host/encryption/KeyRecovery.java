@@ -24,7 +24,7 @@ public record KeyRecovery(RecoveryKey recovery) {
         requireEncrypted(data);
         DirectoryKeys keys = Vault.keysOf(data);
         try (Vault vault = unlock(data, keys, List.of(keys.getRecovery()))) {
-            vault.wrap(key.keys(true).get(0));
+            vault.wrap(key.ensureKeys().get(0));
         }
         if (UnitUser.owns(data)) {
             key.giveToUnit();
@@ -39,8 +39,8 @@ public record KeyRecovery(RecoveryKey recovery) {
 
         try (Vault vault = backup.isPresent()
                 ? unlock(data, member, backup.get())
-                : unlock(data, remainingKeys(data), key.ask(false).getRecoveryList())) {
-            vault.wrap(key.keys(true).get(0));
+                : unlock(data, remainingKeys(data), key.fetch().getRecoveryList())) {
+            vault.wrap(key.ensureKeys().get(0));
         }
     }
 

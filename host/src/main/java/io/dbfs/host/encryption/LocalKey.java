@@ -46,8 +46,8 @@ public record LocalKey(Kind kind, String source) implements KeyCustody {
     }
 
     @Override
-    public List<byte[]> keys(boolean create) throws IOException {
-        if (create && kind != Kind.COMMAND && Files.notExists(Path.of(source))) {
+    public List<byte[]> ensureKeys() throws IOException {
+        if (kind != Kind.COMMAND && Files.notExists(Path.of(source))) {
             Path directory = Path.of(source).resolveSibling(".").normalize();
             if (kind == Kind.FILE) {
                 SharedDirectory.create(directory);
@@ -56,6 +56,11 @@ public record LocalKey(Kind kind, String source) implements KeyCustody {
             }
             write(List.of(newLine()));
         }
+        return keys();
+    }
+
+    @Override
+    public List<byte[]> keys() throws IOException {
         for (Path file : files()) {
             // The key must be durable before it wraps anything, also if another process wrote it.
             if (Files.isRegularFile(file) && Files.isWritable(file)) {
@@ -150,7 +155,7 @@ public record LocalKey(Kind kind, String source) implements KeyCustody {
     public boolean unlocks(Path data) throws IOException {
         DirectoryKeys stored = Vault.keysOf(data);
         return (kind == Kind.COMMAND || Files.exists(Path.of(source)))
-                && Vault.unwrap(stored, keys(false)).isPresent();
+                && Vault.unwrap(stored, keys()).isPresent();
     }
 
     /** Returns the key file, if there is one. */
@@ -197,7 +202,7 @@ public record LocalKey(Kind kind, String source) implements KeyCustody {
 
     private void rotate(Vault vault) throws IOException {
         if (kind != Kind.MANAGED_FILE) {
-            vault.wrap(keys(false).get(0));
+            vault.wrap(keys().get(0));
             return;
         }
         String next = newLine();

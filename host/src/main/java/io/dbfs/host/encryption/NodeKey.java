@@ -28,32 +28,44 @@ final class NodeKey implements KeyCustody {
     }
 
     @Override
-    public List<byte[]> keys(boolean create) throws IOException {
-        return ask(create).getKeysList().stream().map(ByteString::toByteArray).toList();
+    public List<byte[]> keys() throws IOException {
+        return keysOf(fetch());
+    }
+
+    @Override
+    public List<byte[]> ensureKeys() throws IOException {
+        return keysOf(fetch(GetNodeKeysRequest.newBuilder().setCreate(true)));
+    }
+
+    private static List<byte[]> keysOf(GetNodeKeysReply reply) {
+        return reply.getKeysList().stream().map(ByteString::toByteArray).toList();
     }
 
     @Override
     public boolean hasServed() throws IOException {
-        return find(false).filter(known -> known.getRecoveryCount() > 0).isPresent();
+        return find(GetNodeKeysRequest.newBuilder())
+                .filter(known -> known.getRecoveryCount() > 0)
+                .isPresent();
     }
 
-    GetNodeKeysReply ask(boolean create) throws IOException {
-        return find(create)
+    GetNodeKeysReply fetch() throws IOException {
+        return fetch(GetNodeKeysRequest.newBuilder());
+    }
+
+    private GetNodeKeysReply fetch(GetNodeKeysRequest.Builder request) throws IOException {
+        return find(request)
                 .orElseThrow(
                         () -> new DataDirectoryException(
                                 "the supernode has no key for " + member
                                         + ", because the node was removed or the supernode was restored from an earlier backup; see: dbfs encryption recover --help"));
     }
 
-    private Optional<GetNodeKeysReply> find(boolean create) throws IOException {
+    private Optional<GetNodeKeysReply> find(GetNodeKeysRequest.Builder request) throws IOException {
         try {
             supernode.ensureValid();
             return Optional.of(supernode.call(
                     EncryptionGrpc.getGetNodeKeysMethod(),
-                    GetNodeKeysRequest.newBuilder()
-                            .setMember(member)
-                            .setCreate(create)
-                            .build()));
+                    request.setMember(member).build()));
         } catch (FsException e) {
             if (e.errno() == Errno.ENOENT) {
                 return Optional.empty();

@@ -70,7 +70,7 @@ public final class ServerStorage implements Closeable {
      */
     public Path open(BooleanSupplier cancelled) throws IOException {
         if (Vault.isAt(data)) {
-            List<byte[]> keys = custody.keys(false);
+            List<byte[]> keys = custody.keys();
             DirectoryKeys stored = Vault.keysOf(data);
             Optional<byte[]> key = Vault.unwrap(stored, keys);
             Optional<Vault> unlocked = key.isPresent() ? Vault.unlock(data, key.get(), stored) : Optional.empty();
@@ -118,7 +118,7 @@ public final class ServerStorage implements Closeable {
         if (misplaced.isPresent()) {
             throw new DataDirectoryException(misplaced.get());
         }
-        return custody.keys(true).get(0);
+        return custody.ensureKeys().get(0);
     }
 
     /** Encrypts the directory, which no server may use, and returns where the files are now. */

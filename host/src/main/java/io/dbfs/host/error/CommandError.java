@@ -1,8 +1,8 @@
 package io.dbfs.host.error;
 
-import io.dbfs.common.Errno;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DataDirectoryException;
+import io.dbfs.common.Errno;
 import io.dbfs.common.ExitCode;
 import io.dbfs.common.FsException;
 import io.dbfs.common.config.ConfigException;
@@ -51,24 +51,28 @@ public record CommandError(String line, int exitCode, boolean expected) {
         line = Quoting.line(line);
     }
 
+    private CommandError(String line, int exitCode) {
+        this(line, exitCode, /* expected= */ true);
+    }
+
     /** Converts a failure to its message. */
     public static CommandError about(Throwable failure) {
         Throwable thrown = unwrap(failure);
         if (thrown instanceof CommandFailure command) {
-            return new CommandError(message(command), command.exitCode(), true);
+            return new CommandError(message(command), command.exitCode());
         }
         if (thrown instanceof InvalidPathException path) {
             return new CommandError(
-                    Quoting.name(path.getInput()) + ": this local path must be valid UTF-8", ExitCode.USAGE, true);
+                    Quoting.name(path.getInput()) + ": this local path must be valid UTF-8", ExitCode.USAGE);
         }
         if (thrown instanceof ConfigException) {
-            return new CommandError(message(thrown), ExitCode.USAGE, true);
+            return new CommandError(message(thrown), ExitCode.USAGE);
         }
         if (thrown instanceof DataDirectoryException || thrown instanceof MountException) {
-            return new CommandError(message(thrown), ExitCode.FAILED, true);
+            return new CommandError(message(thrown), ExitCode.FAILED);
         }
         if (cause(thrown, BindException.class) != null) {
-            return new CommandError(portBusy(thrown), ExitCode.FAILED, true);
+            return new CommandError(portBusy(thrown), ExitCode.FAILED);
         }
         if (thrown instanceof StatusRuntimeException rpc) {
             return transport(rpc);
@@ -79,40 +83,42 @@ public record CommandError(String line, int exitCode, boolean expected) {
             return transport(rpc);
         }
         if (thrown instanceof FsException refused) {
-            return new CommandError(refused.errno() + ": " + firstLine(refused.explanation()), ExitCode.FAILED, true);
+            return new CommandError(refused.errno() + ": " + firstLine(refused.explanation()), ExitCode.FAILED);
         }
         if (thrown instanceof FileSystemException file) {
-            return new CommandError(fileProblem(file), ExitCode.FAILED, true);
+            return new CommandError(fileProblem(file), ExitCode.FAILED);
         }
         if (thrown instanceof IOException) {
-            return new CommandError(message(thrown), ExitCode.FAILED, true);
+            return new CommandError(message(thrown), ExitCode.FAILED);
         }
-        return new CommandError("internal error: " + thrown, ExitCode.FAILED, false);
+        return new CommandError("internal error: " + thrown, ExitCode.FAILED, /* expected= */ false);
     }
 
     /** Returns whether a gateway refused a request with this errno. */
-public static boolean hasErrno(StatusRuntimeException rpc, Errno errno) { return errno.name().equals(reason(rpc)); }
+    public static boolean hasErrno(StatusRuntimeException rpc, Errno errno) {
+        return errno.name().equals(reason(rpc));
+    }
 
-private static @Nullable String reason(StatusRuntimeException rpc) {
-Metadata trailers = rpc.getTrailers();
-return trailers == null ? null : trailers.get(Failures.REASON);
-}
+    private static @Nullable String reason(StatusRuntimeException rpc) {
+        Metadata trailers = rpc.getTrailers();
+        return trailers == null ? null : trailers.get(Failures.REASON);
+    }
 
-private static CommandError transport(StatusRuntimeException rpc) {
+    private static CommandError transport(StatusRuntimeException rpc) {
         Status status = rpc.getStatus();
         String reason = reason(rpc);
         if (reason != null) {
-            return new CommandError(reason + ": " + firstLine(describe(status)), ExitCode.FAILED, true);
+            return new CommandError(reason + ": " + firstLine(describe(status)), ExitCode.FAILED);
         }
         if (status.getCode() == Status.Code.PERMISSION_DENIED) {
-            return new CommandError("permission denied: " + firstLine(describe(status)), ExitCode.FAILED, true);
+            return new CommandError("permission denied: " + firstLine(describe(status)), ExitCode.FAILED);
         }
         boolean unreachable =
                 status.getCode() == Status.Code.UNAVAILABLE || status.getCode() == Status.Code.DEADLINE_EXCEEDED;
         String description = firstLine(describe(status));
         return unreachable
-                ? new CommandError("server cannot be reached: " + description, ExitCode.UNAVAILABLE, true)
-                : new CommandError("server failed: " + description, ExitCode.FAILED, true);
+                ? new CommandError("server cannot be reached: " + description, ExitCode.UNAVAILABLE)
+                : new CommandError("server failed: " + description, ExitCode.FAILED);
     }
 
     private static String describe(Status status) {

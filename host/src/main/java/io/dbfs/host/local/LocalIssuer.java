@@ -103,7 +103,7 @@ final class LocalIssuer {
     }
 
     private void createAll() throws IOException {
-        NewSystem.found(List.of(new NewSystem.Host(directory, newName(), ROLES)), clock.instant(), false);
+        NewSystem.found(List.of(new NewSystem.Host(directory, newName(), ROLES)), clock.instant());
         LOG.info("created a CA and certificates in {}", directory.path());
     }
 

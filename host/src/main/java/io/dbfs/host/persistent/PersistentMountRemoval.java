@@ -30,7 +30,7 @@ public final class PersistentMountRemoval {
     private PersistentMountRemoval() {}
 
     /** Unmounts a directory, and removes everything that would bring the mount back. Nothing changes if the mount is in use. */
-    public static void run(Path directory, boolean force, PrintWriter out) throws IOException {
+    public static void run(Path directory, Stopper.Mode mode, PrintWriter out) throws IOException {
         Path mountPoint = MountPoints.locate(directory);
         Fstab fstab = Fstab.read(HostFstab.FILE);
         boolean listed = !fstab.without(mountPoint).equals(fstab);
@@ -39,7 +39,9 @@ public final class PersistentMountRemoval {
             HostFstab.requireRoot();
         }
         for (ServerUnit unit : units) {
-            if (!force && isMounted(mountPoint) && MountPoints.probe(mountPoint) != MountPoints.State.DEAD) {
+            if (mode == Stopper.Mode.SAFE
+                    && isMounted(mountPoint)
+                    && MountPoints.probe(mountPoint) != MountPoints.State.DEAD) {
                 Stopper.requireUnused(mountPoint);
                 Stopper.requireSynced(mountPoint, out::println);
             }
@@ -48,7 +50,7 @@ public final class PersistentMountRemoval {
         }
         boolean mounted = isMounted(mountPoint);
         if (mounted) {
-            Stopper.stop(mountPoint, Run.MOUNT, force, out);
+            Stopper.stop(mountPoint, Run.MOUNT, mode, out);
         }
         if (listed) {
             HostFstab.change(current -> current.without(mountPoint));

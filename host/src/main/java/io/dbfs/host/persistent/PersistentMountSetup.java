@@ -85,7 +85,7 @@ public final class PersistentMountSetup {
         }
         MountService.probe(plan);
         if (mounted) {
-            Stopper.stop(mountPoint, Run.MOUNT, false, out);
+            Stopper.stop(mountPoint, Run.MOUNT, Stopper.Mode.SAFE, out);
         }
         if (MountPoints.typeAt(mountPoint).isEmpty() && Files.notExists(mountPoint)) {
             DurableFiles.syncWithAncestors(Files.createDirectory(mountPoint));

@@ -38,11 +38,11 @@ public final class Stopper {
      * @param kind the expected kind; a daemon of another kind is reported and not stopped
      * @throws CommandFailure if there is none, the mount is in use, or its changes are not durable
      */
-    public static void stop(Path directory, String kind, boolean force, PrintWriter out) throws IOException {
+    public static void stop(Path directory, String kind, Mode mode, PrintWriter out) throws IOException {
         Path located = MountPoints.locate(directory);
         Optional<Run> found = RunDirectory.ofThisUser().find(located);
         if (found.isEmpty()) {
-            withoutDaemon(located, force, out);
+            withoutDaemon(located, mode, out);
             return;
         }
         Run run = found.get();
@@ -50,7 +50,7 @@ public final class Stopper {
             throw CommandFailure.usage(located + ": was started by: dbfs " + run.kind() + "; stop it with: "
                     + Launcher.command() + (run.kind().equals(Run.UP) ? " down " : " umount ") + located);
         }
-        if (!force) {
+        if (mode == Mode.SAFE) {
             requireUnused(located);
             if (kind.equals(Run.MOUNT)) {
                 requireSynced(located, out::println);
@@ -58,14 +58,14 @@ public final class Stopper {
         }
         end(run);
         if (MountPoints.typeAt(located).equals(Optional.of(MountPoints.DBFS))) {
-            withoutDaemon(located, force, out);
+            withoutDaemon(located, mode, out);
             return;
         }
         out.println(located + ": " + (kind.equals(Run.UP) ? "stopped" : "unmounted"));
     }
 
-    private static void withoutDaemon(Path located, boolean force, PrintWriter out) throws IOException {
-        if (force
+    private static void withoutDaemon(Path located, Mode mode, PrintWriter out) throws IOException {
+        if (mode == Mode.FORCED
                 && MountPoints.abortKilledDaemons()
                 && MountPoints.typeAt(located).isEmpty()) {
             out.println(located + ": released the programs that were waiting for a killed daemon");
@@ -79,7 +79,7 @@ public final class Stopper {
             throw CommandFailure.failed(located + ": the filesystem mounted there is " + type.get() + ", not dbfs");
         }
         MountPoints.State state = MountPoints.probe(located);
-        if (state == MountPoints.State.UNRESPONSIVE && force) {
+        if (state == MountPoints.State.UNRESPONSIVE && mode == Mode.FORCED) {
             Mounts.abort(located);
             out.println(located + ": unmounted by force, because no daemon answered");
             return;
@@ -191,5 +191,13 @@ public final class Stopper {
             Thread.currentThread().interrupt();
             throw CommandFailure.failed("interrupted");
         }
+    }
+
+    /** Selects whether a busy mount is stopped. */
+    public enum Mode {
+        /** Fails if the mount is in use or its changes are not durable. */
+        SAFE,
+        /** Stops the mount even if changes may be lost. */
+        FORCED
     }
 }

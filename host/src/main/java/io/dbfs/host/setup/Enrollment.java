@@ -56,7 +56,6 @@ public final class Enrollment {
      * Gets and stores the certificates that a token is for, except those that the host has and the system accepts.
      *
      * @param name the host's
-     * @param acceptsSupernode whether this host takes the role supernode if the token offers it
      * @param encryptionObstacle why this host cannot encrypt its new data directories
      * @throws CommandFailure if the supernode refuses or cannot be reached
      */
@@ -64,7 +63,7 @@ public final class Enrollment {
             JoinToken token,
             SecurityDirectory directory,
             String name,
-            boolean acceptsSupernode,
+            SupernodeOffer offer,
             Optional<String> encryptionObstacle,
             PrintWriter out)
             throws IOException {
@@ -79,7 +78,7 @@ public final class Enrollment {
                 JoinSystemReply reply = exchange.join(role, name, encryptionObstacle);
                 // The offer is made only during an enrollment, so it is accepted before the certificate of the node is
                 // stored.
-                Optional<JoinSystemReply> supernode = acceptsSupernode
+                Optional<JoinSystemReply> supernode = offer == SupernodeOffer.ACCEPT
                                 && role == Role.NODE
                                 && reply.getOffersSupernode()
                                 && !directory.has(Role.SUPERNODE)
@@ -137,5 +136,11 @@ public final class Enrollment {
             LOG.debug("using the addresses in the token", unreachable);
             return token.servers();
         }
+    }
+
+    /** Selects whether this host takes the role supernode if the token offers it. */
+    enum SupernodeOffer {
+        ACCEPT,
+        DECLINE
     }
 }

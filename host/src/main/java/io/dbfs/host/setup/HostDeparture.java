@@ -89,11 +89,11 @@ public final class HostDeparture {
                 Stopper.requireUnused(mount.mountPoint());
             }
             // Not synced again: the last servers may have left.
-            Stopper.stop(mount.mountPoint(), Run.MOUNT, true, new PrintWriter(Writer.nullWriter()));
+            Stopper.stop(mount.mountPoint(), Run.MOUNT, Stopper.Mode.FORCED, new PrintWriter(Writer.nullWriter()));
             steps.accept("stopped", "the mount " + mount.mountPoint());
             if (PersistentMountRecord.find(mount.mountPoint()).isPresent()) {
                 StringWriter report = new StringWriter();
-                PersistentMountRemoval.run(mount.mountPoint(), true, new PrintWriter(report));
+                PersistentMountRemoval.run(mount.mountPoint(), Stopper.Mode.FORCED, new PrintWriter(report));
                 report.toString().lines().forEach(line -> steps.accept("changed", line));
             }
         }

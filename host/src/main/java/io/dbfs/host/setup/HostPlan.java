@@ -46,8 +46,11 @@ public record HostPlan(String name, String address, int port, Path config, Path 
         return config.resolve("client.yaml");
     }
 
-    /** @param joins whether other processes have begun the supernode */
-    String supernodeText(boolean joins) {
+    String joiningSupernodeText() {
+        return firstSupernodeText() + "join: true\n";
+    }
+
+    String firstSupernodeText() {
         return """
                 role: supernode
                 address: %s
@@ -55,18 +58,18 @@ public record HostPlan(String name, String address, int port, Path config, Path 
                 data: %s
                 security: %s
                 """.formatted(
-                                YamlAddresses.value(supernode()),
-                                anyAddress(port),
-                                NewDisk.yaml(data.resolve("supernode")),
-                                security().path())
-                + (joins ? "join: true\n" : "");
+                        YamlAddresses.value(supernode()),
+                        anyAddress(port),
+                        NewDisk.yaml(data.resolve("supernode")),
+                        security().path());
     }
 
-    /**
-     * @param founds whether this is the cluster's first node
-     * @param replicas the number of replicas in the cluster
-     */
-    String nodeText(List<String> supernodes, boolean founds, int replicas) {
+    String firstNodeText(List<String> supernodes, int replicas) {
+        return joiningNodeText(supernodes, replicas) + "members: " + YamlAddresses.list(List.of(node())) + "\n";
+    }
+
+    /** @param replicas the number of replicas in the cluster */
+    String joiningNodeText(List<String> supernodes, int replicas) {
         int minReplicas = Math.min(replicas, LeaderSettings.DEFAULTS.minReplicas());
         return """
                 role: node
@@ -87,8 +90,7 @@ public record HostPlan(String name, String address, int port, Path config, Path 
                                 security().path())
                 + (replicas == LeaderSettings.DEFAULTS.replicas()
                         ? ""
-                        : "replicas: " + replicas + "\nmin_replicas: " + minReplicas + "\n")
-                + (founds ? "members: " + YamlAddresses.list(List.of(node())) + "\n" : "");
+                        : "replicas: " + replicas + "\nmin_replicas: " + minReplicas + "\n");
     }
 
     String clientText(List<String> supernodes) {

@@ -12,6 +12,7 @@ import io.dbfs.host.local.SupernodeSettings;
 import io.dbfs.host.persistent.HostMounts;
 import io.dbfs.host.persistent.PersistentMountSetup;
 import io.dbfs.host.service.Launcher;
+import io.dbfs.host.setup.Enrollment.SupernodeOffer;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.supernode.authority.NewSystem;
@@ -98,8 +99,7 @@ public final class HostSetup {
         } else if (Files.exists(plan.clientFile())) {
             throw CommandFailure.failed("this host already belongs to a system: " + plan.clientFile());
         } else {
-            NewSystem.found(
-                    List.of(new NewSystem.Host(plan.security(), plan.name(), FOUNDER_ROLES)), clock.instant(), false);
+            NewSystem.found(List.of(new NewSystem.Host(plan.security(), plan.name(), FOUNDER_ROLES)), clock.instant());
             out.println(
                     "written  " + plan.security().path() + ": a certificate authority, and this host's certificates");
         }
@@ -107,12 +107,12 @@ public final class HostSetup {
             encryption.begin();
         }
         List<String> supernodes = List.of(plan.supernode());
-        write(supernode, plan.supernodeText(false) + key.yaml());
+        write(supernode, plan.firstSupernodeText() + key.yaml());
         encryption.warnOfExposedKey();
         write(
                 node,
-                plan.nodeText(
-                        supernodes, true, Objects.requireNonNullElse(replicas, LeaderSettings.DEFAULTS.replicas())));
+                plan.firstNodeText(
+                        supernodes, Objects.requireNonNullElse(replicas, LeaderSettings.DEFAULTS.replicas())));
         files.write(plan.clientFile(), plan.clientText(supernodes));
         if (!starts) {
             out.println("No snapshots are scheduled. When the servers run, see: " + Launcher.command()
@@ -144,7 +144,8 @@ public final class HostSetup {
             requireUsableData();
         }
         SharedDirectory.create(plan.security().path());
-        Enrollment.enrollMissing(token, plan.security(), plan.name(), true, encryption.obstacle(token.roles()), out);
+        Enrollment.enrollMissing(
+                token, plan.security(), plan.name(), SupernodeOffer.ACCEPT, encryption.obstacle(token.roles()), out);
         boolean runsSupernode = token.roles().contains(Role.SUPERNODE)
                 || (stores && plan.security().has(Role.SUPERNODE));
         if (runsSupernode && Files.notExists(plan.supernodeFile())) {
@@ -162,7 +163,7 @@ public final class HostSetup {
                 .toList();
         files.write(plan.clientFile(), plan.clientText(known));
         if (runsSupernode) {
-            write(supernode, plan.supernodeText(true) + key.yaml());
+            write(supernode, plan.joiningSupernodeText() + key.yaml());
             encryption.warnOfExposedKey();
             if (starts) {
                 services.start(supernode);
@@ -170,7 +171,7 @@ public final class HostSetup {
             }
         }
         if (stores) {
-            write(node, Files.exists(plan.nodeFile()) ? "" : plan.nodeText(known, false, replicas(supernodes)));
+            write(node, Files.exists(plan.nodeFile()) ? "" : plan.joiningNodeText(known, replicas(supernodes)));
             if (starts) {
                 services.start(node);
             }

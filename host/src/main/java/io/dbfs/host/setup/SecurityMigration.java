@@ -12,6 +12,7 @@ import io.dbfs.common.text.UserText;
 import io.dbfs.daemon.process.User;
 import io.dbfs.host.local.SupernodeSettings;
 import io.dbfs.host.service.Launcher;
+import io.dbfs.host.setup.Enrollment.SupernodeOffer;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Protection;
@@ -70,7 +71,7 @@ public final class SecurityMigration {
         List<String> supernodes;
         if (token != null) {
             JoinToken joining = Enrollment.read(token);
-            Enrollment.enrollMissing(joining, certificates, host, false, Optional.empty(), out);
+            Enrollment.enrollMissing(joining, certificates, host, SupernodeOffer.DECLINE, Optional.empty(), out);
             supernodes = joining.servers();
         } else {
             supernodes = begin(services, certificates);
@@ -126,7 +127,7 @@ public final class SecurityMigration {
             Path copied = certificates.path().resolve("for").resolve(other);
             hosts.add(new NewSystem.Host(new SecurityDirectory(copied), other.replace(':', '-'), OTHER_ROLES));
         }
-        NewSystem.found(hosts, clock.instant(), true);
+        NewSystem.foundAllowingPlain(hosts, clock.instant());
         out.println("written  " + certificates.path() + ": a certificate authority, and this host's certificates");
         for (NewSystem.Host other : hosts.subList(1, hosts.size())) {
             out.println("move     " + other.certificates().path() + " to " + other.name() + " as " + certificates.path()

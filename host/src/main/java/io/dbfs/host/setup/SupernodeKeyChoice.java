@@ -33,12 +33,12 @@ public record SupernodeKeyChoice(
             ServerUnit.requireVisible("--key-file", file);
         }
         if (file != null) {
-            List<byte[]> unused = new LocalKey(LocalKey.Kind.FILE, file.toString()).keys(true);
+            List<byte[]> unused = new LocalKey(LocalKey.Kind.FILE, file.toString()).ensureKeys();
             if (supernode.unit().isPresent()) {
                 UnitUser.give(file);
             }
         } else if (command != null) {
-            List<byte[]> unused = new LocalKey(LocalKey.Kind.COMMAND, command).keys(false);
+            List<byte[]> unused = new LocalKey(LocalKey.Kind.COMMAND, command).keys();
         }
     }
 }

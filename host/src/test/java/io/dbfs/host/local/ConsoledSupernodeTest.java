@@ -91,7 +91,7 @@ final class ConsoledSupernodeTest {
     }
 
     private static void certify(SecurityDirectory directory, String name) throws IOException {
-        NewSystem.found(List.of(new NewSystem.Host(directory, name, List.of(Role.SUPERNODE))), Instant.now(), false);
+        NewSystem.found(List.of(new NewSystem.Host(directory, name, List.of(Role.SUPERNODE))), Instant.now());
     }
 
     @Test

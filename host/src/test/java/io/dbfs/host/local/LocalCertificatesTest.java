@@ -103,7 +103,7 @@ final class LocalCertificatesTest {
     /** Returns the CA's certificate. The supernode adopts the CA as soon as it is complete. */
     private X509Certificate createCertificatesOfAge(Duration age) throws IOException {
         NewSystem.Host host = new NewSystem.Host(directory, "first", List.of(Role.SUPERNODE, Role.NODE));
-        NewSystem.found(List.of(host), Instant.now().minus(age), false);
+        NewSystem.found(List.of(host), Instant.now().minus(age));
         return Credentials.load(directory.of(Role.NODE)).authorities().get(0);
     }
 

@@ -22,8 +22,8 @@ final class Ipv6HostTest {
     @Test
     void theGeneratedFilesCanBeRead() throws IOException {
         HostPlan plan = new HostPlan("a", "fd77::1", 7400, directory, directory);
-        Files.writeString(plan.supernodeFile(), plan.supernodeText(false));
-        Files.writeString(plan.nodeFile(), plan.nodeText(List.of(plan.supernode(), "b:7400"), true, 2));
+        Files.writeString(plan.supernodeFile(), plan.firstSupernodeText());
+        Files.writeString(plan.nodeFile(), plan.firstNodeText(List.of(plan.supernode(), "b:7400"), 2));
 
         assertEquals(
                 "[fd77::1]:7400",

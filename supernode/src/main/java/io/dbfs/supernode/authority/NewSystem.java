@@ -41,9 +41,17 @@ public final class NewSystem {
      * the hosts may have the leader.
      *
      * @param hosts at least one
-     * @param allowsPlain whether the system runs already, and for now also serves processes without certificates
      */
-    public static void found(List<Host> hosts, Instant now, boolean allowsPlain) throws IOException {
+    public static void found(List<Host> hosts, Instant now) throws IOException {
+        store(hosts, now, /* allowsPlain= */ false);
+    }
+
+    /** Does the same as {@link #found} for a running system, which continues to serve processes without certificates. */
+    public static void foundAllowingPlain(List<Host> hosts, Instant now) throws IOException {
+        store(hosts, now, /* allowsPlain= */ true);
+    }
+
+    private static void store(List<Host> hosts, Instant now, boolean allowsPlain) throws IOException {
         Path mark = unfinishedMark(hosts.get(0).certificates());
         PrivateDirectory.prepareFor(mark);
         DurableFiles.writeSecret(mark, "");

@@ -24,8 +24,8 @@ final class NewSystemTest {
         SecurityDirectory a = new SecurityDirectory(directory.resolve("a"));
         SecurityDirectory b = new SecurityDirectory(directory.resolve("b"));
         List<Role> roles = List.of(Role.SUPERNODE, Role.NODE);
-        NewSystem.found(
-                List.of(new NewSystem.Host(a, "a", roles), new NewSystem.Host(b, "b", roles)), Instant.now(), true);
+        NewSystem.foundAllowingPlain(
+                List.of(new NewSystem.Host(a, "a", roles), new NewSystem.Host(b, "b", roles)), Instant.now());
 
         AuthorityFiles first = new AuthorityFiles(a.of(Role.SUPERNODE));
         AuthorityFiles second = new AuthorityFiles(b.of(Role.SUPERNODE));

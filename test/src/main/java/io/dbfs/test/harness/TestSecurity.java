@@ -15,7 +15,7 @@ public final class TestSecurity {
     /** Creates a CA and the certificates in a directory. */
     public static SecurityDirectory create(Path path, Instant issued) throws IOException {
         SecurityDirectory directory = new SecurityDirectory(path);
-        NewSystem.found(List.of(new NewSystem.Host(directory, "one", List.of(Role.values()))), issued, false);
+        NewSystem.found(List.of(new NewSystem.Host(directory, "one", List.of(Role.values()))), issued);
         return directory;
     }
 }

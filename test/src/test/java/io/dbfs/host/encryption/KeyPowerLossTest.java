@@ -40,7 +40,7 @@ final class KeyPowerLossTest {
             PrivateDirectory.prepare(data);
             try (FileChannel lock = DataDirectory.lock(data)) {
                 Vault vault = new Vault(data, lock, secret, DirectoryKeys.getDefaultInstance());
-                vault.wrap(key(cuts.root()).keys(true).get(0));
+                vault.wrap(key(cuts.root()).ensureKeys().get(0));
                 for (int generation = 1; generation <= 3; generation++) {
                     key(cuts.root())
                             .follow(
@@ -56,7 +56,7 @@ final class KeyPowerLossTest {
                 if (generation > 0 || Vault.isAt(image.resolve(DATA))) {
                     DirectoryKeys stored = Vault.keysOf(image.resolve(DATA));
                     assertArrayEquals(
-                            secret, Vault.unwrap(stored, key(image).keys(false)).orElseThrow());
+                            secret, Vault.unwrap(stored, key(image).keys()).orElseThrow());
                     assertTrue(stored.getGeneration() >= generation);
                     if (generation > 0) {
                         assertArrayEquals(
@@ -76,7 +76,9 @@ final class KeyPowerLossTest {
                     Files.createDirectory(cuts.root().resolve("keys")).resolve("key"), line);
             assertEquals(
                     1,
-                    new LocalKey(LocalKey.Kind.FILE, file.toString()).keys(true).size());
+                    new LocalKey(LocalKey.Kind.FILE, file.toString())
+                            .ensureKeys()
+                            .size());
             cuts.acknowledge(line);
             cuts.verify((image, key, next) -> assertEquals(key, Files.readString(image.resolve("keys/key"))));
         }

@@ -111,12 +111,12 @@ final class CertificatePowerLossTest {
         List<Role> roles = List.of(Role.ADMIN, Role.SUPERNODE);
         try (PowerCuts<Boolean> cuts = new PowerCuts<>(directory)) {
             cuts.acknowledge(false);
-            NewSystem.found(List.of(new NewSystem.Host(host(cuts.root()), "host", roles)), NOW, false);
+            NewSystem.found(List.of(new NewSystem.Host(host(cuts.root()), "host", roles)), NOW);
             cuts.acknowledge(true);
             cuts.verify((image, created, next) -> {
                 if (!host(image).has(Role.ADMIN) || NewSystem.wasInterrupted(host(image))) {
                     assertFalse(created, "the CA would be replaced");
-                    NewSystem.found(List.of(new NewSystem.Host(host(image), "host", roles)), NOW, false);
+                    NewSystem.found(List.of(new NewSystem.Host(host(image), "host", roles)), NOW);
                 }
                 X509Certificate ca = new AuthorityFiles(role(image))
                         .founded()

@@ -46,8 +46,7 @@ final class AdministrativeAuditTest {
     @Test
     void everyAdministrativeCallIsAuditedWithItsCaller() throws Exception {
         SecurityDirectory host = new SecurityDirectory(directory.resolve("security"));
-        NewSystem.found(
-                List.of(new NewSystem.Host(host, "one", List.of(Role.SUPERNODE, Role.ADMIN))), Instant.now(), false);
+        NewSystem.found(List.of(new NewSystem.Host(host, "one", List.of(Role.SUPERNODE, Role.ADMIN))), Instant.now());
         SupernodeMember self = new SupernodeMember(TestPorts.nextLoopback(), TestPorts.nextLoopback());
         Path log = host.of(Role.SUPERNODE).resolve(AuditLog.FILE);
         try (SupernodeServer server = SupernodeServer.start(

@@ -88,8 +88,7 @@ final class Site implements AutoCloseable {
                 hosts.stream()
                         .map(host -> new NewSystem.Host(host.security(), host.name(), List.of(Role.values())))
                         .toList(),
-                Instant.now(),
-                false);
+                Instant.now());
         System.setProperty(
                 "dbfs.security", clientHosts().get(0).security().path().toString());
         if (shape.encrypted()) {
