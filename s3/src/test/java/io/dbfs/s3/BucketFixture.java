@@ -21,6 +21,7 @@ import io.dbfs.services.file.Messages;
 import io.dbfs.services.file.Upload;
 import io.dbfs.services.file.Uploads;
 import io.dbfs.services.path.FilePath;
+import io.dbfs.services.path.FinalLink;
 import io.dbfs.services.path.ServiceUser;
 import io.dbfs.supernode.TestQuotas;
 import java.io.IOException;
@@ -101,7 +102,7 @@ abstract class BucketFixture {
     }
 
     Attributes stat(String key) {
-        return files.stat(ServiceUser.ROOT, path(key), false).attributes();
+        return files.stat(ServiceUser.ROOT, path(key), FinalLink.NO_FOLLOW).attributes();
     }
 
     String access(String key) {

@@ -16,6 +16,7 @@ import io.dbfs.proto.NamesGrpc;
 import io.dbfs.proto.RemoveDirectoryOperation;
 import io.dbfs.rpc.leader.GroupCalls;
 import io.dbfs.services.file.Removal;
+import io.dbfs.services.path.FinalLink;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +136,9 @@ final class EmptiedDirectoriesTest extends BucketFixture {
         put("d/", "");
         assertEquals(
                 Set.of("team"),
-                files.stat(S3System.ALICE, path("d"), false).tags().keySet());
+                files.stat(S3System.ALICE, path("d"), FinalLink.NO_FOLLOW)
+                        .tags()
+                        .keySet());
     }
 
     @Test
@@ -158,11 +161,15 @@ final class EmptiedDirectoriesTest extends BucketFixture {
         s3.putObject(request -> request.bucket(bucket).key("d/").tagging("second=2"), RequestBody.empty());
         assertEquals(
                 Set.of("team", "second"),
-                files.stat(S3System.ALICE, path("d"), false).tags().keySet());
+                files.stat(S3System.ALICE, path("d"), FinalLink.NO_FOLLOW)
+                        .tags()
+                        .keySet());
         delete("d/");
         assertEquals(
                 Set.of("team"),
-                files.stat(S3System.ALICE, path("d"), false).tags().keySet());
+                files.stat(S3System.ALICE, path("d"), FinalLink.NO_FOLLOW)
+                        .tags()
+                        .keySet());
 
         put("e/", "");
         s3.putObjectTagging(request -> request.bucket(bucket)

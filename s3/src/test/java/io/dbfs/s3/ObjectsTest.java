@@ -20,6 +20,7 @@ import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.services.file.Download;
 import io.dbfs.services.file.Removal;
+import io.dbfs.services.path.FinalLink;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -344,7 +345,7 @@ final class ObjectsTest extends BucketFixture {
                         tags.tagSet(Tag.builder().key("new").value("<2>").build())));
         assertEquals(
                 Map.of("new", ByteString.copyFromUtf8("<2>")),
-                files.stat(S3System.ALICE, path("k"), false).tags());
+                files.stat(S3System.ALICE, path("k"), FinalLink.NO_FOLLOW).tags());
         s3.deleteObjectTagging(request -> request.bucket(bucket).key("k"));
         assertEquals(
                 List.of(),

@@ -48,6 +48,7 @@ import io.dbfs.services.file.RequestFields;
 import io.dbfs.services.file.StreamAccess;
 import io.dbfs.services.file.TransferState;
 import io.dbfs.services.path.FilePath;
+import io.dbfs.services.path.FinalLink;
 import io.dbfs.services.path.ServiceUser;
 import io.dbfs.services.restore.FileVersions;
 import io.dbfs.services.watch.WatchCall;
@@ -120,7 +121,7 @@ final class FilesService extends FilesGrpc.FilesImplBase {
                 () -> Messages.of(files().stat(
                                 user(),
                                 FilePath.parse(request.getPath(), request.getParent()),
-                                !request.getNoFollow())));
+                                request.getNoFollow() ? FinalLink.NO_FOLLOW : FinalLink.FOLLOW)));
     }
 
     @Override

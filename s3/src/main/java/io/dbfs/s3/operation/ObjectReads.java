@@ -33,7 +33,7 @@ public record ObjectReads(S3Call call) {
     private void send(StoredObject object, ByteRange range) {
         RetainableByteBuffer buffer = call.buffers().acquire((int) Math.min(BUFFER_BYTES, range.length()), true);
         try {
-            object.read(range, buffer.getByteBuffer(), piece -> call.reply().write(piece, false));
+            object.read(range, buffer.getByteBuffer(), call.reply()::write);
         } finally {
             buffer.release();
         }

@@ -52,7 +52,9 @@ public final class S3Reply {
     }
 
     /** Sends a part of the body, whose length has been set as a header. */
-    public void write(ByteBuffer data, boolean last) {
+    public void write(ByteBuffer data) { write(data, /* last= */ false); }
+
+private void write(ByteBuffer data, boolean last) {
         try {
             Content.Sink.write(http, last, data);
         } catch (IOException e) {

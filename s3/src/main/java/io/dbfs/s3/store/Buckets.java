@@ -8,6 +8,7 @@ import io.dbfs.common.Name;
 import io.dbfs.s3.protocol.S3Error;
 import io.dbfs.s3.protocol.S3Exception;
 import io.dbfs.services.path.FilePath;
+import io.dbfs.services.path.FinalLink;
 import io.dbfs.services.path.Permissions;
 import io.dbfs.services.path.References;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ public final class Buckets {
             root = tree.gateway()
                     .store()
                     .paths()
-                    .place(tree.user(), rootPath, true, references)
+                    .place(tree.user(), rootPath, FinalLink.FOLLOW, references)
                     .entry()
                     .filter(UserTree::isDirectory)
                     .orElseThrow(this::missingRoot);
@@ -88,7 +89,7 @@ public final class Buckets {
                     S3Error.INVALID_BUCKET_NAME, "a bucket's name has 3 to 63 lower-case letters, digits, '.' and '-'");
         }
         try {
-            Attributes unused = tree.makeDirectory(root, Name.of(name), true);
+            Attributes unused = tree.makePrivateDirectory(root, Name.of(name));
         } catch (FsException e) {
             throw e.errno() == Errno.EEXIST ? exists(find(name)) : e;
         }

@@ -114,7 +114,7 @@ public final class DirectoryObjects {
         UserTree tree = target.bucket().tree();
         Attributes parent = place.makeParents(tree, limits);
         return target.ownerOnly()
-                ? tree.makeDirectory(parent, target.key().last(), true)
+                ? tree.makePrivateDirectory(parent, target.key().last())
                 : new LimitedDirectories(tree).create(parent, target.key().last(), limits.forObject(place));
     }
 }

@@ -36,14 +36,12 @@ record LimitedDirectories(UserTree tree) {
     }
 
     private Attributes make(Attributes parent, Name name, Optional<ObjectPermissions> restricted) {
-        return restricted.isPresent()
-                ? createWith(parent, name, restricted.get())
-                : tree.makeDirectory(parent, name, false);
+        return restricted.isPresent() ? createWith(parent, name, restricted.get()) : tree.makeDirectory(parent, name);
     }
 
     /** The directory is private until it has its permissions. */
     private Attributes createWith(Attributes parent, Name name, ObjectPermissions permissions) {
-        Attributes created = tree.makeDirectory(parent, name, true);
+        Attributes created = tree.makePrivateDirectory(parent, name);
         try {
             permissions.applyTo(tree, created, Optional.empty());
         } catch (FsException e) {

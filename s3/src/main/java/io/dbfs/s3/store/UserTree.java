@@ -69,12 +69,19 @@ public record UserTree(GatewayFiles gateway, ServiceUser user) {
         permissions().require(user, directory, Permissions.READ | Permissions.EXECUTE);
     }
 
-    Attributes makeDirectory(Attributes parent, Name name, boolean ownerOnly) {
+    Attributes makeDirectory(Attributes parent, Name name) {
+        return makeWithMode(parent, name, DIRECTORY_MODE);
+    }
+
+    /** Creates a directory that only its owner can use. */
+    Attributes makePrivateDirectory(Attributes parent, Name name) {
+        return makeWithMode(parent, name, PRIVATE_DIRECTORY_MODE);
+    }
+
+    private Attributes makeWithMode(Attributes parent, Name name, int mode) {
         permissions().requireCreate(user, parent);
         try (References references = new References(fileSystem())) {
-            return references.add(fileSystem()
-                    .makeDirectory(
-                            creator(), parent.inode(), name, ownerOnly ? PRIVATE_DIRECTORY_MODE : DIRECTORY_MODE));
+            return references.add(fileSystem().makeDirectory(creator(), parent.inode(), name, mode));
         }
     }
 

@@ -15,6 +15,7 @@ import io.dbfs.common.access.SetIdRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.RenameMode;
 import io.dbfs.services.path.FilePath;
+import io.dbfs.services.path.FinalLink;
 import io.dbfs.services.path.PathWalker;
 import io.dbfs.services.path.PathWalker.Place;
 import io.dbfs.services.path.Permissions;
@@ -79,9 +80,9 @@ public final class FileStore {
     }
 
     /** stat(2) or, without {@code follows}, lstat(2); with tags. */
-    public FileEntry stat(ServiceUser user, FilePath path, boolean follows) {
+    public FileEntry stat(ServiceUser user, FilePath path, FinalLink finalLink) {
         try (References references = new References(fileSystem)) {
-            return describe(user, path, paths.find(user, path, follows, references));
+            return describe(user, path, paths.find(user, path, finalLink, references));
         }
     }
 
@@ -104,7 +105,7 @@ public final class FileStore {
     /** Opens a regular file for reading; EISDIR, EINVAL for what has no contents. */
     public Download download(ServiceUser user, FilePath path) {
         try (References references = new References(fileSystem)) {
-            Attributes found = paths.find(user, path, true, references);
+            Attributes found = paths.find(user, path, FinalLink.FOLLOW, references);
             permissions.require(user, found, Permissions.READ);
             return new Download(
                     path,
@@ -123,7 +124,7 @@ public final class FileStore {
     public void requireWritable(ServiceUser user, FilePath path) {
         try (References references = new References(fileSystem)) {
             permissions.requireCreate(
-                    user, paths.place(user, path, true, references).directory());
+                    user, paths.place(user, path, FinalLink.FOLLOW, references).directory());
         }
     }
 
@@ -177,7 +178,7 @@ public final class FileStore {
 
     private FileEntry change(ServiceUser user, FilePath path, Change change) {
         try (References references = new References(fileSystem)) {
-            Attributes found = regular(path, paths.find(user, path, true, references));
+            Attributes found = regular(path, paths.find(user, path, FinalLink.FOLLOW, references));
             permissions.require(user, found, Permissions.WRITE);
             change.apply(found);
             return describe(user, path, fileSystem.getAttributes(Caller.ROOT, found.inode(), Optional.empty()));
@@ -203,7 +204,7 @@ public final class FileStore {
     /** chmod(2). */
     public FileEntry setMode(ServiceUser user, FilePath path, int mode) {
         try (References references = new References(fileSystem)) {
-            Attributes found = paths.find(user, path, true, references);
+            Attributes found = paths.find(user, path, FinalLink.FOLLOW, references);
             if (found.type() == InodeType.SYMLINK) {
                 throw new FsException(Errno.ELOOP, path + " is a symbolic link");
             }
@@ -216,14 +217,16 @@ public final class FileStore {
     public FileEntry preserve(ServiceUser user, FilePath path, CopiedAttributes source) {
         try (References references = new References(fileSystem)) {
             return describe(
-                    user, path, source.applyTo(this, user, paths.find(user, path, true, references), Optional.empty()));
+                    user,
+                    path,
+                    source.applyTo(this, user, paths.find(user, path, FinalLink.FOLLOW, references), Optional.empty()));
         }
     }
 
     /** utimensat(2) with a modification time, in nanoseconds since the epoch. */
     public FileEntry setMtime(ServiceUser user, FilePath path, long mtimeNanos) {
         try (References references = new References(fileSystem)) {
-            Attributes found = paths.find(user, path, true, references);
+            Attributes found = paths.find(user, path, FinalLink.FOLLOW, references);
             AttributeChange change = AttributeChange.NONE.withMtime(TimeChange.to(mtimeNanos));
             return describe(user, path, setAttributes(user, found, change));
         }
@@ -232,7 +235,7 @@ public final class FileStore {
     /** Sets tags; an empty value deletes one. */
     public FileEntry setTags(ServiceUser user, FilePath path, Map<String, ByteString> tags) {
         try (References references = new References(fileSystem)) {
-            Attributes found = paths.find(user, path, true, references);
+            Attributes found = paths.find(user, path, FinalLink.FOLLOW, references);
             if (found.type() == InodeType.SYMLINK) {
                 throw new FsException(Errno.ELOOP, path + " is a symbolic link");
             }
@@ -246,8 +249,8 @@ public final class FileStore {
     /** rename(2); replaces a file. */
     public FileEntry rename(ServiceUser user, FilePath from, FilePath to) {
         try (References references = new References(fileSystem)) {
-            Place source = paths.place(user, from, false, references);
-            Place target = paths.place(user, to, false, references);
+            Place source = paths.place(user, from, FinalLink.NO_FOLLOW, references);
+            Place target = paths.place(user, to, FinalLink.NO_FOLLOW, references);
             Attributes moved = source.entry()
                     .orElseThrow(() -> new FsException(Errno.ENOENT, from + ": no such file or directory"));
             permissions.requireLive(moved);

@@ -13,6 +13,7 @@ import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.ListingEnd;
 import io.dbfs.services.path.FilePath;
+import io.dbfs.services.path.FinalLink;
 import io.dbfs.services.path.Permissions;
 import io.dbfs.services.path.References;
 import io.dbfs.services.path.ServiceUser;
@@ -62,7 +63,7 @@ public final class Listing implements FilePages {
 
     private static Attributes open(FileStore files, ServiceUser user, FilePath path) {
         try (References references = new References(files.fileSystem())) {
-            Attributes found = files.paths().find(user, path, true, references);
+            Attributes found = files.paths().find(user, path, FinalLink.FOLLOW, references);
             if (found.type() != InodeType.DIRECTORY) {
                 throw new FsException(Errno.ENOTDIR, path + " is not a directory");
             }

@@ -7,6 +7,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.Name;
 import io.dbfs.services.path.FilePath;
+import io.dbfs.services.path.FinalLink;
 import io.dbfs.services.path.PathWalker.Place;
 import io.dbfs.services.path.Permissions;
 import io.dbfs.services.path.References;
@@ -32,7 +33,7 @@ public final class Removal {
      */
     public long delete(ServiceUser user, FilePath path, boolean recursive, BooleanSupplier cancelled) {
         try (References references = new References(files.fileSystem())) {
-            Place place = files.paths().place(user, path, false, references);
+            Place place = files.paths().place(user, path, FinalLink.NO_FOLLOW, references);
             Attributes found = place.entry()
                     .orElseThrow(() -> new FsException(Errno.ENOENT, path + ": no such file or directory"));
             Name name = place.requireName();

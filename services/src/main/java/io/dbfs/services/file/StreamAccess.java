@@ -6,6 +6,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
 import io.dbfs.common.fs.OwnerIndex.Place;
 import io.dbfs.services.path.FilePath;
+import io.dbfs.services.path.FinalLink;
 import io.dbfs.services.path.Permissions;
 import io.dbfs.services.path.References;
 import io.dbfs.services.path.ServiceUser;
@@ -33,7 +34,7 @@ public final class StreamAccess {
     public void require() {
         try (References references = new References(files.fileSystem())) {
             if (isAtPath(references)) {
-                requireReadable(files.paths().find(user, path, true, references));
+                requireReadable(files.paths().find(user, path, FinalLink.FOLLOW, references));
                 return;
             }
             for (Place place : files.fileSystem().owners().places(Set.of(inode))) {
@@ -48,7 +49,7 @@ public final class StreamAccess {
     private boolean isAtPath(References references) {
         try {
             return files.paths()
-                    .find(ServiceUser.ROOT, path, true, references)
+                    .find(ServiceUser.ROOT, path, FinalLink.FOLLOW, references)
                     .inode()
                     .equals(inode);
         } catch (FsException e) {

@@ -9,11 +9,11 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.InodeType;
-import io.dbfs.common.Name;
 import io.dbfs.common.access.SetIdRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.RenameMode;
 import io.dbfs.services.path.FilePath;
+import io.dbfs.services.path.FinalLink;
 import io.dbfs.services.path.PathWalker.Place;
 import io.dbfs.services.path.Permissions;
 import io.dbfs.services.path.References;
@@ -21,10 +21,7 @@ import io.dbfs.services.path.ServiceUser;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.UUID;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Starts uploads, checks their destinations, and publishes each complete one as a {@link StagedFile}. Thread-safe. */
 public final class Uploads {
@@ -69,23 +66,27 @@ public final class Uploads {
     }
 
     /** Keeps a replacement among the transfers, so that a directory quota need not have room for both versions. */
-private Upload beginAside(ServiceUser user, Destination destination, Place place, FileAccess file) {
-StagedFile staged = StagedFile.unnamed(fileSystem, Caller.ROOT, file.inode());
-setAside(staged);
-file.atClose(staged::discard);
-Upload.Publisher publisher = inode -> {
-try (References references = new References(fileSystem)) {
-Place now = requirePlace(user, destination, references);
-copyAttributes(user, destination, now, inode);
-move(staged, now, destination);
-}
-};
-return new Upload(fileSystem, publisher, destination, file, 0, room(destination, place)::require);
-}
+    private Upload beginAside(ServiceUser user, Destination destination, Place place, FileAccess file) {
+        StagedFile staged = StagedFile.unnamed(fileSystem, Caller.ROOT, file.inode());
+        setAside(staged);
+        file.atClose(staged::discard);
+        Upload.Publisher publisher = inode -> {
+            try (References references = new References(fileSystem)) {
+                Place now = requirePlace(user, destination, references);
+                copyAttributes(user, destination, now, inode);
+                move(staged, now, destination);
+            }
+        };
+        return new Upload(fileSystem, publisher, destination, file, 0, room(destination, place)::require);
+    }
 
-private static void setAside(StagedFile staged) {
-try { staged.setAside(); } catch (FsException e) { throw e.errno() == Errno.ENOENT ? sessionExpired(e) : e; }
-}
+    private static void setAside(StagedFile staged) {
+        try {
+            staged.setAside();
+        } catch (FsException e) {
+            throw e.errno() == Errno.ENOENT ? sessionExpired(e) : e;
+        }
+    }
 
     /** Returns the quota checks for a transfer that continues. */
     UploadRoom room(ServiceUser user, Destination destination) {
@@ -160,16 +161,16 @@ try { staged.setAside(); } catch (FsException e) { throw e.errno() == Errno.ENOE
 
     /** The destination, checked: the user may put a file there. */
     Place requirePlace(ServiceUser user, Destination destination, References references) {
-        return requirePlace(user, destination, true, references);
+        return requirePlace(user, destination, FinalLink.FOLLOW, references);
     }
 
-    private Place requirePlace(ServiceUser user, Destination destination, boolean follows, References references) {
+    private Place requirePlace(ServiceUser user, Destination destination, FinalLink finalLink, References references) {
         if (destination.makesDirectories()
                 && destination.path().anchor().isEmpty()
                 && !destination.path().isRoot()) {
             makeDirectories(user, destination.path().parent(), DIRECTORY_MODE, references);
         }
-        Place place = files.paths().place(user, destination.path(), follows, references);
+        Place place = files.paths().place(user, destination.path(), finalLink, references);
         if (place.entry().isPresent()) {
             Attributes replaced = place.entry().get();
             if (replaced.type() == InodeType.DIRECTORY) {
@@ -200,7 +201,7 @@ try { staged.setAside(); } catch (FsException e) { throw e.errno() == Errno.ENOE
         }
         FileEntry made;
         try {
-            made = files.stat(user, path, true);
+            made = files.stat(user, path, FinalLink.FOLLOW);
         } catch (FsException e) {
             throw e.errno() == Errno.ENOENT
                     ? new FsException(Errno.EEXIST, path + " is a dangling symbolic link", e)
@@ -220,7 +221,7 @@ try { staged.setAside(); } catch (FsException e) { throw e.errno() == Errno.ENOE
     }
 
     private void makeIfMissing(ServiceUser user, FilePath path, int mode, References references) {
-        Place place = files.paths().place(user, path, false, references);
+        Place place = files.paths().place(user, path, FinalLink.NO_FOLLOW, references);
         if (place.entry().isPresent()) {
             return;
         }
@@ -247,7 +248,7 @@ try { staged.setAside(); } catch (FsException e) { throw e.errno() == Errno.ENOE
                             + " bytes other than NUL)");
         }
         try (References references = new References(fileSystem)) {
-            Place place = requirePlace(user, destination, false, references);
+            Place place = requirePlace(user, destination, FinalLink.NO_FOLLOW, references);
             InodeId directory = place.directory().inode();
             if (place.entry().isPresent()) {
                 fileSystem.unlink(user.caller(), directory, place.requireName());
@@ -287,7 +288,7 @@ try { staged.setAside(); } catch (FsException e) { throw e.errno() == Errno.ENOE
             Place place = requirePlace(user, destination, references);
             copyAttributes(user, destination, place, inode);
             StagedFile staged = StagedFile.unnamed(fileSystem, Caller.ROOT, inode);
-if (place.entry().isEmpty() && tryFreeName(staged, place, destination)) {
+            if (place.entry().isEmpty() && tryFreeName(staged, place, destination)) {
                 return;
             }
             setAside(staged);
@@ -316,8 +317,8 @@ if (place.entry().isEmpty() && tryFreeName(staged, place, destination)) {
     }
 
     /** Moves a complete file to its destination in one step. */
-static void move(StagedFile staged, Place place, Destination destination) {
-RenameMode mode = destination.replaces() ? RenameMode.REPLACE : RenameMode.NO_REPLACE;
-staged.publish(place.directory().inode(), place.requireName(), mode);
-}
+    static void move(StagedFile staged, Place place, Destination destination) {
+        RenameMode mode = destination.replaces() ? RenameMode.REPLACE : RenameMode.NO_REPLACE;
+        staged.publish(place.directory().inode(), place.requireName(), mode);
+    }
 }

@@ -53,11 +53,10 @@ public final class PathWalker {
     /**
      * What a path leads to.
      *
-     * @param follows whether a symbolic link at the end is followed
      * @throws FsException ENOENT, ENOTDIR, EACCES, ELOOP
      */
-    public Attributes find(ServiceUser user, FilePath path, boolean follows, References references) {
-        Place place = place(user, path, follows, references);
+    public Attributes find(ServiceUser user, FilePath path, FinalLink finalLink, References references) {
+        Place place = place(user, path, finalLink, references);
         return place.entry().orElseThrow(() -> missing(path));
     }
 
@@ -66,24 +65,23 @@ public final class PathWalker {
      *
      * @throws FsException as {@link #find}, but a missing last name is no failure
      */
-    public Place place(ServiceUser user, FilePath path, boolean follows, References references) {
+    public Place place(ServiceUser user, FilePath path, FinalLink finalLink, References references) {
         if (path.anchor().isPresent()) {
             Attributes directory = reach(user, path.anchor().get().directory(), path, references);
             return new Place(directory, Optional.of(path.last()), lookup(directory.inode(), path.last(), references));
         }
-        return walk(user, root(), path, follows, new ArrayDeque<>(), references);
+        return walk(user, root(), path, finalLink, new ArrayDeque<>(), references);
     }
 
     /**
      * Resolves a path as if a directory were the root, which symbolic links cannot leave. Fails as {@link #find}.
      *
-     * @param follows whether a symbolic link at the end is followed
      */
-    public Resolved resolveIn(ServiceUser user, Attributes root, FilePath path, boolean follows) {
+    public Resolved resolveIn(ServiceUser user, Attributes root, FilePath path, FinalLink finalLink) {
         try (References references = new References(fileSystem)) {
             Deque<Name> trail = new ArrayDeque<>();
             Attributes found =
-                    walk(user, root, path, follows, trail, references).entry().orElseThrow(() -> missing(path));
+                    walk(user, root, path, finalLink, trail, references).entry().orElseThrow(() -> missing(path));
             return new Resolved(new FilePath(List.copyOf(trail)), found);
         }
     }
@@ -96,7 +94,7 @@ public final class PathWalker {
             ServiceUser user,
             Attributes root,
             FilePath path,
-            boolean follows,
+            FinalLink finalLink,
             Deque<Name> trail,
             References references) {
         Deque<ByteString> left = new ArrayDeque<>();
@@ -119,7 +117,7 @@ public final class PathWalker {
                 throw missing(path);
             }
             boolean link = entry.isPresent() && entry.get().type() == InodeType.SYMLINK;
-            if (link && (follows || !left.isEmpty())) {
+            if (link && (finalLink == FinalLink.FOLLOW || !left.isEmpty())) {
                 if (++links > SYMLINKS_MAX) {
                     throw new FsException(Errno.ELOOP, path + ": more than " + SYMLINKS_MAX + " symbolic links");
                 }

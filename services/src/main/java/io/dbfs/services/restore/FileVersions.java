@@ -17,6 +17,7 @@ import io.dbfs.services.file.Cancellation;
 import io.dbfs.services.file.FileEntry;
 import io.dbfs.services.file.Messages;
 import io.dbfs.services.path.FilePath;
+import io.dbfs.services.path.FinalLink;
 import io.dbfs.services.path.PathWalker;
 import io.dbfs.services.path.References;
 import io.dbfs.services.path.ServiceUser;
@@ -50,7 +51,7 @@ public final class FileVersions {
         boolean otherType = false;
         for (Listed snapshot : sources.all()) {
             Cancellation.check();
-            Optional<Source> source = sources.find(snapshot, path, true);
+            Optional<Source> source = sources.find(snapshot, path, FinalLink.FOLLOW);
             Optional<Contents> contents = source.flatMap(found -> contents(found.attributes()));
             otherType |= source.isPresent() && contents.isEmpty();
             if (contents.isPresent()) {
@@ -87,7 +88,7 @@ public final class FileVersions {
 
     private Optional<Attributes> live(ServiceUser user, FilePath path, boolean mayBeDenied) {
         try (References references = new References(fileSystem)) {
-            Attributes found = paths.find(user, path, true, references);
+            Attributes found = paths.find(user, path, FinalLink.FOLLOW, references);
             if (fileSystem.snapshots().isInSnapshot(found.inode())) {
                 throw new FsException(Errno.EINVAL, path + " is in a snapshot; give the path without .snapshots/NAME");
             }

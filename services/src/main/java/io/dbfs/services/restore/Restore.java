@@ -20,6 +20,7 @@ import io.dbfs.services.file.DestinationRoom;
 import io.dbfs.services.file.StagingDirectory;
 import io.dbfs.services.file.TreeCursor;
 import io.dbfs.services.path.FilePath;
+import io.dbfs.services.path.FinalLink;
 import io.dbfs.services.path.PathWalker;
 import io.dbfs.services.path.PathWalker.Place;
 import io.dbfs.services.path.References;
@@ -100,7 +101,7 @@ public final class Restore implements AutoCloseable {
         boolean found = false;
         for (Listed snapshot : Lists.reverse(sources.all())) {
             step.run();
-            Optional<Source> source = sources.find(snapshot, path, false);
+            Optional<Source> source = sources.find(snapshot, path, FinalLink.NO_FOLLOW);
             if (restored.isPresent()) {
                 if (source.isEmpty() || !losses.wasBeingDeleted(source.get(), restored.get())) {
                     return;
@@ -129,7 +130,7 @@ public final class Restore implements AutoCloseable {
     @CanIgnoreReturnValue
     private boolean restore(SnapshotSources sources, Source source, Target target) {
         rules.requireReadable(source::path, source.attributes());
-        Optional<Place> place = place(target.path(), false);
+        Optional<Place> place = place(target.path(), FinalLink.NO_FOLLOW);
         if (place.isEmpty()) {
             if (!target.isOriginal()) {
                 throw new FsException(
@@ -152,7 +153,7 @@ public final class Restore implements AutoCloseable {
         List<Name> names = source.path().names();
         int depth = 1;
         while (depth < names.size()
-                && place(new FilePath(names.subList(0, depth)), true)
+                && place(new FilePath(names.subList(0, depth)), FinalLink.FOLLOW)
                         .flatMap(Place::entry)
                         .isPresent()) {
             depth++;
@@ -215,7 +216,7 @@ public final class Restore implements AutoCloseable {
                     Errno.EBUSY,
                     "the root directory cannot be replaced; restore its entries, or restore it to another path");
         }
-        Place place = place(path, false)
+        Place place = place(path, FinalLink.NO_FOLLOW)
                 .orElseThrow(() -> new FsException(
                         Errno.ENOENT, "the directory " + path.parent() + " does not exist; create it first"));
         rules.requireWritable(path.parent(), place.directory());
@@ -265,9 +266,9 @@ public final class Restore implements AutoCloseable {
     }
 
     /** Returns the place of a live path; empty if its directory does not exist. */
-    private Optional<Place> place(FilePath path, boolean follows) {
+    private Optional<Place> place(FilePath path, FinalLink finalLink) {
         try (References references = new References(fileSystem)) {
-            Place place = paths.place(user, path, follows, references);
+            Place place = paths.place(user, path, finalLink, references);
             if (fileSystem
                     .snapshots()
                     .isInSnapshot(place.entry().orElse(place.directory()).inode())) {

@@ -12,6 +12,7 @@ import io.dbfs.common.fs.SnapshotNames;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.files.SnapshotReference;
 import io.dbfs.services.path.FilePath;
+import io.dbfs.services.path.FinalLink;
 import io.dbfs.services.path.PathWalker;
 import io.dbfs.services.path.PathWalker.Resolved;
 import io.dbfs.services.path.ServiceUser;
@@ -86,7 +87,7 @@ final class SnapshotSources {
 
     /** Returns what a path led to in a snapshot; fails if there was nothing. */
     Source require(Listed snapshot, FilePath path) {
-        return find(snapshot, path, false)
+        return find(snapshot, path, FinalLink.NO_FOLLOW)
                 .orElseThrow(() -> denial.or(() -> notLive(path))
                         .orElseGet(() -> new FsException(
                                 Errno.ENOENT,
@@ -95,10 +96,10 @@ final class SnapshotSources {
     }
 
     /** Returns what a path led to in a snapshot; empty if there was nothing, or if the user could not reach it. */
-    Optional<Source> find(Listed snapshot, FilePath path, boolean follows) {
+    Optional<Source> find(Listed snapshot, FilePath path, FinalLink finalLink) {
         try {
             Attributes root = fileSystem.getAttributes(Caller.ROOT, snapshot.directory(), Optional.empty());
-            Resolved found = paths.resolveIn(user, root, path, follows);
+            Resolved found = paths.resolveIn(user, root, path, finalLink);
             return Optional.of(new Source(snapshot, found.path(), found.attributes()));
         } catch (FsException e) {
             if (e.errno() == Errno.EACCES) {
