@@ -55,7 +55,7 @@ final class GroupStatus {
                     .setAddress(record.getAddress())
                     .setRaftAddress(raftAddress)
                     .setLeads(raftAddress.equals(leader))
-                    .setVotes(members.contains(new Member(raftAddress, true)))
+                    .setVotes(members.contains(Member.voter(raftAddress)))
                     .setLeaving(record.getLeaving());
             if (raftAddress.equals(self.get().raftAddress())) {
                 boolean waits = joins && members.isEmpty();

@@ -246,7 +246,7 @@ public final class SupernodeServer implements AutoCloseable {
         List<ReplicatedGroup.Member> members = config.joins()
                 ? List.of()
                 : config.members().stream()
-                        .map(member -> new ReplicatedGroup.Member(member.raftAddress(), true))
+                        .map(member -> ReplicatedGroup.Member.voter(member.raftAddress()))
                         .toList();
         return GroupConfig.of(GROUP_ID, config.self().raftAddress(), members, directory.resolve(RAFT_FOLDER))
                 .withElectionTimeout(config.electionTimeout())

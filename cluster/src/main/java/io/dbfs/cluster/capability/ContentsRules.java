@@ -1,6 +1,7 @@
 package io.dbfs.cluster.capability;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.cluster.capability.LimitedCaller.Right;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -118,13 +119,13 @@ final class ContentsRules {
 
     private static void requireWrite(ContentsOperation request, long inode, LimitedCaller caller) {
         requireOneEach(request.getCapabilitiesList(), 1);
-        caller.requireFile(inode, request.getCapabilities(0), true);
+        caller.requireFile(inode, request.getCapabilities(0), Right.WRITE);
     }
 
     private static void requireClone(ContentsOperation request, CloneOperation clone, LimitedCaller caller) {
         requireOneEach(request.getCapabilitiesList(), 2);
         caller.requireReadable(clone.getSource(), clone.getSourceEpoch(), request.getCapabilities(0));
-        caller.requireFile(clone.getTarget(), request.getCapabilities(1), true);
+        caller.requireFile(clone.getTarget(), request.getCapabilities(1), Right.WRITE);
     }
 
     /**
@@ -147,7 +148,7 @@ final class ContentsRules {
     private List<ChunkInfo> own(long inode, List<ChunkInfo> newChunks, List<Extent> extents, LimitedCaller caller) {
         Set<Long> placed = new HashSet<>();
         for (ChunkInfo chunk : newChunks) {
-            caller.requireChunk(chunk.getId(), chunk.getCapability(), true);
+            caller.requireChunk(chunk.getId(), chunk.getCapability(), Right.WRITE);
             placed.add(chunk.getId());
         }
         for (Extent extent : extents) {
@@ -167,7 +168,7 @@ final class ContentsRules {
     }
 
     private RewriteExtents rewrite(RewriteExtents request, LimitedCaller caller) {
-        caller.requireFile(request.getInode(), request.getCapability(), true);
+        caller.requireFile(request.getInode(), request.getCapability(), Right.WRITE);
         return request.toBuilder()
                 .clearCapability()
                 .clearNewChunks()
@@ -195,7 +196,7 @@ final class ContentsRules {
                 .map(chunk -> chunk.getPack()
                         ? chunk
                         : chunk.toBuilder()
-                                .setCapability(caller.signChunk(chunk.getId(), false))
+                                .setCapability(caller.signChunk(chunk.getId(), Right.READ))
                                 .build())
                 .toList();
     }
@@ -222,21 +223,21 @@ final class ContentsRules {
     private static AllocateReply writable(AllocateReply reply, LimitedCaller caller) {
         AllocateReply.Builder signed = reply.toBuilder();
         signed.getPlacementsBuilderList()
-                .forEach(placement -> placement.setCapability(caller.signChunk(placement.getChunkId(), true)));
+                .forEach(placement -> placement.setCapability(caller.signChunk(placement.getChunkId(), Right.WRITE)));
         return signed.build();
     }
 
     private static AbandonChunksRequest abandon(AbandonChunksRequest request, LimitedCaller caller) {
         AbandonChunksRequest.Builder checked = request.toBuilder();
         checked.getChunksBuilderList().forEach(chunk -> {
-            caller.requireChunk(chunk.getId(), chunk.getCapability(), true);
+            caller.requireChunk(chunk.getId(), chunk.getCapability(), Right.WRITE);
             chunk.clearCapability();
         });
         return checked.build();
     }
 
     private static ReportBadReplicaRequest report(ReportBadReplicaRequest request, LimitedCaller caller) {
-        caller.requireChunk(request.getChunkId(), request.getCapability(), false);
+        caller.requireChunk(request.getChunkId(), request.getCapability(), Right.READ);
         return request;
     }
 
@@ -244,7 +245,7 @@ final class ContentsRules {
     private static SyncChunksRequest sync(SyncChunksRequest request, LimitedCaller caller) {
         requireOneEach(request.getCapabilitiesList(), request.getChunkIdsCount());
         for (int i = 0; i < request.getChunkIdsCount(); i++) {
-            caller.requireChunk(request.getChunkIds(i), request.getCapabilities(i), false);
+            caller.requireChunk(request.getChunkIds(i), request.getCapabilities(i), Right.READ);
         }
         return request;
     }

@@ -46,9 +46,9 @@ public final class LimitedCaller {
         String unused = cluster.get();
     }
 
-    /** Returns if the caller may read a file, or change it if {@code writes}; otherwise EACCES. */
-    void requireFile(long inode, ByteString capability, boolean writes) {
-        require(CapabilitySubject.file(InodeId.of(inode)), capability, writes);
+    /** Fails with EACCES unless the capability grants this right to the file. */
+    void requireFile(long inode, ByteString capability, Right right) {
+        require(CapabilitySubject.file(InodeId.of(inode)), capability, right);
     }
 
     /** Whether the caller may read a file. */
@@ -61,25 +61,26 @@ public final class LimitedCaller {
     }
 
     /** As {@link #requireFile}, for a chunk. */
-    public void requireChunk(long chunk, ByteString capability, boolean writes) {
-        require(CapabilitySubject.chunk(cluster.get(), new ChunkId(chunk)), capability, writes);
+    public void requireChunk(long chunk, ByteString capability, Right right) {
+        require(CapabilitySubject.chunk(cluster.get(), new ChunkId(chunk)), capability, right);
     }
 
     /** Returns if the caller may have places for new chunks; otherwise EACCES. */
     void requireNewChunks(ByteString capability) {
-        require(CapabilitySubject.newChunks(), capability, true);
+        require(CapabilitySubject.newChunks(), capability, Right.WRITE);
     }
 
-    private void require(CapabilitySubject subject, ByteString capability, boolean writes) {
-        keys.require(SignedCapability.of(capability.toByteArray()), subject, writes, identity);
+    private void require(CapabilitySubject subject, ByteString capability, Right right) {
+        keys.require(SignedCapability.of(capability.toByteArray()), subject, right == Right.WRITE, identity);
     }
 
-    /** The right to read a chunk, or to write it if {@code writes}. */
-    ByteString signChunk(long chunk, boolean writes) {
-        Duration lifetime = writes ? CapabilityKeys.CHUNK_WRITE_LIFETIME : CapabilityKeys.CHUNK_READ_LIFETIME;
+    /** Returns a capability that grants this right to a chunk. */
+    ByteString signChunk(long chunk, Right right) {
+        Duration lifetime =
+                right == Right.WRITE ? CapabilityKeys.CHUNK_WRITE_LIFETIME : CapabilityKeys.CHUNK_READ_LIFETIME;
         CapabilitySubject subject = CapabilitySubject.chunk(cluster.get(), new ChunkId(chunk));
         return ByteString.copyFrom(
-                keys.sign(subject, writes, identity, lifetime).encoded());
+                keys.sign(subject, right == Right.WRITE, identity, lifetime).encoded());
     }
 
     /**
@@ -105,6 +106,12 @@ public final class LimitedCaller {
 
     /** Requires the right to read a file in the snapshot with this epoch, or the live file for epoch 0. */
     void requireReadable(long inode, long epoch, ByteString capability) {
-        require(CapabilitySubject.file(InodeId.of(inode), epoch), capability, false);
+        require(CapabilitySubject.file(InodeId.of(inode), epoch), capability, Right.READ);
+    }
+
+    /** The access that a capability grants. */
+    public enum Right {
+        READ,
+        WRITE
     }
 }

@@ -1,6 +1,7 @@
 package io.dbfs.cluster.capability;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.cluster.capability.LimitedCaller.Right;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.proto.ChangesGrpc;
@@ -50,11 +51,11 @@ final class LockRules {
     }
 
     private static void requireFile(LockRequest request, long inode, LimitedCaller caller) {
-        caller.requireFile(inode, request.getCapability(), false);
+        caller.requireFile(inode, request.getCapability(), Right.READ);
     }
 
     private static TestLockRequest test(TestLockRequest request, LimitedCaller caller) {
-        caller.requireFile(request.getInode(), request.getCapability(), false);
+        caller.requireFile(request.getInode(), request.getCapability(), Right.READ);
         return request.toBuilder()
                 .setHolder(caller.session(request.getHolder()))
                 .build();
@@ -66,7 +67,7 @@ final class LockRules {
         for (int i = 0; i < request.getWaitingCount(); i++) {
             WaitingTicket waiting = request.getWaiting(i);
             ByteString capability = request.getCapabilities(i);
-            caller.requireFile(waiting.getInode(), capability, false);
+            caller.requireFile(waiting.getInode(), capability, Right.READ);
         }
         return request.toBuilder()
                 .setHolder(caller.session(request.getHolder()))

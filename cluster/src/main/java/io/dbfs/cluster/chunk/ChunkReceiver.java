@@ -1,6 +1,7 @@
 package io.dbfs.cluster.chunk;
 
 import io.dbfs.cluster.capability.LimitedCaller;
+import io.dbfs.cluster.capability.LimitedCaller.Right;
 import io.dbfs.cluster.capability.LimitedCallers;
 import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.common.ChunkId;
@@ -162,7 +163,7 @@ final class ChunkReceiver implements AutoCloseable {
         callers.requireCluster(begin.getCluster());
         limited.ifPresent(caller -> {
             caller.awaitKeyOf(begin.getCapability());
-            caller.requireChunk(begin.getChunkId(), begin.getCapability(), true);
+            caller.requireChunk(begin.getChunkId(), begin.getCapability(), Right.WRITE);
         });
         return limited.map(LimitedCaller::cluster).orElse(begin.getCluster());
     }

@@ -1,6 +1,7 @@
 package io.dbfs.cluster.chunk;
 
 import io.dbfs.cluster.capability.LimitedCaller;
+import io.dbfs.cluster.capability.LimitedCaller.Right;
 import io.dbfs.cluster.capability.LimitedCallers;
 import io.dbfs.cluster.chunk.store.ChunkStore;
 import io.dbfs.common.Errno;
@@ -181,7 +182,7 @@ public final class ChunkService implements WireService, AutoCloseable {
         }
         try {
             limited.get().awaitKeyOf(request.getCapability());
-            limited.get().requireChunk(request.getChunkId(), request.getCapability(), false);
+            limited.get().requireChunk(request.getChunkId(), request.getCapability(), Right.READ);
         } catch (FsException refusal) {
             ChunkSender.refuse(client, refusal);
             return;

@@ -92,7 +92,7 @@ final class ContentsQueries {
     private boolean keepsMajority(List<Integer> lost, List<Member> members) {
         long voters = members.stream().filter(Member::votes).count();
         long left = nodes.records().stream()
-                .filter(node -> members.contains(new Member(node.getRaftAddress(), true)))
+                .filter(node -> members.contains(Member.voter(node.getRaftAddress())))
                 .filter(node -> !lost.contains(node.getNodeId()) && nodes.health(node.getNodeId()) != Health.DEAD)
                 .count();
         return left > voters / 2;

@@ -86,7 +86,7 @@ final class LeaderSpace {
         List<Member> voters = members.get().stream().filter(Member::votes).toList();
         List<String> found = addresses
                 .distinct()
-                .filter(address -> voters.contains(new Member(address, true)))
+                .filter(address -> voters.contains(Member.voter(address)))
                 .toList();
         return voters.size() > 2 && 2 * found.size() > voters.size() ? found : List.of();
     }

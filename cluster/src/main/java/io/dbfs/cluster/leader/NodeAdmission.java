@@ -135,7 +135,7 @@ final class NodeAdmission {
         ListNodesReply.Builder reply = ListNodesReply.newBuilder();
         for (ListedNode.Builder node : nodes.listed()) {
             String raft = node.getRecord().getRaftAddress();
-            reply.addNodes(node.setVotes(members.contains(new Member(raft, true)))
+            reply.addNodes(node.setVotes(members.contains(Member.voter(raft)))
                     .setLeads(raft.equals(leading))
                     .setMaintenanceMillis(maintenance.leftMillis(node.getRecord()))
                     .setHoldsChunks(group.readNow(
@@ -163,7 +163,7 @@ final class NodeAdmission {
                         .toList(),
                 ReplicaCounts.most(group.readNow(ContentsView::cluster)),
                 peers.stream()
-                        .filter(peer -> members.contains(new Member(peer.raftAddress(), true)))
+                        .filter(peer -> members.contains(Member.voter(peer.raftAddress())))
                         .toList(),
                 peers.stream()
                         .filter(peer -> peer.raftAddress().equals(node.getRaftAddress()))

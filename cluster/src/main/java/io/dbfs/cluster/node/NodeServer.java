@@ -311,7 +311,7 @@ public final class NodeServer implements AutoCloseable {
     private static List<Member> founders(NodeConfig config) {
         List<Member> founders = config.self().founders().stream()
                 .map(ServerAddress::raft)
-                .map(raft -> new Member(raft, true))
+                .map(Member::voter)
                 .toList();
         boolean founds = founders.stream()
                 .anyMatch(member ->

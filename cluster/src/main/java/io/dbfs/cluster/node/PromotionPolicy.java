@@ -29,7 +29,7 @@ final class PromotionPolicy {
         }
         long voting = survivors.stream()
                 .filter(node -> node.getLastIndex() != 0)
-                .map(node -> new Member(node.getRaftAddress(), true))
+                .map(node -> Member.voter(node.getRaftAddress()))
                 .distinct()
                 .filter(members::contains)
                 .count();

@@ -374,7 +374,7 @@ final class Reporter {
                 .setAddress(node.getAddress())
                 .setStopped(node.getStopped())
                 .setHealth(node.getState() == NodeState.GONE ? Health.DEAD : Health.HEALTH_UNSPECIFIED)
-                .setVotes(members.contains(new Member(node.getRaftAddress(), true)))
+                .setVotes(members.contains(Member.voter(node.getRaftAddress())))
                 .setDrains(node.getState() == NodeState.LEAVING)
                 .setMaintenanceUntilMillis(node.getMaintenanceUntilMillis())
                 .setHost(FailureDomain.of(node).host())

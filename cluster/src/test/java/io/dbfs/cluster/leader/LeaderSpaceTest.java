@@ -18,9 +18,8 @@ import org.junit.jupiter.api.Test;
 
 final class LeaderSpaceTest {
     private static final Duration NEVER = Duration.ofHours(1);
-    private static final List<Member> VOTERS = Stream.of(1, 2, 3)
-            .map(node -> new Member("node-" + node + ":2", true))
-            .toList();
+    private static final List<Member> VOTERS =
+            Stream.of(1, 2, 3).map(node -> Member.voter("node-" + node + ":2")).toList();
 
     private final NodeWatch nodes = new NodeWatch(() -> 0, NEVER, NEVER, NEVER);
     private final Set<String> successors = new HashSet<>();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class PromotionPolicyTest {
     private static final List<Member> VOTERS =
-            Stream.of("a", "b", "c").map(name -> new Member(name + ":1", true)).toList();
+            Stream.of("a", "b", "c").map(name -> Member.voter(name + ":1")).toList();
 
     private static Survivor node(String name, long term, long index) {
         return Survivor.newBuilder()

@@ -153,5 +153,13 @@ public interface ReplicatedGroup extends AutoCloseable {
      * @param raftAddress "host:port" of its Raft endpoint, its identity
      * @param votes false for a learner
      */
-    record Member(String raftAddress, boolean votes) {}
+    record Member(String raftAddress, boolean votes) {
+        public static Member voter(String raftAddress) {
+            return new Member(raftAddress, true);
+        }
+
+        public static Member learner(String raftAddress) {
+            return new Member(raftAddress, false);
+        }
+    }
 }

@@ -157,10 +157,14 @@ public final class CertificateAuthority {
         GeneralName[] names =
                 hosts.stream().flatMap(CertificateAuthority::namesOf).toArray(GeneralName[]::new);
         ExtensionsGenerator extensions = new ExtensionsGenerator();
-        add(extensions, Extension.basicConstraints, true, new BasicConstraints(false));
-        add(extensions, Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-        add(extensions, Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
-        add(extensions, Extension.subjectAlternativeName, false, new GeneralNames(names));
+        add(extensions, Extension.basicConstraints, Criticality.CRITICAL, new BasicConstraints(false));
+        add(extensions, Extension.keyUsage, Criticality.CRITICAL, new KeyUsage(KeyUsage.digitalSignature));
+        add(
+                extensions,
+                Extension.extendedKeyUsage,
+                Criticality.NON_CRITICAL,
+                new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
+        add(extensions, Extension.subjectAlternativeName, Criticality.NON_CRITICAL, new GeneralNames(names));
         X500Name name = new X500NameBuilder(BCStyle.INSTANCE)
                 .addRDN(BCStyle.O, system())
                 .addRDN(BCStyle.CN, "S3 endpoint")
@@ -214,26 +218,34 @@ public final class CertificateAuthority {
             names.add(new GeneralName(GeneralName.dNSName, GATEWAY_NAME));
         }
         ExtensionsGenerator extensions = new ExtensionsGenerator();
-        add(extensions, Extension.basicConstraints, true, new BasicConstraints(false));
-        add(extensions, Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-        add(extensions, Extension.extendedKeyUsage, false, new ExtendedKeyUsage(new KeyPurposeId[] {
+        add(extensions, Extension.basicConstraints, Criticality.CRITICAL, new BasicConstraints(false));
+        add(extensions, Extension.keyUsage, Criticality.CRITICAL, new KeyUsage(KeyUsage.digitalSignature));
+        add(extensions, Extension.extendedKeyUsage, Criticality.NON_CRITICAL, new ExtendedKeyUsage(new KeyPurposeId[] {
             KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
         }));
-        add(extensions, Extension.subjectAlternativeName, false, new GeneralNames(names.toArray(GeneralName[]::new)));
+        add(
+                extensions,
+                Extension.subjectAlternativeName,
+                Criticality.NON_CRITICAL,
+                new GeneralNames(names.toArray(GeneralName[]::new)));
         return extensions;
     }
 
     private static ExtensionsGenerator authorityUsage() {
         ExtensionsGenerator extensions = new ExtensionsGenerator();
-        add(extensions, Extension.basicConstraints, true, new BasicConstraints(true));
-        add(extensions, Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+        add(extensions, Extension.basicConstraints, Criticality.CRITICAL, new BasicConstraints(true));
+        add(
+                extensions,
+                Extension.keyUsage,
+                Criticality.CRITICAL,
+                new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
         return extensions;
     }
 
     private static void add(
-            ExtensionsGenerator extensions, ASN1ObjectIdentifier type, boolean critical, ASN1Encodable value) {
+            ExtensionsGenerator extensions, ASN1ObjectIdentifier type, Criticality criticality, ASN1Encodable value) {
         try {
-            extensions.addExtension(type, critical, value);
+            extensions.addExtension(type, criticality == Criticality.CRITICAL, value);
         } catch (IOException e) {
             throw new IllegalStateException("an extension that cannot be encoded", e);
         }
@@ -252,11 +264,15 @@ public final class CertificateAuthority {
                     subject.name,
                     subject.key);
             JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
-            add(extensions, Extension.subjectKeyIdentifier, false, identifiers.createSubjectKeyIdentifier(subject.key));
+            add(
+                    extensions,
+                    Extension.subjectKeyIdentifier,
+                    Criticality.NON_CRITICAL,
+                    identifiers.createSubjectKeyIdentifier(subject.key));
             add(
                     extensions,
                     Extension.authorityKeyIdentifier,
-                    false,
+                    Criticality.NON_CRITICAL,
                     identifiers.createAuthorityKeyIdentifier(issuerKey));
             for (ASN1ObjectIdentifier type : extensions.generate().getExtensionOIDs()) {
                 builder.addExtension(extensions.generate().getExtension(type));
@@ -266,5 +282,11 @@ public final class CertificateAuthority {
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
             throw new IllegalStateException("a certificate that cannot be signed", e);
         }
+    }
+
+    /** A verifier must reject a certificate that has an unknown critical extension. */
+    private enum Criticality {
+        CRITICAL,
+        NON_CRITICAL
     }
 }

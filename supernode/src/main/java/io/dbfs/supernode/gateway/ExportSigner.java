@@ -30,23 +30,23 @@ final class ExportSigner {
     /** The capability for a file, or for {@link CapabilitySubject#NEW_CHUNKS}; empty if there is no right. */
     ByteString sign(InodeId file) {
         if (file.equals(CapabilitySubject.NEW_CHUNKS)) {
-            return scope.rules().getReadOnly() ? ByteString.EMPTY : sign(CapabilitySubject.newChunks(), true);
+            return scope.rules().getReadOnly()
+                    ? ByteString.EMPTY
+                    : sign(CapabilitySubject.newChunks(), FileRight.WRITE);
         }
         FileRight right = scope.right(file);
-        return right == FileRight.NONE
-                ? ByteString.EMPTY
-                : sign(CapabilitySubject.file(file), right == FileRight.WRITE);
+        return right == FileRight.NONE ? ByteString.EMPTY : sign(CapabilitySubject.file(file), right);
     }
 
-    private ByteString sign(CapabilitySubject subject, boolean writes) {
-        return ByteString.copyFrom(
-                keys.sign(subject, writes, holder, CapabilityKeys.FILE_LIFETIME).encoded());
+    private ByteString sign(CapabilitySubject subject, FileRight right) {
+        return ByteString.copyFrom(keys.sign(subject, right == FileRight.WRITE, holder, CapabilityKeys.FILE_LIFETIME)
+                .encoded());
     }
 
     /** Signs the right to read a file in a snapshot, from which this signer must have been made. Empty if the caller has none. */
     ByteString signInSnapshot(InodeId file, long epoch) {
         return scope.right(file) == FileRight.NONE
                 ? ByteString.EMPTY
-                : sign(CapabilitySubject.file(file, epoch), false);
+                : sign(CapabilitySubject.file(file, epoch), FileRight.READ);
     }
 }

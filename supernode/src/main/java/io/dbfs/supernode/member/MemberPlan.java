@@ -37,7 +37,7 @@ final class MemberPlan {
                         .noneMatch(member -> member.raftAddress().equals(address)))
                 .findFirst();
         if (added.isPresent()) {
-            return Optional.of(Stream.concat(members.stream(), Stream.of(new Member(added.get(), false)))
+            return Optional.of(Stream.concat(members.stream(), Stream.of(Member.learner(added.get())))
                     .toList());
         }
         List<Member> planned = planned(staying, members, leader, runs);
@@ -57,7 +57,7 @@ final class MemberPlan {
 
     private static List<Member> planned(
             List<String> staying, List<Member> members, String leader, Predicate<String> runs) {
-        Predicate<String> votes = address -> members.contains(new Member(address, true));
+        Predicate<String> votes = address -> members.contains(Member.voter(address));
         List<String> order = staying.stream()
                 .sorted(Comparator.<String, Boolean>comparing(address -> !address.equals(leader))
                         .thenComparing(address -> !(votes.test(address) && runs.test(address)))

@@ -136,7 +136,7 @@ public final class ChunkLedger {
         }
         ChunkRecord.Builder record = existing.get();
         place(chunk, record, node);
-        setDamaged(record, node, false);
+        removeDamaged(record, node);
     }
 
     private void place(ChunkId chunk, ChunkRecord.Builder record, int node) {
@@ -156,7 +156,7 @@ public final class ChunkLedger {
         if (existing.get().getReplicasCount() > 1) {
             drop(chunk, existing.get(), node);
         } else {
-            setDamaged(existing.get(), node, true);
+            addDamaged(existing.get(), node);
         }
     }
 
@@ -177,14 +177,17 @@ public final class ChunkLedger {
             }
             place(chunk, record, node);
         }
-        setDamaged(record, node, true);
+        addDamaged(record, node);
     }
 
-    private static void setDamaged(ChunkRecord.Builder record, int node, boolean damaged) {
-        boolean was = record.getDamagedList().contains(node);
-        if (damaged && !was && record.getReplicasList().contains(node)) {
+    private static void addDamaged(ChunkRecord.Builder record, int node) {
+        if (!record.getDamagedList().contains(node) && record.getReplicasList().contains(node)) {
             record.addDamaged(node);
-        } else if (!damaged && was) {
+        }
+    }
+
+    private static void removeDamaged(ChunkRecord.Builder record, int node) {
+        if (record.getDamagedList().contains(node)) {
             List<Integer> rest = new ArrayList<>(record.getDamagedList());
             rest.remove(Integer.valueOf(node));
             record.clearDamaged().addAllDamaged(rest);
@@ -306,7 +309,7 @@ public final class ChunkLedger {
         List<Integer> rest = new ArrayList<>(record.getReplicasList());
         rest.remove(at);
         record.clearReplicas().addAllReplicas(rest);
-        setDamaged(record, node, false);
+        removeDamaged(record, node);
         ContentsTables.ON_NODE.remove(state.changes(), new NodeChunk(node, chunk));
         // A node that was removed by force asks for no deletions.
         if (state.node(node).isPresent()) {

@@ -164,7 +164,7 @@ public final class NodeWatch {
     /** Whether so many voters have only their reserve left that more metadata could halt the cluster. */
     public synchronized boolean areVotersFull(List<Member> members) {
         long full = nodes.values().stream()
-                .filter(node -> members.contains(new Member(node.record.getRaftAddress(), true)))
+                .filter(node -> members.contains(Member.voter(node.record.getRaftAddress())))
                 .filter(node -> node.report != null && node.report.getUsableFreeBytes() <= 0)
                 .count();
         return ReplicaSpace.isQuorumAtRisk(

@@ -81,7 +81,7 @@ public final class VoterPolicy {
                 .forEach(founder -> all.add(new Peer(
                         founder, FailureDomain.ofHost(HostPort.parse(founder).host()), Standing.SILENT)));
         List<Peer> voters = all.stream()
-                .filter(peer -> members.contains(new Member(peer.raftAddress(), true)))
+                .filter(peer -> members.contains(Member.voter(peer.raftAddress())))
                 .toList();
         List<Peer> desired = desired(all, voters, leader);
         List<Peer> removable = voters.stream()
@@ -110,12 +110,12 @@ public final class VoterPolicy {
             return Optional.of(new Change.Remove(toRemove.get(0).raftAddress()));
         }
         if (!toAdd.isEmpty()) {
-            return Optional.of(new Change.Put(new Member(toAdd.get(0).raftAddress(), true)));
+            return Optional.of(new Change.Put(Member.voter(toAdd.get(0).raftAddress())));
         }
         return toRemove.stream()
                 .filter(peer -> keepsMajority(voters, peer))
                 .findFirst()
-                .map(peer -> new Change.Put(new Member(peer.raftAddress(), false)));
+                .map(peer -> new Change.Put(Member.learner(peer.raftAddress())));
     }
 
     /** Adds a live node that is not a member as a learner. */
@@ -125,7 +125,7 @@ public final class VoterPolicy {
                 .filter(peer -> members.stream()
                         .noneMatch(member -> member.raftAddress().equals(peer.raftAddress())))
                 .findFirst()
-                .map(peer -> new Change.Put(new Member(peer.raftAddress(), false)));
+                .map(peer -> new Change.Put(Member.learner(peer.raftAddress())));
     }
 
     /** Whether the remaining voters have a live majority. */

@@ -61,7 +61,7 @@ class VoterPolicyTest {
         live("d1");
         settle();
         assertEquals(Set.of("a1", "b1", "c1"), voting());
-        assertTrue(members.contains(new Member("d1:1", false)));
+        assertTrue(members.contains(Member.learner("d1:1")));
         live("e1");
         settle();
         assertEquals(Set.of("a1", "b1", "c1", "d1", "e1"), voting());
@@ -191,7 +191,7 @@ class VoterPolicyTest {
         nodes.put("b1", DEAD);
         assertEquals(0, settle());
         learners("d1");
-        assertEquals(Optional.of(new Change.Put(new Member("d1:1", true))), VoterPolicy.next(peers(), members, "a1:1"));
+        assertEquals(Optional.of(new Change.Put(Member.voter("d1:1"))), VoterPolicy.next(peers(), members, "a1:1"));
     }
 
     @Test
@@ -323,14 +323,14 @@ class VoterPolicyTest {
         members.clear();
         for (String name : names) {
             live(name);
-            members.add(new Member(name + ":1", true));
+            members.add(Member.voter(name + ":1"));
         }
     }
 
     private void learners(String... names) {
         for (String name : names) {
             live(name);
-            members.add(new Member(name + ":1", false));
+            members.add(Member.learner(name + ":1"));
         }
     }
 

@@ -38,7 +38,7 @@ public record Create(CreateOperation request, Caller caller, HomeChoice home) im
         Inode.Builder inode = make(transaction, parent);
         transaction.addEntry(parent, name, inode.build());
         PublishedChanges.named(transaction, parent, name, inode);
-        return new Result(inode.build(), true);
+        return Result.ofCreated(inode);
     }
 
     private void requireType() {

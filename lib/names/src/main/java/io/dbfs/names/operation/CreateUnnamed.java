@@ -43,6 +43,6 @@ public record CreateUnnamed(StampedNameOperation stamped, HomeChoice home) imple
                 parent.getId(),
                 new SessionId(stamped.getSession()),
                 !request.getStaysUnnamed());
-        return new Result(inode.build(), true);
+        return Result.ofCreated(inode);
     }
 }

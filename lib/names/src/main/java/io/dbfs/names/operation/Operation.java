@@ -20,6 +20,12 @@ public interface Operation {
      * @param created whether a new inode was created
      */
     record Result(@Nullable Inode inode, boolean created) {
+        static final Result NONE = new Result(null, false);
+
+        static Result ofCreated(Inode.Builder inode) {
+            return new Result(inode.build(), true);
+        }
+
         static Result of(Inode inode) {
             return new Result(inode, false);
         }

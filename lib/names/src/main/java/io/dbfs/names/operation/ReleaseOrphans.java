@@ -18,6 +18,6 @@ public record ReleaseOrphans(ReleaseOrphansOperation request) implements Operati
                 OrphanWaits.release(transaction, session, new InodeId(inode));
             }
         }
-        return new Result(null, false);
+        return Result.NONE;
     }
 }

@@ -29,6 +29,6 @@ public record SetPolicy(SetPolicyCommand request) implements Operation {
                 transaction.edit(id).setMirrored(request.getMirrored());
             }
         }
-        return new Result(null, false);
+        return Result.NONE;
     }
 }

@@ -34,7 +34,7 @@ public record SetStorageClass(SetStorageClassRequest request) implements Operati
                 }
             }
         }
-        return new Result(null, false);
+        return Result.NONE;
     }
 
     private boolean changes(InodeOrBuilder inode) {

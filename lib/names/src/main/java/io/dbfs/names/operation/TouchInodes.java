@@ -30,6 +30,6 @@ public record TouchInodes(TouchInodesOperation request) implements Operation {
                 transaction.edit(id).setAtimeNanos(access.getAtimeNanos());
             }
         }
-        return new Result(null, false);
+        return Result.NONE;
     }
 }
