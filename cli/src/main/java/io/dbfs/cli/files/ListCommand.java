@@ -86,7 +86,7 @@ public final class ListCommand extends FilesCommand implements PathOperands.Sour
 
     /** As in ls(1), a symbolic link is only followed if it leads to a directory. */
     private static FileInfo describe(FilesClient client, FilePath path, boolean follows) {
-        FileInfo file = client.stat(path.toBytes(), false);
+        FileInfo file = client.stat(path.toBytes(), /* follows= */ false);
         return follows && file.getType() == FileType.SYMLINK
                 ? new RemotePaths(client).directory(path).orElse(file)
                 : file;

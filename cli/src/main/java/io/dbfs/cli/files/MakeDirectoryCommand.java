@@ -46,7 +46,7 @@ public final class MakeDirectoryCommand extends FilesCommand {
             outcomes.count(Outcomes.naming(Quoting.name(operand), () -> {
                 FilePath path = remote.resolve(operand);
                 FileLocation location = new FileLocation(path.toBytes(), 0);
-                if (!parents && remote.find(location, false).isPresent()) {
+                if (!parents && remote.find(location, /* follows= */ false).isPresent()) {
                     throw new FsException(Errno.EEXIST, path + ": already exists");
                 }
                 if (!parents) {

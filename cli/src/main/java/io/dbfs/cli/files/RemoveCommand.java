@@ -72,7 +72,7 @@ public final class RemoveCommand extends FilesCommand implements PathOperands.So
         if (path.isRoot()) {
             throw CommandFailure.failed("refusing to remove the root directory; use '/*' to remove its entries");
         }
-        if (mustBeDirectory && client.stat(path.toBytes(), false).getType() != FileType.DIRECTORY) {
+        if (mustBeDirectory && client.stat(path.toBytes(), /* follows= */ false).getType() != FileType.DIRECTORY) {
             throw new FsException(Errno.ENOTDIR, path + " is a symbolic link; omit the final slash to remove it");
         }
         try {

@@ -37,7 +37,7 @@ public final class TagCommand extends FilesCommand {
     protected void run(FilesClient client, FilePrinter printer) {
         ByteString file = ByteText.encode(path);
         FileInfo found = assignments.isEmpty()
-                ? client.stat(file, true)
+                ? client.stat(file, /* follows= */ true)
                 : client.update(UpdateRequest.newBuilder()
                         .setPath(file)
                         .setTags(changes())

@@ -168,13 +168,13 @@ final class DescriptorServer implements AutoCloseable {
         String path = chunk.path().toString();
         if (direct && chunk.direct()) {
             try {
-                return ReadableFile.open(path, true);
+                return ReadableFile.open(path, /* direct= */ true);
             } catch (NativeException e) {
                 LOG.debug("{} does not support direct I/O: {}", path, e.getMessage());
             }
         }
         try {
-            return ReadableFile.open(path, false);
+            return ReadableFile.open(path, /* direct= */ false);
         } catch (NativeException e) {
             LOG.debug("{} cannot be opened: {}", path, e.getMessage());
             throw new FsException(Errno.EIO, "the chunk's file cannot be opened");

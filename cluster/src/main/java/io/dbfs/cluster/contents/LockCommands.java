@@ -104,7 +104,7 @@ final class LockCommands {
         LockTable table = tables.of(inode);
         if (wanted.flock()) {
             // Converting a flock releases it first: otherwise two shared holders that both upgrade would deadlock.
-            table.release(wanted.owner(), true, wanted.start(), wanted.end());
+            table.release(wanted.owner(), /* flock= */ true, wanted.start(), wanted.end());
         }
         if (table.conflict(wanted).isEmpty()) {
             table.grant(wanted);

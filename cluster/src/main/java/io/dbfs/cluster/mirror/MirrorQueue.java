@@ -87,7 +87,7 @@ final class MirrorQueue {
     /** Queues a file that may differ. */
     synchronized void add(InodeId inode, long sizeBytes, long nowNanos) {
         replies.computeIfAbsent(lastReply, copied -> new Reply(reached, 0));
-        put(inode, new Waiting(lastReply, nowNanos, sizeBytes, 0, false));
+        put(inode, new Waiting(lastReply, nowNanos, sizeBytes, 0, /* dropped= */ false));
         differing.add(inode);
     }
 

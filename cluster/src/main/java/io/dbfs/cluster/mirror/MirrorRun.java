@@ -154,7 +154,7 @@ final class MirrorRun implements LogFollower.Consumer, AutoCloseable {
         long now = time.epochNanos();
         // This comes first, so that a cluster that has started empty at the source's address cannot invalidate the
         // position.
-        ChangePosition end = source.probe(false);
+        ChangePosition end = source.probe(/* copying= */ false);
         sourceLog.require(end);
         if (reason != null) {
             throw new FsException(Errno.ESTALE, String.valueOf(reason.getMessage()), reason);
@@ -262,7 +262,7 @@ final class MirrorRun implements LogFollower.Consumer, AutoCloseable {
         private void renew() {
             renewedNanos = time.monotonicNanos();
             try {
-                ChangePosition unused = source.probe(true);
+                ChangePosition unused = source.probe(/* copying= */ true);
             } catch (FsException failure) {
                 // The nodes serve chunks during an election, so a long copy need not start again.
                 LOG.info(

@@ -65,7 +65,7 @@ final class FileQueries {
     }
 
     private String file(FilesClient client, ByteString path) {
-        JsonObject file = describe(client.stat(path, false), owners.get());
+        JsonObject file = describe(client.stat(path, /* follows= */ false), owners.get());
         file.add("snapshot", SnapshotPath.describe(client, path));
         return file.toString();
     }
@@ -84,13 +84,16 @@ final class FileQueries {
         CancellableContext call = Context.current().withCancellation();
         boolean isCut = false;
         try {
-            call.run(() -> client.list(path, false, entry -> {
-                if (!entries.isFull()) {
-                    entries.add(describe(entry, names));
-                } else {
-                    call.cancel(null);
-                }
-            }));
+            call.run(() -> client.list(
+                    path,
+                    /* recursive= */ false,
+                    entry -> {
+                        if (!entries.isFull()) {
+                            entries.add(describe(entry, names));
+                        } else {
+                            call.cancel(null);
+                        }
+                    }));
         } catch (StatusRuntimeException e) {
             if (!call.isCancelled()) {
                 throw e;

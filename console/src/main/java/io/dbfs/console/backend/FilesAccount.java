@@ -89,7 +89,7 @@ final class FilesAccount implements ConsoleAccount {
 
     /** @throws ConsoleRefusal if gateways do not accept this user */
     void check() {
-        FileInfo unused = Refused.from(() -> client().stat(ROOT, true));
+        FileInfo unused = Refused.from(() -> client().stat(ROOT, /* follows= */ true));
     }
 
     @Override
@@ -121,7 +121,7 @@ final class FilesAccount implements ConsoleAccount {
         FileInfo info = Refused.from(() -> {
             try {
                 FileInfo found = client().read(file, offset, length, bytes);
-                return found.getInode() == 0 ? client().stat(file, true) : found;
+                return found.getInode() == 0 ? client().stat(file, /* follows= */ true) : found;
             } catch (IOException e) {
                 throw new IllegalStateException("cannot write to the memory buffer", e);
             }

@@ -58,7 +58,7 @@ record SnapshotPath(String directory, String name, String below) {
 
     private static Optional<FileInfo> statIfExists(FilesClient client, ByteString path) {
         try {
-            return Optional.of(client.stat(path, false));
+            return Optional.of(client.stat(path, /* follows= */ false));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
                 throw e;
@@ -97,7 +97,7 @@ record SnapshotPath(String directory, String name, String below) {
      * numbers differ between the two views, so the times are compared.
      */
     boolean hadSamePath(FilesClient client) {
-        FileInfo entered = client.stat(EncodedPath.decode(directory + LISTING + "/" + name), false);
+        FileInfo entered = client.stat(EncodedPath.decode(directory + LISTING + "/" + name), /* follows= */ false);
         return statIfExists(client, EncodedPath.decode(LISTING + "/" + name + directory))
                 .filter(then -> then.getCtimeNanos() == entered.getCtimeNanos()
                         && then.getMtimeNanos() == entered.getMtimeNanos())

@@ -31,10 +31,13 @@ record SnapshotQueries(Supplier<List<Snapshot>> all) {
         String directory = CharMatcher.is('/').trimTrailingFrom(EncodedPath.encode(path));
         Set<String> visible = new HashSet<>();
         if (SnapshotPath.hasSnapshots(client, directory)) {
-            client.list(SnapshotPath.listingOf(directory), false, entry -> {
-                String entered = entry.getPath().toStringUtf8();
-                visible.add(entered.substring(entered.lastIndexOf('/') + 1));
-            });
+            client.list(
+                    SnapshotPath.listingOf(directory),
+                    /* recursive= */ false,
+                    entry -> {
+                        String entered = entry.getPath().toStringUtf8();
+                        visible.add(entered.substring(entered.lastIndexOf('/') + 1));
+                    });
         }
         JsonArray snapshots = new JsonArray();
         for (Snapshot snapshot : Lists.reverse(visible.isEmpty() ? List.<Snapshot>of() : all.get())) {

@@ -69,7 +69,7 @@ public final class DownloadOperands {
     }
 
     private void copy(FilePath match, String operand) throws IOException {
-        FileInfo source = client.stat(match.toBytes(), true);
+        FileInfo source = client.stat(match.toBytes(), /* follows= */ true);
         boolean isDirectory = source.getType() == FileType.DIRECTORY;
         if (isDirectory) {
             rules.requireRecursive(match);

@@ -27,7 +27,7 @@ record LocalEntry(LocalFile directory, ByteString name, TreePath path) {
     private static final int PRIVATE = 0600;
 
     Optional<LocalStatus> find() throws NativeException {
-        return directory.find(name.toByteArray(), false);
+        return directory.find(name.toByteArray(), /* follows= */ false);
     }
 
     /** Downloads a file under a temporary name and renames it when it is complete. */

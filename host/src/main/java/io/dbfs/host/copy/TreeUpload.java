@@ -92,7 +92,7 @@ public final class TreeUpload {
         LocalFile start = LocalFile.directory(operand.startsWith("/") ? new byte[] {'/'} : new byte[] {'.'});
         TargetDirectory pending = new TargetDirectory(null, start::close);
         try {
-            Source source = new Source(start, name, TreePath.of(ByteText.encode(operand)), true);
+            Source source = new Source(start, name, TreePath.of(ByteText.encode(operand)), /* follows= */ true);
             LocalStatus status = status(source);
             if (claimsName) {
                 copies.claim(target.toBytes(), status.isDirectory());

@@ -41,7 +41,7 @@ public final class RemotePaths {
     public void expand(String pattern, Consumer<FilePath> matches) {
         List<String> parts = parts(pattern);
         boolean onlyDirectories = pattern.endsWith("/") || SystemPath.endsWithDots(pattern);
-        if (new Expansion(parts, onlyDirectories, matches).from(ROOT, 0, false) == 0) {
+        if (new Expansion(parts, onlyDirectories, matches).from(ROOT, 0, /* afterWildcard= */ false) == 0) {
             throw CommandFailure.failed(Quoting.line(pattern) + ": nothing matches");
         }
     }
@@ -88,7 +88,7 @@ public final class RemotePaths {
         for (int links = 0; !left.isEmpty(); ) {
             String name = left.remove();
             FilePath next = name.equals("..") ? parent(real) : entry(real, name);
-            FileInfo found = client.stat(next.toBytes(), false);
+            FileInfo found = client.stat(next.toBytes(), /* follows= */ false);
             if (found.getType() == FileType.DIRECTORY) {
                 real = next;
             } else if (found.getType() != FileType.SYMLINK) {
@@ -123,7 +123,7 @@ public final class RemotePaths {
      */
     public void requireDirectory(FilePath path, String remedy) {
         try {
-            if (client.stat(path.toBytes(), true).getType() != FileType.DIRECTORY) {
+            if (client.stat(path.toBytes(), /* follows= */ true).getType() != FileType.DIRECTORY) {
                 throw new FsException(Errno.ENOTDIR, path + " is not a directory");
             }
         } catch (StatusRuntimeException e) {
@@ -136,7 +136,8 @@ public final class RemotePaths {
 
     /** Describes the directory that a path leads to, if it leads to one. */
     public Optional<FileInfo> directory(FilePath path) {
-        return find(new FileLocation(path.toBytes(), 0), true).filter(file -> file.getType() == FileType.DIRECTORY);
+        return find(new FileLocation(path.toBytes(), 0), /* follows= */ true)
+                .filter(file -> file.getType() == FileType.DIRECTORY);
     }
 
     private final class Expansion {
@@ -170,12 +171,13 @@ public final class RemotePaths {
                     return 0;
                 }
                 // A missing file fails here with ENOENT.
-                FileInfo file = client.stat(path.toBytes(), true);
+                FileInfo file = client.stat(path.toBytes(), /* follows= */ true);
                 throw new FsException(Errno.ENOTDIR, Quoting.name(file.getPath()) + " is not a directory");
             }
             if (afterWildcard
                     && first < parts.size()
-                    && find(new FileLocation(path.toBytes(), 0), false).isEmpty()) {
+                    && find(new FileLocation(path.toBytes(), 0), /* follows= */ false)
+                            .isEmpty()) {
                 return 0;
             }
             matches.accept(path);
@@ -190,7 +192,7 @@ public final class RemotePaths {
                 Optional<String> name = tree.next()
                         .map(found -> ByteText.decode(found.path().name()))
                         .filter(pattern::matches);
-                count += name.isPresent() ? from(entry(path, name.get()), next, true) : 0;
+                count += name.isPresent() ? from(entry(path, name.get()), next, /* afterWildcard= */ true) : 0;
             }
             return count;
         }

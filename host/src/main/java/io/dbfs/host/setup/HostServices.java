@@ -39,7 +39,7 @@ final class HostServices {
     /** Lets the unit of a server, if it has one, write to its data directory. */
     void prepare(ServiceFile service) throws IOException {
         if (service.unit().isPresent() && !service.data().orElseThrow().startsWith(UNIT_STATE)) {
-            DataPreparation.prepare(service.path(), false);
+            DataPreparation.prepare(service.path(), /* replaceLost= */ false);
         }
     }
 

@@ -62,7 +62,7 @@ record ObjectDeletions(S3Call call) {
             if (!version.equals("null")) {
                 return Optional.of(S3Exception.unknownVersion(version));
             }
-            removal.delete(ObjectKey.parse(key), new WriteCondition(false, object.findText("ETag")));
+            removal.delete(ObjectKey.parse(key), new WriteCondition(/* mustBeNew= */ false, object.findText("ETag")));
             return Optional.empty();
         } catch (S3Exception e) {
             return Optional.of(e);

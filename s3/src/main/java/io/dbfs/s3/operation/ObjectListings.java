@@ -18,7 +18,7 @@ record ObjectListings(S3Call call) {
         KeyPage page = KeyListing.read(call.bucket(), query);
         XmlWriter result = begin("ListBucketResult", query, page, keys).add("Marker", keys.encode(query.after()));
         page.next().ifPresent(next -> result.add("NextMarker", keys.encode(next)));
-        send(result, page, keys, true);
+        send(result, page, keys, /* withOwners= */ true);
     }
 
     void listVersion2() {
@@ -61,7 +61,7 @@ record ObjectListings(S3Call call) {
                 .ifPresent(
                         next -> result.add("NextKeyMarker", keys.encode(next)).add("NextVersionIdMarker", "null"));
         for (KeyPage.Item object : page.objects()) {
-            describe(result.open("Version"), object, keys, true)
+            describe(result.open("Version"), object, keys, /* withOwner= */ true)
                     .add("VersionId", "null")
                     .add("IsLatest", true)
                     .close();

@@ -52,9 +52,11 @@ public final class S3Reply {
     }
 
     /** Sends a part of the body, whose length has been set as a header. */
-    public void write(ByteBuffer data) { write(data, /* last= */ false); }
+    public void write(ByteBuffer data) {
+        write(data, /* last= */ false);
+    }
 
-private void write(ByteBuffer data, boolean last) {
+    private void write(ByteBuffer data, boolean last) {
         try {
             Content.Sink.write(http, last, data);
         } catch (IOException e) {
@@ -64,7 +66,7 @@ private void write(ByteBuffer data, boolean last) {
 
     /** Sends a document as the whole body. */
     public void send(XmlWriter document) {
-        writeDocument(document.finish(), true);
+        writeDocument(document.finish(), /* last= */ true);
     }
 
     /**
@@ -73,7 +75,7 @@ private void write(ByteBuffer data, boolean last) {
      */
     public void keepAlive() {
         if (nanoTime.getAsLong() - lastSentNanos > SILENCE_NANOS_MAX) {
-            writeDocument(" ", false);
+            writeDocument(" ", /* last= */ false);
             lastSentNanos = nanoTime.getAsLong();
         }
     }

@@ -15,12 +15,12 @@ public final class UriText {
 
     /** Encodes everything except the unreserved characters of RFC 3986. */
     public static String encode(String text) {
-        return encode(text, false);
+        return encode(text, /* keepsSlashes= */ false);
     }
 
     /** As {@link #encode}, but keeps slashes. */
     public static String encodePath(String text) {
-        return encode(text, true);
+        return encode(text, /* keepsSlashes= */ true);
     }
 
     private static String encode(String text, boolean keepsSlashes) {

@@ -58,7 +58,7 @@ public final class OwnedFiles implements FilePages {
             if (e.errno() != Errno.EBUSY) {
                 throw e;
             }
-            return new Walk(new Listing(files, user, path, true), owner);
+            return new Walk(new Listing(files, user, path, /* recursive= */ true), owner);
         }
     }
 

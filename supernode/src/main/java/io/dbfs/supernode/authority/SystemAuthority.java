@@ -172,7 +172,7 @@ public final class SystemAuthority {
         CertificateAuthority successor = current.successor(clock.instant());
         byte[] byCurrent = Der.encode(current.certify(successor));
         AuthorityRecord.Builder record = keys.seal(successor).setByPredecessor(ByteString.copyFrom(byCurrent));
-        return add(before, record, List.of(), false).thenCompose(added -> trust());
+        return add(before, record, List.of(), /* allowsPlain= */ false).thenCompose(added -> trust());
     }
 
     /**
@@ -233,8 +233,7 @@ public final class SystemAuthority {
 
     /** Says whether processes without certificates are served; returns whom to trust then. */
     public CompletableFuture<Trust> allowPlain(boolean allowed) {
-        return state
-                .security(SecurityCommand.newBuilder()
+        return state.security(SecurityCommand.newBuilder()
                         .setAllowPlain(AllowPlainCommand.newBuilder().setAllowed(allowed)))
                 .thenCompose(done -> trust());
     }

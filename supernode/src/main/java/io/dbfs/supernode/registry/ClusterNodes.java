@@ -27,7 +27,7 @@ final class ClusterNodes {
         long shrunkNanos = before == null || !before.reported || report.getChunkBytes() < before.report.getChunkBytes()
                 ? nowNanos
                 : before.shrunkNanos;
-        nodes.put(report.getNodeId(), new Entry(report, nowNanos, true, shrunkNanos));
+        nodes.put(report.getNodeId(), new Entry(report, nowNanos, /* reported= */ true, shrunkNanos));
         // A cluster that has started again with empty directories counts its terms from the beginning.
         boolean isNewest =
                 report.getTerm() >= listedTerm || !report.getClusterUuid().equals(listedUuid);
@@ -60,7 +60,7 @@ final class ClusterNodes {
                 .setStopping(member.getStopped())
                 .build();
         boolean dead = member.getHealth() == Health.DEAD;
-        return new Entry(report, dead ? nowNanos - NodeHealth.DEAD_NANOS : nowNanos, false, nowNanos);
+        return new Entry(report, dead ? nowNanos - NodeHealth.DEAD_NANOS : nowNanos, /* reported= */ false, nowNanos);
     }
 
     /**

@@ -153,11 +153,13 @@ public final class SnapshotKeeper implements AutoCloseable {
 
     private void expire() {
         SnapshotSummary summary = state.readHere(names -> names.snapshots().summary());
-        delete(new SnapshotSchedule(summary.getScheduleList()).expired(visible(), time.epochNanos()), false);
+        delete(
+                new SnapshotSchedule(summary.getScheduleList()).expired(visible(), time.epochNanos()),
+                /* early= */ false);
 
         List<Snapshot> early = earlyExpiry.choose(visible(), shortage(summary), time.monotonicNanos());
         early.forEach(snapshot -> LOG.warn("snapshot {} expires early because space is short", snapshot.getName()));
-        delete(early, true);
+        delete(early, /* early= */ true);
     }
 
     private Shortage shortage(SnapshotSummary summary) {

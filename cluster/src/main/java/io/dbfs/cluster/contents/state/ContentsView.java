@@ -349,8 +349,8 @@ public final class ContentsView implements AutoCloseable {
     public List<ListedLock> listLocks(int limit) {
         List<ListedLock> listed = new ArrayList<>();
         ContentsTables.LOCKS.scan(view, (inode, locks) -> {
-            locks.getHeldList().forEach(lock -> listed.add(listed(inode, lock, false)));
-            locks.getWaitingList().forEach(wait -> listed.add(listed(inode, wait.getWanted(), true)));
+            locks.getHeldList().forEach(lock -> listed.add(listed(inode, lock, /* waiting= */ false)));
+            locks.getWaitingList().forEach(wait -> listed.add(listed(inode, wait.getWanted(), /* waiting= */ true)));
             return listed.size() < limit;
         });
         return listed.subList(0, Math.min(limit, listed.size()));

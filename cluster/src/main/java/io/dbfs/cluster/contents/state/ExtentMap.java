@@ -49,7 +49,7 @@ public final class ExtentMap {
 
     /** Deletes the data in [from, to). */
     public void cut(long from, long to) {
-        cut(reaching(from, to, false), from, to);
+        cut(reaching(from, to, /* andNext= */ false), from, to);
     }
 
     /** Deletes up to {@code limit} extents from the start; true if none is left. */
@@ -82,7 +82,7 @@ public final class ExtentMap {
 
     /** The parts of [from, to) that hold data written at or before a version. */
     public List<Range> writtenBy(long version, long from, long to) {
-        return reaching(from, to, false).stream()
+        return reaching(from, to, /* andNext= */ false).stream()
                 .filter(piece -> Long.compareUnsigned(piece.getVersion(), version) <= 0)
                 .map(ExtentRecord::getExtent)
                 .map(extent -> new Range(Math.max(from, extent.getOffset()), Math.min(to, end(extent))))

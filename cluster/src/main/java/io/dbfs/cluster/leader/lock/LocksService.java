@@ -248,12 +248,14 @@ public final class LocksService extends LocksGrpc.LocksImplBase {
         // Register the poll before reading the state, so that no grant is missed in between.
         CompletableFuture<Void> woken = polls.await(request.getHolder(), millis);
         inquiries.setSupported(request.getHolder(), request.getSettles());
-        return group.readForClient(view -> granted(view, request, true)).thenCompose(now -> {
-            if (now.getGrantedCount() > 0 || now.getSettleCount() > 0) {
-                return CompletableFuture.completedFuture(now);
-            }
-            return woken.thenCompose(done -> group.readForClient(view -> granted(view, request, false)));
-        });
+        return group.readForClient(view -> granted(view, request, /* renews= */ true))
+                .thenCompose(now -> {
+                    if (now.getGrantedCount() > 0 || now.getSettleCount() > 0) {
+                        return CompletableFuture.completedFuture(now);
+                    }
+                    return woken.thenCompose(
+                            done -> group.readForClient(view -> granted(view, request, /* renews= */ false)));
+                });
     }
 
     private KeepLocksReply granted(ContentsView view, KeepLocksRequest request, boolean renews) {

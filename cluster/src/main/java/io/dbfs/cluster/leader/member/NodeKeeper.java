@@ -60,7 +60,7 @@ public final class NodeKeeper {
     public void tick() {
         if (failed) {
             failed = false;
-            passes.replaceAll((node, pass) -> new Pass(pass.state, false));
+            passes.replaceAll((node, pass) -> new Pass(pass.state, /* done= */ false));
         }
         RepairBrake.Verdict verdict = RepairBrake.judge(nodes.silences());
         logHeld(verdict.held());

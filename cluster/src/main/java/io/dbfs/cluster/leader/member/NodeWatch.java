@@ -95,12 +95,12 @@ public final class NodeWatch {
 
     /** Nodes that may store new chunks. Nodes on one filesystem share its free space equally. */
     public synchronized List<Candidate> candidates() {
-        return candidates(true);
+        return candidates(/* withExpected= */ true);
     }
 
     /** The same without charging placements that are not reported yet. */
     public synchronized List<Candidate> candidatesAsReported() {
-        return candidates(false);
+        return candidates(/* withExpected= */ false);
     }
 
     private List<Candidate> candidates(boolean withExpected) {
@@ -208,7 +208,7 @@ public final class NodeWatch {
 
     /** Nodes with so little free space that surplus replicas are dropped there first. */
     public synchronized List<Integer> shortOfSpace() {
-        FilesystemShares shares = shares(nodes.values(), true);
+        FilesystemShares shares = shares(nodes.values(), /* withExpected= */ true);
         double average = nodes.values().stream()
                 .filter(node -> node.report != null)
                 .mapToLong(node -> node.freeBytes(shares))
@@ -268,7 +268,7 @@ public final class NodeWatch {
 
     /** The nodes for `dbfs node list`, without what only the Raft group knows. */
     public synchronized List<ListedNode.Builder> listed() {
-        FilesystemShares shares = shares(nodes.values(), true);
+        FilesystemShares shares = shares(nodes.values(), /* withExpected= */ true);
         return nodes.values().stream()
                 .map(node -> ListedNode.newBuilder()
                         .setRecord(node.record)

@@ -20,7 +20,7 @@ public final class Inconsistencies {
     }
 
     void add(String path, String problem) {
-        add(path, problem, false);
+        add(path, problem, /* isRepaired= */ false);
     }
 
     List<Inconsistency> listed() {

@@ -53,7 +53,7 @@ public record PolicyAdmin(SystemAccess access) {
     }
 
     private ReadDirectoryReply read(long directory, long afterCookie) {
-        return read(directory, afterCookie, false);
+        return read(directory, afterCookie, /* withInodes= */ false);
     }
 
     /** Returns a page of a directory; a directory that is gone is empty. */

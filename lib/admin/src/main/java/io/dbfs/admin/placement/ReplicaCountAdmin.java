@@ -136,13 +136,13 @@ public record ReplicaCountAdmin(SystemAccess access) {
                     },
                     batch -> setInodes(batch, replicas, batch.contains(top)));
             flush.run();
-            setInodes(List.of(top), replicas, false);
+            setInodes(List.of(top), replicas, /* unfinished= */ false);
             return new Changed(directories, fileCount[0]);
         }
     }
 
     private ReadDirectoryReply read(long directory, long afterCookie) {
-        return new PolicyAdmin(access).read(directory, afterCookie, true);
+        return new PolicyAdmin(access).read(directory, afterCookie, /* withInodes= */ true);
     }
 
     private static Stream<Inode> inodes(ReadDirectoryReply page, InodeType type) {
@@ -155,7 +155,7 @@ public record ReplicaCountAdmin(SystemAccess access) {
         if (files.isEmpty()) {
             return;
         }
-        setInodes(files.stream().map(Inode::getId).toList(), replicas, false);
+        setInodes(files.stream().map(Inode::getId).toList(), replicas, /* unfinished= */ false);
         files.stream()
                 .collect(Collectors.groupingBy(
                         Inode::getHomeCluster, Collectors.mapping(Inode::getId, Collectors.toList())))

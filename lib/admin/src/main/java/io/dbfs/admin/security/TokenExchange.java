@@ -80,7 +80,7 @@ public final class TokenExchange implements AutoCloseable {
     /** Requests the role supernode that a reply has offered. Returns nothing if other hosts have taken it in the meantime. */
     public Optional<JoinSystemReply> acceptSupernode(String name) {
         try {
-            return Optional.of(call(Role.SUPERNODE, name, false));
+            return Optional.of(call(Role.SUPERNODE, name, /* cannotEncrypt= */ false));
         } catch (FsException e) {
             if (e.errno() == Errno.EUSERS) {
                 return Optional.empty();
