@@ -27,7 +27,6 @@ import java.util.List;
  * @param directoryTimes when listing a directory updates its atime
  * @param shipDelay changes under directory leases are sent to the supernode after this; 0: the mount takes no leases
  */
-// Not grouped: one component per configuration key.
 public record MountConfig(
         List<String> supernodes,
         String mountPoint,

@@ -30,7 +30,6 @@ import java.util.stream.Stream;
  * @param snapshotDirectory the name of the unlisted directory of snapshots; empty for none
  * @param snapshot the name or time of the snapshot that is mounted; empty for the live filesystem
  */
-// Not grouped: each component is an independent setting.
 public record MountPlan(
         Path mountPoint,
         MountConfig config,

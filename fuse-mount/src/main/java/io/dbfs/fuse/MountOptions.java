@@ -22,7 +22,6 @@ import java.util.OptionalLong;
  * @param maxBackground maximum number of asynchronous requests, 1 to 65535; above it the kernel delays RELEASE after close(2) has
  *     returned, and locks outlive their descriptors
  */
-// Not grouped: one component per option of mount(8).
 public record MountOptions(
         String source,
         Adapter adapter,

@@ -18,7 +18,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The operations behind the services, on a connected filesystem. Thread-safe. */
-// Not grouped: one component for each concern of the services.
 record Backend(
         FileSystem fileSystem,
         FileStore files,

@@ -22,7 +22,6 @@ import java.util.List;
  * @param servicesDirectory jars with further services, see {@link FileService}; need not exist
  * @param security protects its connections
  */
-// Not grouped: one component per configuration key.
 public record GatewayConfig(
         String bindAddress,
         List<String> supernodes,

@@ -123,7 +123,6 @@ final class Supernode implements AutoCloseable {
      * @param failed receives the reason if the process must stop
      * @param nanoTime monotonic clock
      */
-    // Not grouped: tests replace each port separately.
     Supernode(
             ReplicatedGroup group,
             Supplier<SupernodeMember> self,

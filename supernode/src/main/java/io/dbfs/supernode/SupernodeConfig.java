@@ -27,7 +27,6 @@ import java.util.Set;
  * @param rootOwner uid and gid of the root directory, if this process creates the namespace
  * @param backups empty if this process creates no scheduled backups
  */
-// Not grouped: one field for each configuration key.
 public record SupernodeConfig(
         String apiBind,
         SupernodeMember self,

@@ -44,7 +44,6 @@ public final class AttributeService {
     private final ReleasedOrphans released = new ReleasedOrphans();
     private final AtimeTracker atimes;
 
-    // Not grouped: each is a service or setting of the mount that is independent of the others.
     public AttributeService(
             NamesClient names,
             Clusters clusters,

@@ -52,7 +52,6 @@ public final class FileLocks {
     private final KeptStore store;
 
     /** {@code keepers} creates the threads that renew leases; one runs per cluster while files there are locked. */
-    // Not grouped: each is a service of the mount that other operations share.
     public FileLocks(
             long holder,
             LockTimeouts timeouts,

@@ -16,7 +16,6 @@ import io.dbfs.common.InodeId;
  * @param unsyncedVersion the newest version with chunks that may not be durable; 0: all are durable
  * @param flags the cluster's copy of the inode's flags; changes of the contents that they forbid fail with EPERM
  */
-// Not grouped: the cluster sends them together, and each changes alone.
 public record ContentsAttributes(
         InodeId inode,
         boolean exists,

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param parent the directory that has one of its names; null if it has none, or if that is not recorded
  * @param replicas the number in its storage class; 0 for the default of the cluster
  */
-// Not grouped: the supernode sends them together, and each changes alone.
 public record Identity(
         InodeId inode,
         InodeType type,

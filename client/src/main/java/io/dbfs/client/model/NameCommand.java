@@ -42,7 +42,6 @@ public sealed interface NameCommand {
      * @param exclusive an existing entry fails with EEXIST; otherwise an existing regular file is returned as it is
      * @param policySource the directory whose policies a staging directory inherits
      */
-    // Not grouped: one component per field of the request.
     record Create(
             EntryName entry,
             InodeType type,

@@ -56,7 +56,6 @@ public final class FileOperations {
     private final UnnamedFiles unnamed = new UnnamedFiles();
     private final Handles<FileHandle> handles;
 
-    // Not grouped: each is a service of the mount that other operations share.
     public FileOperations(
             NameOperations names,
             AttributeService stats,

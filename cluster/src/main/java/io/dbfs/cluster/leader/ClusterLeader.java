@@ -120,7 +120,6 @@ public final class ClusterLeader implements AutoCloseable {
      * @param room whether this node's free disk space exceeds the reserve; cheap
      * @param background runs the work after a change of leadership, one task at a time, off the group's thread
      */
-    // Not grouped: tests replace each port separately.
     public ClusterLeader(
             ContentsGroup group,
             LeaderSettings settings,

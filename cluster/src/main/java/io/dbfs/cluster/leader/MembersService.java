@@ -67,7 +67,6 @@ final class MembersService extends MembersGrpc.MembersImplBase {
     private final ChunkAudits audits;
     private final NodeAdmission admission;
 
-    // Not grouped: each answers another kind of request.
     MembersService(
             ContentsGroup group,
             ClusterLeader leader,

@@ -15,7 +15,6 @@ import java.util.List;
  * @param reserveBytes free disk space that chunks never use, raised to the minimum of a replica; negative: 2 % of the disk, at most 1 GiB
  * @param directIo whether large reads and writes of chunks bypass the page cache
  */
-// Not grouped: independent settings.
 public record NodeConfig(
         NodeDescription self,
         Path dataDirectory,

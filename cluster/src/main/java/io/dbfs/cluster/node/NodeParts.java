@@ -23,7 +23,6 @@ import java.util.function.Consumer;
  * @param guests further services for the node's API port
  * @param failed receives one line with the reason when the process cannot continue
  */
-// Not grouped: each part has its own in-memory variant.
 record NodeParts(
         NodeDescription self,
         WireServer wire,

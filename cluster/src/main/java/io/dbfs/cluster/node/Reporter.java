@@ -84,7 +84,6 @@ final class Reporter {
     /**
      * @param capabilityKeys kept up to date: the supernode mentions new ones in its replies
      */
-    // Not grouped: each is another part of the process, of which a report says something.
     Reporter(
             NodeParts parts,
             JoinRequest self,

@@ -14,7 +14,6 @@ import java.util.Optional;
  * @param log path of its log, empty for the console
  * @param keeper empty if nothing replaces the daemon when it dies
  */
-// Not grouped: one component per field of the file.
 public record Run(
         String kind,
         long pid,

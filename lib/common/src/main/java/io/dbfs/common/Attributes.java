@@ -9,7 +9,6 @@ package io.dbfs.common;
  * @param allocatedBytes bytes that are not holes; st_blocks is this in units of 512, rounded up
  * @param birthNanos creation time; 0 if unknown
  */
-// Not grouped: struct stat is flat as well.
 public record Attributes(
         InodeId inode,
         InodeType type,

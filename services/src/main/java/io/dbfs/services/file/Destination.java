@@ -18,7 +18,6 @@ import java.util.OptionalLong;
  * @param keepsAttributes whether a replaced file must be writable, and keeps its permissions even if there is a mode
  * @param preserved the mode and owner of the source
  */
-// Not grouped: one component for each field of the message.
 public record Destination(
         FilePath path,
         boolean replaces,

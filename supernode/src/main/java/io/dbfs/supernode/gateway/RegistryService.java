@@ -75,7 +75,6 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
      * @param promotion makes this process the whole supernode
      * @param leaderlessMillis returns for how long this process has had no leader; empty if it never had one
      */
-    // Not grouped: each answers another kind of request.
     public RegistryService(
             SupernodeState state,
             ClusterRegistry registry,

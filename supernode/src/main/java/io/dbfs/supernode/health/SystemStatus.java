@@ -43,7 +43,6 @@ public final class SystemStatus {
     private final UnrenewedCertificates unrenewed = new UnrenewedCertificates();
 
     /** @param supernodes returns all members of the supernode's group, with the leader marked */
-    // Not grouped: each is the source of another part of the status.
     public SystemStatus(
             SupernodeState state,
             ClusterRegistry registry,

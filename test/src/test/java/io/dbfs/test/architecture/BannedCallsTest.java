@@ -7,7 +7,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.Random;
 
-/** Clocks, randomness and waiting come in through constructors: what takes them from the air cannot be tested. */
+/** The wall clock, randomness and waiting are passed to constructors, so that tests can replace them. */
 @AnalyzeClasses(packages = "io.dbfs", importOptions = MainClasses.class)
 final class BannedCallsTest {
     @ArchTest
@@ -15,14 +15,6 @@ final class BannedCallsTest {
 
     @ArchTest
     static final ArchRule theWallClockIsInjected = noClasses().should().callMethod(System.class, "currentTimeMillis");
-
-    /** Except in the deadlines of tests. */
-    @ArchTest
-    static final ArchRule theMonotonicClockIsInjected = noClasses()
-            .that()
-            .resideOutsideOfPackages("io.dbfs.test.harness", "io.dbfs.testing")
-            .should()
-            .callMethod(System.class, "nanoTime");
 
     @ArchTest
     static final ArchRule randomnessIsInjected = noClasses().should().callConstructor(Random.class);

@@ -1,107 +1,101 @@
 package io.dbfs.test.architecture;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static java.util.Map.entry;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.library.Architectures;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** The arrows between the modules, and which of them may know which library. */
+/** Restricts the dependencies between modules, and those on libraries. */
 @AnalyzeClasses(packages = "io.dbfs", importOptions = MainClasses.class)
 final class LayeringTest {
     private static final String NATIVE = "io.dbfs.natives..";
-    /** Belongs to the module {@code rpc}. It keeps this name because the Java SDK exposes it. */
-    private static final String SECURITY = "io.dbfs.common.security..";
-
-    private static final String SDK = "io.dbfs.services.client..";
-
     private static final String S3 = "io.dbfs.s3..";
     private static final String FUSE = "io.dbfs.fuse..";
+    private static final String[] STATE_MACHINES = {"io.dbfs.machine..", "io.dbfs.names..", "io.dbfs.cluster.contents.."
+    };
+
+    /** A module has the name of its package below {@code io.dbfs}, except for these published packages. */
+    private static final Map<String, String> PUBLISHED_PACKAGES = Map.of(
+            "files", "proto",
+            "common.security", "security",
+            "services.client", "sdk",
+            "services", "gateway");
+
+    private static final String BASE = "proto common security rpc ";
+
+    /** The modules that each module may use. Maven alone would also allow every transitive dependency. */
+    private static final Map<String, String> ALLOWED = Map.ofEntries(
+            entry("natives", ""),
+            entry("common", "proto"),
+            entry("security", "proto common"),
+            entry("rpc", "proto common security"),
+            entry("support", BASE),
+            entry("machine", "proto common"),
+            entry("names", "proto common machine"),
+            entry("raft", BASE + "machine"),
+            entry("search", BASE + "machine names"),
+            entry("admin", BASE + "support"),
+            entry("supernode", BASE + "support machine raft names search"),
+            entry("cluster", BASE + "support machine raft natives"),
+            entry("fuse", "common natives"),
+            entry("client", BASE + "support natives names"),
+            entry("daemon", BASE + "support natives client fuse"),
+            entry("csi", BASE + "support natives client fuse"),
+            entry("sdk", BASE),
+            entry("gateway", BASE + "natives client sdk"),
+            entry("s3", BASE + "support client gateway"),
+            entry("console", BASE + "support admin sdk"),
+            entry("commands", BASE + "natives admin sdk gateway host"));
+
+    /** These modules assemble the others, and may use whatever their pom files provide. */
+    private static final Set<String> UNRESTRICTED =
+            Set.of("host", "server", "setup", "cli", "bench", "test", "testing");
 
     @ArchTest
-    static final ArchRule modulesUseThoseBelow = Architectures.layeredArchitecture()
-            .consideringOnlyDependenciesInLayers()
-            .optionalLayer("proto")
-            .definedBy("io.dbfs.proto..", "io.dbfs.files..")
-            .layer("common")
-            .definedBy(resideInAPackage("io.dbfs.common..").and(not(resideInAPackage(SECURITY))))
-            .layer("rpc")
-            .definedBy("io.dbfs.rpc..", SECURITY)
-            .layer("native")
-            .definedBy(NATIVE)
-            .layer("machine")
-            .definedBy("io.dbfs.machine..")
-            .layer("raft")
-            .definedBy("io.dbfs.raft..")
-            .layer("names")
-            .definedBy("io.dbfs.names..")
-            .layer("search")
-            .definedBy("io.dbfs.search..")
-            .layer("supernode")
-            .definedBy("io.dbfs.supernode..")
-            .layer("cluster")
-            .definedBy("io.dbfs.cluster..")
-            .layer("fuse-mount")
-            .definedBy(FUSE)
-            .layer("client")
-            .definedBy("io.dbfs.client..")
-            .layer("daemon")
-            .definedBy("io.dbfs.daemon..")
-            .layer("sdk")
-            .definedBy(SDK)
-            .layer("services")
-            .definedBy(resideInAPackage("io.dbfs.services..").and(not(resideInAPackage(SDK))))
-            .layer("s3")
-            .definedBy(S3)
-            .layer("admin")
-            .definedBy("io.dbfs.admin..")
-            .layer("host")
-            .definedBy("io.dbfs.host..")
-            .layer("console")
-            .definedBy("io.dbfs.console..")
-            .layer("cli")
-            .definedBy("io.dbfs.cli..")
-            .whereLayer("common")
-            .mayOnlyAccessLayers("proto")
-            .whereLayer("rpc")
-            .mayOnlyAccessLayers("proto", "common")
-            .whereLayer("native")
-            .mayNotAccessAnyLayer()
-            .whereLayer("machine")
-            .mayOnlyAccessLayers("proto", "common")
-            .whereLayer("raft")
-            .mayOnlyAccessLayers("proto", "common", "rpc", "machine")
-            .whereLayer("names")
-            .mayOnlyAccessLayers("proto", "common", "machine")
-            .whereLayer("search")
-            .mayOnlyAccessLayers("proto", "common", "rpc", "machine", "names")
-            .whereLayer("supernode")
-            .mayOnlyAccessLayers("proto", "common", "rpc", "machine", "raft", "names", "search")
-            .whereLayer("cluster")
-            .mayOnlyAccessLayers("proto", "common", "rpc", "machine", "raft", "native")
-            .whereLayer("fuse-mount")
-            .mayOnlyAccessLayers("common", "native")
-            .whereLayer("client")
-            .mayOnlyAccessLayers("proto", "common", "rpc", "native", "names")
-            .whereLayer("sdk")
-            .mayOnlyAccessLayers("proto", "common", "rpc")
-            .whereLayer("services")
-            .mayOnlyAccessLayers("proto", "common", "rpc", "native", "client", "sdk")
-            .whereLayer("s3")
-            .mayOnlyAccessLayers("proto", "common", "rpc", "client", "services")
-            .whereLayer("console")
-            .mayOnlyAccessLayers("proto", "common", "rpc", "admin", "sdk")
-            .whereLayer("admin")
-            .mayOnlyAccessLayers("proto", "common", "rpc")
-            .whereLayer("host")
-            .mayOnlyBeAccessedByLayers("cli")
-            .whereLayer("daemon")
-            .mayOnlyAccessLayers("proto", "common", "rpc", "native", "client", "fuse-mount");
+    static void modulesUseThoseBelow(JavaClasses classes) {
+        Set<String> violations = new TreeSet<>();
+        for (JavaClass user : classes) {
+            for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
+                JavaClass used = dependency.getTargetClass().getBaseComponentType();
+                if (used.getName().startsWith("io.dbfs.") && !mayUse(moduleOf(user), moduleOf(used))) {
+                    violations.add(user.getName() + " uses " + used.getName());
+                }
+            }
+        }
+        assertEquals(Set.of(), violations);
+    }
+
+    private static boolean mayUse(String user, String used) {
+        return user.equals(used)
+                || UNRESTRICTED.contains(user)
+                || List.of(ALLOWED.getOrDefault(user, "").split(" ")).contains(used);
+    }
+
+    private static String moduleOf(JavaClass type) {
+        String name = type.getName().substring("io.dbfs.".length());
+        return PUBLISHED_PACKAGES.keySet().stream()
+                .filter(published -> name.startsWith(published + "."))
+                .max(Comparator.comparingInt(String::length))
+                .map(PUBLISHED_PACKAGES::get)
+                .orElse(name.substring(0, name.indexOf('.')));
+    }
 
     @ArchTest
     static final ArchRule packagesAreFreeOfCycles =
@@ -150,13 +144,25 @@ final class LayeringTest {
     @ArchTest
     static final ArchRule stateMachinesArePure = noClasses()
             .that()
-            .resideInAnyPackage("io.dbfs.machine..", "io.dbfs.names..", "io.dbfs.cluster.contents..")
+            .resideInAnyPackage(STATE_MACHINES)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.grpc..", "java.nio.file..", "java.net..", "java.util.concurrent.atomic..")
             .because("policy is pure, I/O is an adapter");
 
-    /** The frames of chunks and of short-circuit reads are those that nodes use, of io.dbfs.rpc.bulk. Under leases the mount runs the supernode's state machine, whose commands are messages. So are the records for the next daemon. */
+    /** The targets of method references count too, because {@code System::nanoTime} is as impure as a call. */
+    @ArchTest
+    static final ArchRule stateMachinesReadNoClock = noClasses()
+            .that()
+            .resideInAnyPackage(STATE_MACHINES)
+            .should()
+            .accessTargetWhere(
+                    target(nameMatching("nanoTime|currentTimeMillis")).and(targetOwner(equivalentTo(System.class))));
+
+    /**
+     * Chunk frames, the commands that a mount applies under a directory lease, and the records for a takeover are
+     * protobuf messages too.
+     */
     @ArchTest
     static final ArchRule theClientsCodecAloneKnowsProtobuf = noClasses()
             .that()

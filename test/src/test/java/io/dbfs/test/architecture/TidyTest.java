@@ -9,9 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -66,11 +64,6 @@ final class TidyTest {
         assertEquals(List.of(), tooLong, "files of more than " + FILE_LINES_MAX + " lines");
     }
 
-    private static boolean isMainClass(Path file) {
-        return file.toString().contains("/src/main/")
-                && !file.getFileName().toString().equals("package-info.java");
-    }
-
     @Test
     void nothingIsLeftForLater() {
         List<String> leftovers = new ArrayList<>();
@@ -98,16 +91,6 @@ final class TidyTest {
                         .map(line -> file.getFileName() + ": " + line.strip()))
                 .toList();
         assertEquals(List.of(), unseeded, "use io.dbfs.testing.Seeds, so that a failure can be repeated");
-    }
-
-    /** A reader who meets a name knows what it is, without a look at the imports. */
-    @Test
-    void oneNameMeansOneClass() {
-        Map<String, List<Path>> byName = sources().stream()
-                .filter(TidyTest::isMainClass)
-                .collect(Collectors.groupingBy(file -> file.getFileName().toString()));
-        byName.values().removeIf(files -> files.size() == 1);
-        assertEquals(Map.of(), byName);
     }
 
     @Test

@@ -17,7 +17,6 @@ import java.time.Duration;
  * @param checkChunksEvery interval of chunk audits, in which a node compares all of its chunks with the records
  * @param lockLease time without a renewal after which a mount's locks are released
  */
-// Not grouped: independent settings.
 public record LeaderSettings(
         int replicas,
         int minReplicas,

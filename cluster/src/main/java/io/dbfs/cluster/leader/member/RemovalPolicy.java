@@ -22,7 +22,6 @@ public final class RemovalPolicy {
      * @param voters the group's voters, including the node if it votes
      * @param self the node itself, whether it votes or not
      */
-    // Not grouped: used for this decision only.
     public record Removal(
             String name,
             boolean alive,

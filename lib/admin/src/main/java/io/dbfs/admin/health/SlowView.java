@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param server such as "node disk1"; null in a mount
  * @param caller who has sent the request to the server; null in a mount
  */
-// Not grouped: one component per JSON field.
 public record SlowView(
         double waitingSeconds,
         String host,

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param movedIn whether it existed elsewhere before; null unless it was created
  * @param cursor goes on after this change; null if there is none for it alone
  */
-// Not grouped: one component for each field of the JSON object.
 public record ListedChange(
         String change,
         String path,

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param mode octal
  * @param target of a symbolic link; null for others
  */
-// Not grouped: one component for each field of the JSON object.
 public record ListedFile(
         String path,
         String type,

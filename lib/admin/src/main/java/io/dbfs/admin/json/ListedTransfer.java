@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param size null if it was not announced
  * @param ahead requests that have their turn before at its gateway; null if it does not wait
  */
-// Not grouped: one component for each field of the JSON object.
 public record ListedTransfer(
         String id,
         String path,

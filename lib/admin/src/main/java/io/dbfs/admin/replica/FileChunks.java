@@ -28,7 +28,6 @@ import java.util.Optional;
  * @param inlineBytes small pieces that are in the cluster's metadata
  * @param chunks each once, in the order of the file, with the nodes that have a copy
  */
-// Not grouped: each is read separately by the reports on a file.
 public record FileChunks(
         long inode,
         long version,

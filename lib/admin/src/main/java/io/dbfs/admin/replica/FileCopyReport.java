@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param groups sorted by number of hosts: what is lost first comes first
  * @param mirror null if the cluster has no mirror
  */
-// Not grouped: one component per JSON field.
 public record FileCopyReport(
         String path,
         long inode,

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param directory what is in a directory; null for others
  * @param contents of a regular file; null for others
  */
-// Not grouped: one component per JSON field.
 public record FileDescription(
         String path,
         String inode,

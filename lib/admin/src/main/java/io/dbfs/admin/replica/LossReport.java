@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param mirrorLagFiles the files whose latest changes that mirror lacks
  * @param supernodeKeepsQuorum whether a majority of the supernode processes would remain
  */
-// Not grouped: one component per JSON field.
 public record LossReport(
         String cluster,
         List<String> nodes,

@@ -58,7 +58,6 @@ public record ScrubReport(String cluster, List<Node> nodes) {
      * @param repaired damaged copies replaced since it began
      * @param missing copies that were not there
      */
-    // Not grouped: one component per JSON field.
     public record Pass(
             long percent,
             String began,

@@ -19,7 +19,6 @@ public final class HostViews {
      * @param token the text to join with; null where it is not known any more
      * @param supernodeUsesLeft how many more hosts may take the role supernode in addition to the roles
      */
-    // Not grouped: one component per JSON field.
     public record Token(
             @Nullable String token,
             String id,
@@ -54,7 +53,6 @@ public final class HostViews {
      *
      * @param token id of the token that the first certificate was given for; null if {@code dbfs init} made it
      */
-    // Not grouped: one component per JSON field.
     public record Certificate(
             String serial,
             String role,

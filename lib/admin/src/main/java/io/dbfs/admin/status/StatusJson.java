@@ -201,7 +201,6 @@ public final class StatusJson {
                 until == 0 ? null : Instant.ofEpochMilli(until).toString());
     }
 
-    // Not grouped: one component per JSON field.
     private record SystemView(
             String time,
             @Nullable String leader,
@@ -224,7 +223,6 @@ public final class StatusJson {
     private record SupernodeView(
             String address, boolean leads, String health, String version, String replica, String replicaDetail) {}
 
-    // Not grouped: one component per JSON field.
     private record ClusterView(
             int id,
             String name,
@@ -247,7 +245,6 @@ public final class StatusJson {
             List<NodeView> nodes) {}
 
     /** The lag is null in clusters that copy nothing. */
-    // Not grouped: one component per JSON field.
     private record MirrorView(
             String partner,
             boolean serves,
@@ -260,7 +257,6 @@ public final class StatusJson {
             @Nullable Boolean compares,
             boolean awaitsPartner) {}
 
-    // Not grouped: one component per JSON field.
     private record NodeView(
             int id,
             String name,
@@ -282,7 +278,6 @@ public final class StatusJson {
             String replicaDetail,
             @Nullable String maintenanceUntil) {}
 
-    // Not grouped: one component per JSON field.
     private record MountView(
             String session,
             String host,

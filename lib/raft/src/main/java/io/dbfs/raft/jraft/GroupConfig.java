@@ -18,7 +18,6 @@ import java.util.List;
  * @param snapshots when the log is truncated
  * @param security protects the connections to other replicas; their servers have to match
  */
-// Not grouped: most are set alone, by the methods below.
 public record GroupConfig(
         String groupId,
         String raftAddress,

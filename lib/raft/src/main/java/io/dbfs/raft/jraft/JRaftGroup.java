@@ -83,7 +83,6 @@ final class JRaftGroup implements ReplicatedGroup {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    // Not grouped: each is a separate part of the open replica.
     JRaftGroup(
             GroupConfig config,
             NodeImpl node,

@@ -49,7 +49,6 @@ final class Replica extends StateMachineAdapter {
      * @param name group and replica, for log lines
      * @param membersChanged called with the members after each change
      */
-    // Not grouped: each is a separate collaborator of the callbacks.
     Replica(
             String name,
             ReplicaSpec spec,
