@@ -19,7 +19,9 @@
     <module>proto</module>
     <module>testing</module>
     <module>lib/common</module>
+    <module>lib/security</module>
     <module>lib/rpc</module>
+    <module>lib/support</module>
     <module>lib/native</module>
     <module>lib/machine</module>
     <module>lib/raft</module>
@@ -72,7 +74,9 @@
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-proto</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-security</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-raft</artifactId><version>${project.version}</version></dependency>
@@ -95,6 +99,8 @@
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-fuse-mount</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-security</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency>
@@ -204,6 +210,7 @@
                 <include>io/dbfs/machine/memory/*.class</include>
                 <include>**/FixedHostStatistics.class</include>
                 <include>**/RpcCounter*.class</include>
+                <include>**/TestAuthority*.class</include>
                 <include>**/TestQuotas.class</include>
               </includes>
               <excludes><exclude>**/*Test.class</exclude><exclude>**/*Test$*.class</exclude></excludes>

@@ -10,13 +10,14 @@
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-host</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cluster</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

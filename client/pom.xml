@@ -12,7 +12,7 @@
     <surefire.heap>1g</surefire.heap>
   </properties>
   <dependencies>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-names</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
@@ -24,6 +24,7 @@
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

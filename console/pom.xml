@@ -9,6 +9,7 @@
   <description>The web console: HTTP server, logins, pages and their back end.</description>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-admin</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-sdk</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><scope>runtime</scope></dependency>
@@ -19,7 +20,7 @@
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cluster</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -8,7 +8,7 @@
   <name>DBFS host</name>
   <description>Sets up, runs and checks the services of a host, and copies its files.</description>
   <dependencies>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-admin</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-daemon</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId></dependency>
@@ -20,7 +20,7 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -11,6 +11,7 @@
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-names</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-raft</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-search</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>

@@ -8,7 +8,7 @@
   <name>DBFS admin</name>
   <description>A typed client for administration.</description>
   <dependencies>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -13,10 +13,8 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency>
       <groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId>
-      <!-- Only servers and mounts use these. A module that needs both them and the SDK declares dbfs-rpc itself. -->
+      <!-- Only servers and mounts read configuration files. -->
       <exclusions>
-        <exclusion><groupId>com.github.oshi</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>io.prometheus</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.snakeyaml</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>

@@ -9,7 +9,7 @@ import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.Health;
 import io.dbfs.rpc.HostPort;
-import io.dbfs.rpc.host.FreePorts;
+import io.dbfs.support.host.FreePorts;
 import io.dbfs.test.harness.DbfsLauncher;
 import io.dbfs.test.harness.LoopbackSystem;
 import io.dbfs.test.harness.LoopbackSystem.GatewayProcess;

@@ -9,7 +9,7 @@ import io.dbfs.proto.KeepAliveRequest;
 import io.dbfs.proto.OpenSessionRequest;
 import io.dbfs.proto.ProfileReport;
 import io.dbfs.proto.ProfiledOperation;
-import io.dbfs.rpc.host.HostName;
+import io.dbfs.support.host.HostName;
 import io.dbfs.testing.Await;
 import java.time.Duration;
 import java.util.List;

@@ -20,7 +20,7 @@ import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.proto.MirrorChange;
-import io.dbfs.rpc.process.SlowWait;
+import io.dbfs.rpc.request.SlowWait;
 import io.dbfs.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.rpc.http.HttpListener;
+import io.dbfs.support.http.HttpListener;
 import java.io.IOException;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

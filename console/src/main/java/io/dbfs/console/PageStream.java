@@ -1,7 +1,7 @@
 package io.dbfs.console;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.dbfs.rpc.http.HttpListener;
+import io.dbfs.support.http.HttpListener;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

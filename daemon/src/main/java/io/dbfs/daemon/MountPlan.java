@@ -12,7 +12,7 @@ import io.dbfs.common.text.Quoting;
 import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.MountOptions;
 import io.dbfs.fuse.mount.MountPoints;
-import io.dbfs.rpc.metrics.MetricsEndpoint;
+import io.dbfs.support.http.MetricsEndpoint;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

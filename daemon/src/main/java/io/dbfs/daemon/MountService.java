@@ -29,7 +29,7 @@ import io.dbfs.fuse.Mount;
 import io.dbfs.fuse.mount.MountPoints;
 import io.dbfs.fuse.mount.Mounts;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.metrics.MetricsEndpoint;
+import io.dbfs.support.http.MetricsEndpoint;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

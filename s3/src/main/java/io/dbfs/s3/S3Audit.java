@@ -2,9 +2,9 @@ package io.dbfs.s3;
 
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
-import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.s3.protocol.S3Action;
 import io.dbfs.s3.protocol.S3Error;
+import io.dbfs.support.audit.AuditLog;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

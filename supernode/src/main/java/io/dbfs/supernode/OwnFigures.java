@@ -1,9 +1,9 @@
 package io.dbfs.supernode;
 
 import io.dbfs.proto.SupernodeStatus;
-import io.dbfs.rpc.audit.AuditLog;
-import io.dbfs.rpc.process.ProcessProbe;
 import io.dbfs.supernode.backup.BackupWorker;
+import io.dbfs.support.audit.AuditLog;
+import io.dbfs.support.host.ProcessProbe;
 import java.util.Optional;
 
 /** What this process alone knows of itself, for the health checks. Thread-safe. */

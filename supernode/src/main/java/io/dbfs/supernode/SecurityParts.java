@@ -1,8 +1,6 @@
 package io.dbfs.supernode;
 
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.rpc.audit.AuditLog;
-import io.dbfs.rpc.audit.AuditedCalls;
 import io.dbfs.supernode.authority.AuthorityFiles;
 import io.dbfs.supernode.authority.AuthorityKeys;
 import io.dbfs.supernode.authority.AuthorityUpkeep;
@@ -19,6 +17,8 @@ import io.dbfs.supernode.gateway.ExportsService;
 import io.dbfs.supernode.gateway.SecurityService;
 import io.dbfs.supernode.gateway.UsersService;
 import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.support.audit.AuditLog;
+import io.dbfs.support.audit.AuditedCalls;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;

@@ -11,7 +11,7 @@ import io.dbfs.proto.ChangePosition;
 import io.dbfs.proto.FollowReply;
 import io.dbfs.proto.FollowRequest;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.changes.LogFollower;
+import io.dbfs.rpc.leader.LogFollower;
 import io.dbfs.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;

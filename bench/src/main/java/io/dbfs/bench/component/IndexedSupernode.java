@@ -18,7 +18,7 @@ import io.dbfs.proto.SearchIndexGrpc;
 import io.dbfs.proto.SessionsGrpc;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.ReplyFuture;
-import io.dbfs.rpc.host.FreePorts;
+import io.dbfs.support.host.FreePorts;
 import io.dbfs.test.harness.DbfsLauncher;
 import io.dbfs.test.harness.LoopbackSystem;
 import io.dbfs.test.harness.ServerProcess;

@@ -9,7 +9,7 @@ import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.host.path.LocalPaths;
 import io.dbfs.proto.MountStatus;
-import io.dbfs.rpc.host.HostName;
+import io.dbfs.support.host.HostName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.CommandFactory;
 import io.dbfs.host.support.Bundle;
 import io.dbfs.host.support.HostEvidence;
-import io.dbfs.rpc.host.HostName;
+import io.dbfs.support.host.HostName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

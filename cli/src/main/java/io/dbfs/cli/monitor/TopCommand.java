@@ -13,7 +13,7 @@ import io.dbfs.cli.output.Colours;
 import io.dbfs.cli.output.Terminal;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ActivityGrouping;
-import io.dbfs.rpc.process.SlowWait;
+import io.dbfs.rpc.request.SlowWait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -11,7 +11,7 @@ import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.cli.storage.RecoveryKeyOption;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.ExitCode;
-import io.dbfs.common.crypto.RecoveryKey;
+import io.dbfs.common.security.RecoveryKey;
 import io.dbfs.common.security.Role;
 import io.dbfs.host.encryption.BackupSecrets;
 import io.dbfs.host.encryption.KeyRecovery;

@@ -11,7 +11,7 @@ import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.host.setup.SecurityMigration;
 import io.dbfs.proto.GetStatusReply;
-import io.dbfs.rpc.host.HostName;
+import io.dbfs.support.host.HostName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.dbfs.host.setup.HostSetup;
 import io.dbfs.host.setup.OutgoingAddress;
 import io.dbfs.host.setup.SupernodeKeyChoice;
 import io.dbfs.rpc.HostPort;
-import io.dbfs.rpc.host.HostName;
+import io.dbfs.support.host.HostName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

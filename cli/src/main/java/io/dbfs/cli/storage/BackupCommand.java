@@ -13,7 +13,7 @@ import io.dbfs.host.local.ServerFile;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.raft.backup.BackupKey;
-import io.dbfs.rpc.host.HostName;
+import io.dbfs.support.host.HostName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

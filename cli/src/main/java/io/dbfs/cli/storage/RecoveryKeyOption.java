@@ -1,6 +1,6 @@
 package io.dbfs.cli.storage;
 
-import io.dbfs.common.crypto.RecoveryKey;
+import io.dbfs.common.security.RecoveryKey;
 import io.dbfs.host.encryption.RecoveryText;
 import java.io.IOException;
 import java.util.Optional;

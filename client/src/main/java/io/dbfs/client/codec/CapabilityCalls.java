@@ -2,10 +2,10 @@ package io.dbfs.client.codec;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.security.SignedCapability;
 import io.dbfs.proto.CapabilitiesGrpc;
 import io.dbfs.proto.GetCapabilitiesReply;
 import io.dbfs.proto.GetCapabilitiesRequest;
-import io.dbfs.rpc.capability.SignedCapability;
 import io.dbfs.rpc.leader.RemoteCall;
 import java.time.Duration;
 import java.util.List;

@@ -7,11 +7,11 @@ import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.client.model.PlacementOffer;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.NodeId;
+import io.dbfs.common.security.SignedCapability;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.Placement;
-import io.dbfs.rpc.capability.SignedCapability;
 import java.time.Duration;
 
 /** Converts placements of chunks. */

@@ -2,7 +2,7 @@ package io.dbfs.client.coherence;
 
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.rpc.invalidation.WatchTimes;
+import io.dbfs.support.invalidation.WatchTimes;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;

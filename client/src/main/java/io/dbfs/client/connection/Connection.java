@@ -12,7 +12,7 @@ import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.leader.GroupCalls;
 import io.dbfs.rpc.leader.RetryPolicy;
 import io.dbfs.rpc.leader.SystemGroups;
-import io.dbfs.rpc.process.ProcessProbe;
+import io.dbfs.support.host.ProcessProbe;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;

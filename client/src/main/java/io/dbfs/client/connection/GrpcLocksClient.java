@@ -12,7 +12,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.kept.Intent;
-import io.dbfs.rpc.capability.SignedCapability;
+import io.dbfs.common.security.SignedCapability;
 import io.dbfs.rpc.leader.GroupCalls;
 import java.time.Duration;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.rpc.capability.SignedCapability;
+import io.dbfs.common.security.SignedCapability;
 import io.dbfs.rpc.leader.GroupCalls;
 import io.dbfs.rpc.leader.RemoteCall;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.dbfs.client.inflight;
 
 import io.dbfs.common.concurrent.CallDeadline;
 import io.dbfs.rpc.leader.WaitObserver;
-import io.dbfs.rpc.process.RecentOperations;
-import io.dbfs.rpc.process.SlowWait;
+import io.dbfs.rpc.request.RecentOperations;
+import io.dbfs.rpc.request.SlowWait;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -14,7 +14,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.common.kept.Intent;
 import io.dbfs.common.kept.KeptRecord;
-import io.dbfs.rpc.process.SlowWait;
+import io.dbfs.rpc.request.SlowWait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -19,7 +19,7 @@ import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.RequestOrder;
 import io.dbfs.common.kept.KeptRecord;
 import io.dbfs.common.kept.KeptStore;
-import io.dbfs.rpc.process.SlowWait;
+import io.dbfs.rpc.request.SlowWait;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.dbfs.client.lock;
 
 import io.dbfs.client.connection.LocksClient;
 import io.dbfs.common.FsException;
-import io.dbfs.rpc.process.SlowWait;
+import io.dbfs.rpc.request.SlowWait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.dbfs.client.model;
 
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.NodeId;
-import io.dbfs.rpc.capability.SignedCapability;
+import io.dbfs.common.security.SignedCapability;
 import java.util.List;
 
 /**

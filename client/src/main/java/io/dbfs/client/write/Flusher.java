@@ -4,7 +4,7 @@ import io.dbfs.client.file.FileState;
 import io.dbfs.client.upload.ChunkBuffer;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.FsException;
-import io.dbfs.rpc.process.SlowWait;
+import io.dbfs.rpc.request.SlowWait;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.dbfs.client.model.EntryName;
 import io.dbfs.client.model.Invalidations;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.rpc.invalidation.WatchTimes;
+import io.dbfs.support.invalidation.WatchTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.rpc.invalidation.WatchTimes;
+import io.dbfs.support.invalidation.WatchTimes;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.dbfs.cluster.capability;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.security.CapabilityKeys;
 import io.dbfs.common.security.PeerIdentity;
-import io.dbfs.rpc.capability.CapabilityKeys;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -33,7 +33,7 @@ import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
 import io.dbfs.proto.TouchOperation;
 import io.dbfs.raft.reply.Replies;
-import io.dbfs.rpc.invalidation.InvalidationSubscribers;
+import io.dbfs.support.invalidation.InvalidationSubscribers;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

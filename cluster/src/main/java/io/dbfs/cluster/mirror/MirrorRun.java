@@ -16,7 +16,7 @@ import io.dbfs.proto.MirrorRecord;
 import io.dbfs.proto.RunningTask;
 import io.dbfs.proto.SetMirrorPosition;
 import io.dbfs.proto.TaskKind;
-import io.dbfs.rpc.changes.LogFollower;
+import io.dbfs.rpc.leader.LogFollower;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.dbfs.cluster.mirror;
 
 import io.dbfs.proto.FollowRequest;
-import io.dbfs.rpc.changes.LogFollower;
+import io.dbfs.rpc.leader.LogFollower;
 
 /** Connects to clusters by name. Thread-safe. */
 public interface MirrorSources {

@@ -21,8 +21,8 @@ import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.ReadFileReply;
 import io.dbfs.proto.ReadFileRequest;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.changes.LogFollower;
 import io.dbfs.rpc.leader.GroupCalls;
+import io.dbfs.rpc.leader.LogFollower;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 

@@ -5,9 +5,9 @@ import io.dbfs.cluster.leader.group.ApiLocator;
 import io.dbfs.cluster.leader.group.LeaderSettings;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.machine.ReplicatedGroup;
-import io.dbfs.rpc.audit.AuditedCalls;
-import io.dbfs.rpc.host.HostStatistics;
 import io.dbfs.rpc.wire.WireServer;
+import io.dbfs.support.audit.AuditedCalls;
+import io.dbfs.support.host.HostStatistics;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -13,8 +13,8 @@ import io.dbfs.proto.JoinRequest;
 import io.dbfs.proto.LeaveRequest;
 import io.dbfs.proto.MembersGrpc;
 import io.dbfs.proto.StoppingRequest;
-import io.dbfs.rpc.host.HostStatistics;
 import io.dbfs.rpc.leader.GroupCalls;
+import io.dbfs.support.host.HostStatistics;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -262,7 +262,7 @@ final class StorageNode {
     }
 
     private HostLoad sample() {
-        io.dbfs.rpc.host.HostLoad sample = statistics.sample();
+        io.dbfs.support.host.HostLoad sample = statistics.sample();
         return HostLoad.newBuilder()
                 .setCpu(sample.cpu())
                 .setMemoryTotalBytes(sample.memoryTotalBytes())

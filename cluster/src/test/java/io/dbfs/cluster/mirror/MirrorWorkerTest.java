@@ -19,7 +19,7 @@ import io.dbfs.proto.FollowReply;
 import io.dbfs.proto.FollowRequest;
 import io.dbfs.proto.MirrorLag;
 import io.dbfs.proto.SetMirrorPosition;
-import io.dbfs.rpc.changes.LogFollower;
+import io.dbfs.rpc.leader.LogFollower;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.dbfs.console.ConsoleAccount;
 import io.dbfs.console.FilePart;
 import io.dbfs.console.PageOrder;
 import io.dbfs.console.PageQuery;
-import io.dbfs.rpc.audit.AuditLog;
+import io.dbfs.support.audit.AuditLog;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,7 +1,7 @@
 package io.dbfs.console.backend;
 
 import io.dbfs.proto.Snapshot;
-import io.dbfs.rpc.audit.AuditTail;
+import io.dbfs.support.audit.AuditTail;
 import java.util.List;
 import java.util.function.Supplier;
 

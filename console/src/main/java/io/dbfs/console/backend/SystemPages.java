@@ -11,7 +11,7 @@ import io.dbfs.console.ConsoleRefusal;
 import io.dbfs.console.PageArguments;
 import io.dbfs.console.PageQuery;
 import io.dbfs.proto.ActivityGrouping;
-import io.dbfs.rpc.audit.AuditTail;
+import io.dbfs.support.audit.AuditTail;
 import java.util.Map;
 import java.util.function.Supplier;
 

@@ -11,7 +11,7 @@ import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.daemon.csi.CsiDriver.SystemContact;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.host.HostName;
+import io.dbfs.support.host.HostName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.dbfs.host.doctor;
 
 import io.dbfs.common.config.Quantities;
-import io.dbfs.rpc.host.DiskSpace;
+import io.dbfs.support.host.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

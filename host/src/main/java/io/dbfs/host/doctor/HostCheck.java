@@ -7,7 +7,7 @@ import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.libfuse.LibFuse3;
 import io.dbfs.natives.KernelClock;
 import io.dbfs.rpc.HostPort;
-import io.dbfs.rpc.host.HostName;
+import io.dbfs.support.host.HostName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

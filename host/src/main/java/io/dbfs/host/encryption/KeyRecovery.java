@@ -1,7 +1,7 @@
 package io.dbfs.host.encryption;
 
 import io.dbfs.common.DataDirectoryException;
-import io.dbfs.common.crypto.RecoveryKey;
+import io.dbfs.common.security.RecoveryKey;
 import io.dbfs.host.service.UnitUser;
 import io.dbfs.proto.DirectoryKeys;
 import io.dbfs.proto.NodeKeysRecord;

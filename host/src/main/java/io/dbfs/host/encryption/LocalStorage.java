@@ -4,7 +4,7 @@ import com.google.common.io.Closer;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DataDirectoryException;
-import io.dbfs.common.crypto.RecoveryKey;
+import io.dbfs.common.security.RecoveryKey;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.daemon.process.User;

@@ -1,7 +1,7 @@
 package io.dbfs.host.encryption;
 
 import io.dbfs.common.CommandFailure;
-import io.dbfs.common.crypto.RecoveryKey;
+import io.dbfs.common.security.RecoveryKey;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.common.text.UserText;
 import io.dbfs.host.files.StandardStreams;

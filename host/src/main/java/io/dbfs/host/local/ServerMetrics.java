@@ -4,7 +4,7 @@ import io.dbfs.common.config.Schema;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.Role;
 import io.dbfs.daemon.process.ProcessMetrics;
-import io.dbfs.rpc.metrics.MetricsEndpoint;
+import io.dbfs.support.http.MetricsEndpoint;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.dbfs.host.setup;
 
 import io.dbfs.common.CommandFailure;
-import io.dbfs.common.crypto.RecoveryKey;
 import io.dbfs.common.health.HealthCode;
+import io.dbfs.common.security.RecoveryKey;
 import io.dbfs.common.security.Role;
 import io.dbfs.host.encryption.Disks;
 import io.dbfs.host.encryption.EncryptionMark;

@@ -12,7 +12,7 @@ import io.dbfs.host.encryption.EncryptionMark;
 import io.dbfs.host.local.NodeSettings;
 import io.dbfs.host.service.Launcher;
 import io.dbfs.rpc.HostPort;
-import io.dbfs.rpc.host.FreePorts;
+import io.dbfs.support.host.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.dbfs.rpc;
 
-import io.dbfs.rpc.wire.transport.TlsRecord;
+import io.dbfs.rpc.wire.TlsRecord;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 
 /**

@@ -2,7 +2,7 @@ package io.dbfs.rpc;
 
 import io.dbfs.common.security.LocalPeers;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.rpc.wire.transport.TlsRecord;
+import io.dbfs.rpc.wire.TlsRecord;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.grpc.netty.InternalNettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;

@@ -2,11 +2,10 @@ package io.dbfs.rpc;
 
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.rpc.request.ServedCalls;
+import io.dbfs.rpc.wire.CallService;
 import io.dbfs.rpc.wire.PortLimits;
 import io.dbfs.rpc.wire.WireServer;
 import io.dbfs.rpc.wire.WireService;
-import io.dbfs.rpc.wire.call.CallService;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;

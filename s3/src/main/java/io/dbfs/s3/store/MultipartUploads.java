@@ -7,7 +7,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.common.crypto.SecretBox;
+import io.dbfs.common.security.SecretBox;
 import io.dbfs.proto.S3ObjectRecord;
 import io.dbfs.proto.S3UploadRecord;
 import io.dbfs.services.path.References;

@@ -10,7 +10,7 @@ import io.dbfs.files.WatchReply;
 import io.dbfs.files.WatchRequest;
 import io.dbfs.proto.Change;
 import io.dbfs.proto.FollowReply;
-import io.dbfs.rpc.changes.GroupLogs;
+import io.dbfs.rpc.leader.GroupLogs;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.proto.ChangeCursor;
 import io.dbfs.proto.ChangeCursor.Group;
-import io.dbfs.rpc.changes.GroupLogs;
+import io.dbfs.rpc.leader.GroupLogs;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;

@@ -13,7 +13,7 @@ import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.files.WatchRequest;
 import io.dbfs.proto.Change;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.changes.GroupLogs;
+import io.dbfs.rpc.leader.GroupLogs;
 import io.dbfs.supernode.MemorySupernode;
 import io.dbfs.supernode.SupernodeServer;
 import java.nio.ByteBuffer;

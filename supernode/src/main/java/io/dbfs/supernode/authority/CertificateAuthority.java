@@ -1,11 +1,11 @@
 package io.dbfs.supernode.authority;
 
 import com.google.common.collect.Comparators;
-import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.security.Certificates;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
+import io.dbfs.common.security.SecretBox;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
 package io.dbfs.supernode.authority;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.crypto.SecretBox;
+import io.dbfs.common.security.SecretBox;
 import java.util.Optional;
 
 /**

@@ -3,7 +3,7 @@ package io.dbfs.supernode.authority;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.crypto.SecretBox;
+import io.dbfs.common.security.SecretBox;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.CertifyS3EndpointRequest;
 import io.dbfs.proto.ChangeS3KeysCommand;

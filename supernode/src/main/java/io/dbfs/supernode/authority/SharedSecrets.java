@@ -1,13 +1,13 @@
 package io.dbfs.supernode.authority;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.crypto.SecretBox;
+import io.dbfs.common.security.CapabilityKey;
+import io.dbfs.common.security.CapabilityKeys;
+import io.dbfs.common.security.SecretBox;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.proto.AddCapabilityKeyCommand;
 import io.dbfs.proto.CapabilityKeyRecord;
 import io.dbfs.proto.SecurityCommand;
-import io.dbfs.rpc.capability.CapabilityKey;
-import io.dbfs.rpc.capability.CapabilityKeys;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.dbfs.supernode.authority;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.security.BearerToken;
 import io.dbfs.common.security.JoinToken;
+import io.dbfs.common.security.SecretBox;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.proto.AddUserCommand;
 import io.dbfs.proto.AddUserRequest;

@@ -8,7 +8,7 @@ import io.dbfs.proto.ScheduledBackupStatus;
 import io.dbfs.raft.backup.BackupDownload;
 import io.dbfs.raft.backup.BackupKey;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.host.DiskSpace;
+import io.dbfs.support.host.DiskSpace;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.dbfs.supernode.gateway;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.InodeId;
+import io.dbfs.common.security.CapabilityKeys;
+import io.dbfs.common.security.CapabilitySubject;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.names.state.NamesReader;
-import io.dbfs.rpc.capability.CapabilityKeys;
-import io.dbfs.rpc.capability.CapabilitySubject;
 import io.dbfs.supernode.authority.SharedSecrets;
 import io.dbfs.supernode.export.ExportScope;
 import io.dbfs.supernode.export.FileRight;

@@ -7,10 +7,10 @@ import io.dbfs.proto.ListExportsReply;
 import io.dbfs.proto.ListExportsRequest;
 import io.dbfs.proto.RemoveExportReply;
 import io.dbfs.proto.RemoveExportRequest;
-import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.export.ExportRequests;
 import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.support.audit.AuditLog;
 import io.grpc.stub.StreamObserver;
 
 /** Serves exports to administrators and the storage driver over gRPC, and writes the audit log. No method blocks. */

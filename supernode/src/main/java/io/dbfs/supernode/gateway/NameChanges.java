@@ -7,7 +7,7 @@ import io.dbfs.proto.Inode;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
 import io.dbfs.proto.SetIdentityOperation;
-import io.dbfs.rpc.invalidation.InvalidationSubscribers;
+import io.dbfs.support.invalidation.InvalidationSubscribers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

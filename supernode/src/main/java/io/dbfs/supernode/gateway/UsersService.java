@@ -20,12 +20,12 @@ import io.dbfs.proto.RevokeS3KeyRequest;
 import io.dbfs.proto.RevokeUserTokenReply;
 import io.dbfs.proto.RevokeUserTokenRequest;
 import io.dbfs.proto.UsersGrpc;
-import io.dbfs.rpc.audit.AuditLog;
 import io.dbfs.supernode.authority.AuthorityKeys;
 import io.dbfs.supernode.authority.S3Requests;
 import io.dbfs.supernode.authority.SystemAuthority;
 import io.dbfs.supernode.authority.UserRequests;
 import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.support.audit.AuditLog;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Predicate;
 

@@ -7,7 +7,7 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.NodeReport;
 import io.dbfs.proto.Route;
-import io.dbfs.rpc.host.FilesystemShares;
+import io.dbfs.support.host.FilesystemShares;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

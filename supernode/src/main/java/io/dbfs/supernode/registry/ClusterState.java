@@ -5,7 +5,7 @@ import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.Route;
-import io.dbfs.rpc.host.FilesystemShares;
+import io.dbfs.support.host.FilesystemShares;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.dbfs.proto.DaemonRestarts;
 import io.dbfs.proto.KeepAliveRequest;
 import io.dbfs.proto.ProcessFigures;
 import io.dbfs.proto.SlowOperation;
-import io.dbfs.rpc.process.ProcessProbe;
+import io.dbfs.support.host.ProcessProbe;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;

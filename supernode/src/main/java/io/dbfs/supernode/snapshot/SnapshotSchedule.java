@@ -1,12 +1,12 @@
 package io.dbfs.supernode.snapshot;
 
-import static io.dbfs.rpc.snapshot.SnapshotRetention.interval;
+import static io.dbfs.common.SnapshotRetention.interval;
 
+import io.dbfs.common.SnapshotRetention;
 import io.dbfs.machine.ApplyContext;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotKind;
 import io.dbfs.proto.SnapshotRule;
-import io.dbfs.rpc.snapshot.SnapshotRetention;
 import java.util.List;
 import java.util.Set;
 

@@ -14,7 +14,7 @@ import io.dbfs.raft.GroupNames;
 import io.dbfs.raft.backup.BackupKey;
 import io.dbfs.raft.backup.BackupReader;
 import io.dbfs.raft.backup.BackupWriter;
-import io.dbfs.rpc.host.DiskSpace;
+import io.dbfs.support.host.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

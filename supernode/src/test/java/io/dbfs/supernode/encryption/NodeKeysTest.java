@@ -3,8 +3,8 @@ package io.dbfs.supernode.encryption;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.security.EncryptionMembers;
+import io.dbfs.common.security.SecretBox;
 import io.dbfs.proto.EncryptionRecord;
 import io.dbfs.proto.NodeKeysRecord;
 import io.dbfs.proto.ReportDirectoryRequest;

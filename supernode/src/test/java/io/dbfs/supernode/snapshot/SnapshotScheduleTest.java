@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.SnapshotRetention;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotKind;
 import io.dbfs.proto.SnapshotRule;
-import io.dbfs.rpc.snapshot.SnapshotRetention;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

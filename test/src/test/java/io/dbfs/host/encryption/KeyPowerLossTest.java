@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.PrivateDirectory;
-import io.dbfs.common.crypto.RecoveryKey;
-import io.dbfs.common.crypto.SecretBox;
 import io.dbfs.common.file.DurableFiles;
+import io.dbfs.common.security.RecoveryKey;
+import io.dbfs.common.security.SecretBox;
 import io.dbfs.natives.Fscrypt;
 import io.dbfs.proto.DirectoryKeys;
 import io.dbfs.proto.ReportDirectoryReply;

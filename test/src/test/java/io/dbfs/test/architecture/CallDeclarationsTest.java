@@ -13,7 +13,7 @@ import io.dbfs.common.security.Role;
 import io.dbfs.proto.CallDeclaration;
 import io.dbfs.proto.Refusal;
 import io.dbfs.proto.WireGrpc;
-import io.dbfs.rpc.audit.AuditTemplate;
+import io.dbfs.support.audit.AuditTemplate;
 import io.dbfs.test.harness.ContractMethods;
 import io.grpc.MethodDescriptor;
 import java.io.ByteArrayInputStream;

@@ -3,7 +3,7 @@ package io.dbfs.test.thrasher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.cli.Dbfs;
-import io.dbfs.common.crypto.RecoveryKey;
+import io.dbfs.common.security.RecoveryKey;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.host.encryption.EncryptionMark;

@@ -114,7 +114,7 @@ public interface ChunkStore extends AutoCloseable {
     ChunkUsage usage();
 
     /**
-     * Identifies the filesystem that the free bytes belong to, see {@link io.dbfs.rpc.host.FilesystemId}; empty: not shared.
+     * Identifies the filesystem that the free bytes belong to, see {@link io.dbfs.support.host.FilesystemId}; empty: not shared.
      */
     default String filesystem() {
         return "";

@@ -5,7 +5,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.metrics.Metrics;
-import io.dbfs.rpc.host.FilesystemId;
+import io.dbfs.support.host.FilesystemId;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -12,7 +12,7 @@ import io.dbfs.proto.NodeAddress;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.NodeState;
 import io.dbfs.raft.jraft.ReplicaSpace;
-import io.dbfs.rpc.host.FilesystemShares;
+import io.dbfs.support.host.FilesystemShares;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.dbfs.admin.node;
 
-import io.dbfs.common.crypto.RecoveryKey;
 import io.dbfs.common.security.EncryptionMembers;
+import io.dbfs.common.security.RecoveryKey;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.DirectoryStatus;
 import io.dbfs.proto.EncryptionStatus;

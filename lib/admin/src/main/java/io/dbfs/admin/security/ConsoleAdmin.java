@@ -15,7 +15,7 @@ import io.dbfs.proto.Protection;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.proto.WebConsoleGrpc;
-import io.dbfs.rpc.audit.AuditTail;
+import io.dbfs.support.audit.AuditTail;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

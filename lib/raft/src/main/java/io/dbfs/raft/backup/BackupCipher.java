@@ -1,7 +1,7 @@
 package io.dbfs.raft.backup;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.crypto.SecretBox;
+import io.dbfs.common.security.SecretBox;
 import io.dbfs.proto.BackupHeader;
 import java.nio.ByteBuffer;
 import java.util.Optional;

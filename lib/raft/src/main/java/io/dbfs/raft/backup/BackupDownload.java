@@ -2,8 +2,8 @@ package io.dbfs.raft.backup;
 
 import com.google.common.io.Closer;
 import com.google.protobuf.ByteString;
-import io.dbfs.common.crypto.RecoveryKey;
-import io.dbfs.common.crypto.SecretBox;
+import io.dbfs.common.security.RecoveryKey;
+import io.dbfs.common.security.SecretBox;
 import io.dbfs.proto.BackupHeader;
 import io.dbfs.proto.StateRecords;
 import java.io.IOException;

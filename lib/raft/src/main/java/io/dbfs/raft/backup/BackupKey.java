@@ -1,7 +1,7 @@
 package io.dbfs.raft.backup;
 
-import io.dbfs.common.crypto.RecoveryKey;
-import io.dbfs.common.crypto.SecretBox;
+import io.dbfs.common.security.RecoveryKey;
+import io.dbfs.common.security.SecretBox;
 import io.dbfs.proto.BackupEncryption;
 import io.dbfs.proto.BackupHeader;
 import java.io.IOException;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.crypto.RecoveryKey;
-import io.dbfs.common.crypto.SecretBox;
+import io.dbfs.common.security.RecoveryKey;
+import io.dbfs.common.security.SecretBox;
 import io.dbfs.proto.BackupHeader;
 import io.dbfs.proto.StateRecord;
 import io.dbfs.proto.StateRecords;

@@ -5,7 +5,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.DescribeRequest;
 import io.dbfs.proto.WireGrpc;
-import io.dbfs.rpc.wire.call.WireChannel;
+import io.dbfs.rpc.wire.WireChannel;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;

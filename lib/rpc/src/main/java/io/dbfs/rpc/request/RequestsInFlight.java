@@ -1,7 +1,6 @@
 package io.dbfs.rpc.request;
 
 import io.dbfs.proto.SlowRequest;
-import io.dbfs.rpc.process.SlowWait;
 import io.grpc.Attributes;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.dbfs.rpc.wire;
 
-import io.dbfs.rpc.wire.transport.WireTransport;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,6 @@
 package io.dbfs.rpc.wire;
 
 import io.dbfs.rpc.request.ServedRequest;
-import io.dbfs.rpc.wire.transport.WireTransport;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;

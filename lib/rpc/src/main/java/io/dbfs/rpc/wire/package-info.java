@@ -4,8 +4,8 @@
  * <p>A connection for calls or chunks serves one exchange at a time, and both ends handle it on the thread that needs the result:
  * there is no event loop, queue or thread switch between a caller and the peer's handler. gRPC's own transport needs several of
  * these for each call, which dominates small operations on hosts with few processors; it is used for streams and rare calls.
- * gRPC's stubs and services are used unchanged, by {@link io.dbfs.rpc.wire.call.WireChannel} and {@link
- * io.dbfs.rpc.wire.call.CallService}. A Raft connection multiplexes many requests.
+ * gRPC's stubs and services are used unchanged, by {@link io.dbfs.rpc.wire.WireChannel} and {@link
+ * io.dbfs.rpc.wire.CallService}. A Raft connection multiplexes many requests.
  *
  * <p>A server's thread stays with a connection while calls arrive; an idle connection has neither thread nor buffer. {@link
  * io.dbfs.rpc.wire.PortLimits} bound the resources of each peer. The server never waits for a client to read the replies to

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.dbfs.proto.SlowRequest;
-import io.dbfs.rpc.process.SlowWait;
 import io.grpc.Attributes;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package io.dbfs.rpc.wire;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import io.dbfs.rpc.wire.transport.PlainTransport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

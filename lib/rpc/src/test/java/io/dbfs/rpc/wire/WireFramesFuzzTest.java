@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.rpc.wire.transport.PlainTransport;
-import io.dbfs.rpc.wire.transport.WireTransport;
 import io.dbfs.testing.FuzzInputs;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -9,7 +9,7 @@ import io.dbfs.proto.Inode;
 import io.dbfs.proto.StatReply;
 import io.dbfs.proto.StatRequest;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.changes.GroupLogs;
+import io.dbfs.rpc.leader.GroupLogs;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -10,7 +10,7 @@ import io.dbfs.proto.DescribeLogRequest;
 import io.dbfs.proto.JournalReply;
 import io.dbfs.proto.LeasesGrpc;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.changes.GroupLogs;
+import io.dbfs.rpc.leader.GroupLogs;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.util.ArrayList;

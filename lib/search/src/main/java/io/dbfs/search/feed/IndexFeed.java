@@ -10,7 +10,7 @@ import io.dbfs.machine.changes.ChangeLogReader;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.Change;
 import io.dbfs.proto.ChangePosition;
-import io.dbfs.rpc.changes.GroupLogs;
+import io.dbfs.rpc.leader.GroupLogs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import io.dbfs.common.metrics.Metrics;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.changes.GroupLogs;
+import io.dbfs.rpc.leader.GroupLogs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

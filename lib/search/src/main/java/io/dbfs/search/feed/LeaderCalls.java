@@ -5,7 +5,7 @@ import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.changes.GroupLogs;
+import io.dbfs.rpc.leader.GroupLogs;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;

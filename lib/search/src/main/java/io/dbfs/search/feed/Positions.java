@@ -1,7 +1,7 @@
 package io.dbfs.search.feed;
 
 import io.dbfs.proto.ChangePosition;
-import io.dbfs.rpc.changes.GroupLogs;
+import io.dbfs.rpc.leader.GroupLogs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -31,7 +31,7 @@ import io.dbfs.proto.RegisterClusterCommand;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.StampedNameOperation;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.changes.GroupLogs;
+import io.dbfs.rpc.leader.GroupLogs;
 import io.dbfs.search.index.Finder;
 import io.dbfs.search.index.NameStore;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.dbfs.search.feed;
 
 import com.google.protobuf.Message;
 import io.dbfs.rpc.Channels;
-import io.dbfs.rpc.changes.GroupLogs;
+import io.dbfs.rpc.leader.GroupLogs;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

@@ -6,7 +6,7 @@ import io.dbfs.files.FilesGrpc;
 import io.dbfs.files.StatRequest;
 import io.dbfs.rpc.ClientNegotiator;
 import io.dbfs.rpc.Overload;
-import io.dbfs.rpc.channel.ReconnectingChannel;
+import io.dbfs.rpc.ReconnectingChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;

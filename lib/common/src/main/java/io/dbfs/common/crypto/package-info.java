@@ -1,5 +1,0 @@
-/** Encryption of small secrets with the algorithms of the JDK. */
-@NullMarked
-package io.dbfs.common.crypto;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Load of this host and free space of its data disk, the input of placement decisions. */
-@NullMarked
-package io.dbfs.rpc.host;
-
-import org.jspecify.annotations.NullMarked;

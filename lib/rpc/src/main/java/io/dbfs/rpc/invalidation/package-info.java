@@ -1,5 +1,0 @@
-/** Cache invalidation: the leader's side of the streams to subscribed mounts, and the lease times of both sides. */
-@NullMarked
-package io.dbfs.rpc.invalidation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What a process knows of itself. */
-@NullMarked
-package io.dbfs.rpc.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.dbfs.rpc.capability;
-
-import org.jspecify.annotations.NullMarked;

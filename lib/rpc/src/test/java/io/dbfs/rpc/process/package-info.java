@@ -1,4 +1,0 @@
-@NullMarked
-package io.dbfs.rpc.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,179 @@
+package io.dbfs.support.invalidation;
+
+import io.dbfs.proto.ChangedEntry;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The mounts that subscribe to a group's changes, at its leader. Thread-safe; never blocks.
+ *
+ * <p>Names are sent to the mounts that have read names of the directory, and the change waits for them. Changed attributes are sent to
+ * all mounts at once; times and links that a change of names has changed some milliseconds later and together. A change of permissions
+ * waits for the mounts that have received the inode.
+ *
+ * <p>Contents change far more often and are seldom shared: a cluster notifies each mount that has read the file since the last
+ * change, once, and waits for it. This gives close-to-open consistency.
+ */
+public final class InvalidationSubscribers {
+    private final LongSupplier nanoTime;
+    private final List<InvalidationSubscriber> watchers = new CopyOnWriteArrayList<>();
+    private volatile long graceEndsNanos;
+    private volatile LongConsumer streamEnded = session -> {};
+
+    /** @param nanoTime a monotonic clock */
+    public InvalidationSubscribers(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.graceEndsNanos = nanoTime.getAsLong();
+    }
+
+    /**
+     * This process has become the leader. Leases granted by the previous leader are valid for up to one lease from now, and its
+     * latest changes are unknown here.
+     */
+    public void succeed() {
+        graceEndsNanos = nanoTime.getAsLong() + WatchTimes.LEASE_AT_LEADER.toNanos();
+        watchers.forEach(InvalidationSubscriber::everythingChanged);
+    }
+
+    /** Sets the listener that is given the session of each stream that ends. It must not block. */
+    public void onStreamEnd(LongConsumer listener) {
+        streamEnded = listener;
+    }
+
+    void ended(InvalidationSubscriber watcher) {
+        streamEnded.accept(watcher.session());
+    }
+
+    void add(InvalidationSubscriber watcher) {
+        watchers.removeIf(InvalidationSubscriber::isExpired);
+        watchers.add(watcher);
+    }
+
+    /**
+     * Names and identities changed; notifies all mounts except the originator. Completes when no other mount serves the old names
+     * from its cache, as in {@link #contentsChanged}.
+     *
+     * @param extended directories with new names, to which sessions may {@link #watch subscribe}
+     */
+    public CompletableFuture<Void> namesChanged(
+            Collection<Long> inodes, Collection<ChangedEntry> entries, Collection<Long> extended, long originator) {
+        return notifyOthers(originator, !entries.isEmpty(), watcher -> watcher.changed(inodes, entries, extended));
+    }
+
+    /**
+     * The mode, owner, flags or extended attributes of an inode changed. Completes when no mount except the originator uses the earlier
+     * ones, as in {@link #contentsChanged}.
+     *
+     * @param directory the inode's parent, or 0 if it has none
+     */
+    public CompletableFuture<Void> permissionsChanged(long inode, long directory, long originator) {
+        return notifyOthers(originator, true, watcher -> watcher.permissionsChanged(inode, directory));
+    }
+
+    /**
+     * These inodes were read for a session that caches them. Each later change of their permissions waits for it. To be called after
+     * reading; the reply must wait for the result, which is complete unless such a change has just happened.
+     */
+    public CompletableFuture<Void> sending(long session, Collection<Long> inodes) {
+        List<Acknowledgement> awaited = new ArrayList<>();
+        for (InvalidationSubscriber watcher : watchers) {
+            if (session != 0 && watcher.session() == session) {
+                CompletableFuture<Void> one = watcher.sending(inodes);
+                if (!one.isDone()) {
+                    awaited.add(new Acknowledgement(session, one));
+                }
+            }
+        }
+        return Acknowledgement.all(awaited);
+    }
+
+    /** The session is about to return these leases, and keeps what they covered in its cache. */
+    public void leasesReturned(long session, Collection<Long> leases) {
+        for (InvalidationSubscriber watcher : watchers) {
+            if (session != 0 && watcher.session() == session) {
+                leases.forEach(watcher::leaseReturned);
+            }
+        }
+    }
+
+    /**
+     * A mount has got the lease of a directory, which covers these inodes. Completes when no other mount serves them, or names of the
+     * directory, from its cache.
+     */
+    public CompletableFuture<Void> directoryLeased(long directory, Collection<Long> inodes, long holder) {
+        return notifyOthers(holder, true, watcher -> watcher.directoryLeased(directory, inodes));
+    }
+
+    /** Anything that this session has cached may be stale. */
+    public void invalidateAll(long session) {
+        watchers.stream()
+                .filter(watcher -> watcher.session() == session)
+                .forEach(InvalidationSubscriber::everythingChanged);
+    }
+
+    /**
+     * The session is about to read names of these directories. Each later change of a name there waits for it. To be called
+     * before reading.
+     */
+    public void watchNames(long session, Collection<Long> directories) {
+        if (session == 0) {
+            return;
+        }
+        for (InvalidationSubscriber watcher : watchers) {
+            if (watcher.session() == session) {
+                directories.forEach(watcher::watchNames);
+            }
+        }
+    }
+
+    /**
+     * The session is about to read these files, or the names of these directories, and subscribes to the next change. To be
+     * called before reading.
+     */
+    public void watch(long session, Collection<Long> inodes) {
+        if (session == 0) {
+            return;
+        }
+        for (InvalidationSubscriber watcher : watchers) {
+            if (watcher.session() == session) {
+                inodes.forEach(watcher::watch);
+            }
+        }
+    }
+
+    /**
+     * Files changed. Completes when no mount except the originator serves an older version from its cache: often at once, and
+     * always within {@link WatchTimes#LEASE_AT_LEADER}.
+     */
+    public CompletableFuture<Void> contentsChanged(Collection<Long> inodes, long originator) {
+        return notifyOthers(originator, !inodes.isEmpty(), watcher -> watcher.changed(List.of(), List.of(), inodes));
+    }
+
+    /** @param awaited whether mounts of an earlier leader may have cached something of it that they must not use any more */
+    private CompletableFuture<Void> notifyOthers(
+            long originator, boolean awaited, Function<InvalidationSubscriber, CompletableFuture<Void>> change) {
+        List<Acknowledgement> awaitedMounts = new ArrayList<>();
+        for (InvalidationSubscriber watcher : watchers) {
+            if (watcher.session() != originator) {
+                CompletableFuture<Void> one = change.apply(watcher);
+                if (!one.isDone()) {
+                    awaitedMounts.add(new Acknowledgement(watcher.session(), one));
+                }
+            }
+        }
+        long grace = graceEndsNanos - nanoTime.getAsLong();
+        if (grace > 0 && awaited) {
+            awaitedMounts.add(new Acknowledgement(
+                    Acknowledgement.OF_ANY,
+                    new CompletableFuture<Void>().completeOnTimeout(null, grace, TimeUnit.NANOSECONDS)));
+        }
+        return Acknowledgement.all(awaitedMounts);
+    }
+}
