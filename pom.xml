@@ -33,6 +33,7 @@
     <module>fuse-mount</module>
     <module>client</module>
     <module>daemon</module>
+    <module>csi</module>
     <module>sdk/java</module>
     <module>services</module>
     <module>s3</module>
@@ -87,6 +88,7 @@
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-fuse-mount</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-daemon</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-csi</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-sdk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-services</artifactId><version>${project.version}</version></dependency>

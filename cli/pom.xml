@@ -9,6 +9,7 @@
   <description>The dbfs command, which parses arguments and prints results.</description>
   <dependencies>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-host</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-csi</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -9,7 +9,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.dbfs.common.config.Schema;
-import io.dbfs.daemon.csi.CsiDriver;
+import io.dbfs.csi.CsiDriver;
 import io.dbfs.host.setup.Roles;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.DataDirectory;
-import io.dbfs.daemon.csi.CsiDriver;
+import io.dbfs.csi.CsiDriver;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.test.harness.Await;
 import io.dbfs.test.harness.DbfsCommand;

@@ -1,4 +1,4 @@
-package io.dbfs.daemon.csi;
+package io.dbfs.csi;
 
 import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.MountTable;

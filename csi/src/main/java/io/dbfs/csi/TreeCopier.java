@@ -1,4 +1,4 @@
-package io.dbfs.daemon.csi;
+package io.dbfs.csi;
 
 import io.dbfs.client.restore.CloneRules;
 import io.dbfs.client.restore.CloneTotals;

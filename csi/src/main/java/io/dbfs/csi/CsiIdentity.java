@@ -1,4 +1,4 @@
-package io.dbfs.daemon.csi;
+package io.dbfs.csi;
 
 import com.google.protobuf.BoolValue;
 import io.dbfs.common.Version;

@@ -1,4 +1,4 @@
-package io.dbfs.daemon.csi;
+package io.dbfs.csi;
 
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.MountConfig;
@@ -9,7 +9,7 @@ import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.common.security.TransportSecurity;
-import io.dbfs.daemon.csi.CsiDriver.SystemContact;
+import io.dbfs.csi.CsiDriver.SystemContact;
 import io.dbfs.rpc.Channels;
 import io.dbfs.support.host.HostName;
 import java.io.IOException;

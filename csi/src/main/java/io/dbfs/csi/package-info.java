@@ -3,6 +3,6 @@
  * volume is a directory; containers see it as a bind mount of a directory in the host's one mount.
  */
 @NullMarked
-package io.dbfs.daemon.csi;
+package io.dbfs.csi;
 
 import org.jspecify.annotations.NullMarked;

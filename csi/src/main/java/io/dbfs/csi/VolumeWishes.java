@@ -1,4 +1,4 @@
-package io.dbfs.daemon.csi;
+package io.dbfs.csi;
 
 import io.dbfs.fuse.mount.BindMount;
 import io.dbfs.proto.csi.CapacityRange;

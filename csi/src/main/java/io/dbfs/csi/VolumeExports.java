@@ -1,4 +1,4 @@
-package io.dbfs.daemon.csi;
+package io.dbfs.csi;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;

@@ -1,4 +1,4 @@
-package io.dbfs.daemon.csi;
+package io.dbfs.csi;
 
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.common.concurrent.DaemonThreads;

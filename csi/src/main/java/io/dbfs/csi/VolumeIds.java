@@ -1,4 +1,4 @@
-package io.dbfs.daemon.csi;
+package io.dbfs.csi;
 
 import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
