@@ -39,6 +39,9 @@
     <module>s3</module>
     <module>console</module>
     <module>host</module>
+    <module>server</module>
+    <module>setup</module>
+    <module>sdk/commands</module>
     <module>cli</module>
     <module>test</module>
     <module>bench</module>
@@ -95,6 +98,9 @@
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-host</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-setup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cluster</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-common</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

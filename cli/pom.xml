@@ -8,7 +8,8 @@
   <name>DBFS command</name>
   <description>The dbfs command, which parses arguments and prints results.</description>
   <dependencies>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-host</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-setup</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-commands</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-csi</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId></dependency>

@@ -6,21 +6,13 @@
   <parent><groupId>io.dbfs</groupId><artifactId>dbfs</artifactId><version>0.4.0</version></parent>
   <artifactId>dbfs-host</artifactId>
   <name>DBFS host</name>
-  <description>Sets up, runs and checks the services of a host, and copies its files.</description>
+  <description>Finds the system, the credentials and the running services of the local host.</description>
   <dependencies>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-rpc</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-admin</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-daemon</artifactId></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-native</artifactId></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-services</artifactId></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-s3</artifactId></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-console</artifactId></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cluster</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-support</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -1,7 +1,7 @@
 package io.dbfs.cli;
 
 import io.dbfs.cli.manual.Suggestions;
-import io.dbfs.host.error.CommandError;
+import io.dbfs.host.CommandError;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

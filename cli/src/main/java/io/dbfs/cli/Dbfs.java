@@ -14,7 +14,7 @@ import io.dbfs.cli.start.VersionCommand;
 import io.dbfs.common.ExitCode;
 import io.dbfs.common.config.SettingType;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.host.error.CommandError;
+import io.dbfs.host.CommandError;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@ import io.dbfs.admin.connection.Polling;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.file.FileTrees;
 import io.dbfs.files.UpdateRequest;
-import io.dbfs.host.local.Servers;
+import io.dbfs.server.Servers;
 import io.dbfs.services.Gateway;
 import io.dbfs.services.GatewayConfig;
 import io.dbfs.services.client.FilesClient;

@@ -10,7 +10,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.dbfs.common.config.Schema;
 import io.dbfs.csi.CsiDriver;
-import io.dbfs.host.setup.Roles;
+import io.dbfs.setup.Roles;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.dbfs.cli;
 
 import io.dbfs.common.text.ByteText;
-import io.dbfs.host.path.LocalPaths;
+import io.dbfs.host.LocalPaths;
 import io.dbfs.natives.LocalFile;
 import io.dbfs.natives.ProcessUser;
 import java.io.IOException;

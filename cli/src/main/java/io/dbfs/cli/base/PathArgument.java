@@ -1,6 +1,6 @@
 package io.dbfs.cli.base;
 
-import io.dbfs.host.path.SystemPath;
+import io.dbfs.host.SystemPath;
 import picocli.CommandLine.ITypeConverter;
 
 /** Converts a path inside a mount to the path from the root of the system. */

@@ -1,6 +1,6 @@
 package io.dbfs.cli.base;
 
-import io.dbfs.host.access.Running;
+import io.dbfs.host.Running;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.dbfs.cli.base;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Addresses;
-import io.dbfs.host.access.HostCertificate;
-import io.dbfs.host.access.Running;
+import io.dbfs.host.HostCertificate;
+import io.dbfs.host.Running;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.cli.base.PathOperands;
-import io.dbfs.host.files.Outcomes;
-import io.dbfs.host.files.RemotePaths;
-import io.dbfs.host.files.StandardStreams;
+import io.dbfs.commands.Outcomes;
+import io.dbfs.commands.RemotePaths;
+import io.dbfs.host.StandardStreams;
 import io.dbfs.services.client.FilesClient;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,9 +2,9 @@ package io.dbfs.cli.files;
 
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.output.TerminalLine;
+import io.dbfs.commands.CopyRules;
+import io.dbfs.commands.ParallelCopies;
 import io.dbfs.common.TimeSource;
-import io.dbfs.host.copy.CopyRules;
-import io.dbfs.host.copy.ParallelCopies;
 import picocli.CommandLine.Option;
 
 /** How files are copied in either direction. */

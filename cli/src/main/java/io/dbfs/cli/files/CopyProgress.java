@@ -4,10 +4,10 @@ import com.google.protobuf.ByteString;
 import io.dbfs.admin.json.JsonText;
 import io.dbfs.cli.output.RateWindow;
 import io.dbfs.cli.output.TerminalLine;
+import io.dbfs.commands.CopyListener;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.files.FileInfo;
-import io.dbfs.host.copy.CopyListener;
 import java.time.Duration;
 
 /** A line on the terminal with the files and bytes copied, the rate of the last seconds and the time left. Thread-safe. */

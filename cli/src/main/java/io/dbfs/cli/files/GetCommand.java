@@ -1,11 +1,11 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.cli.base.PathOperands;
+import io.dbfs.commands.DownloadOperands;
+import io.dbfs.commands.ParallelCopies;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.host.copy.DownloadOperands;
-import io.dbfs.host.copy.ParallelCopies;
-import io.dbfs.host.files.StandardStreams;
+import io.dbfs.host.StandardStreams;
 import io.dbfs.services.client.FilesClient;
 import java.io.IOException;
 import java.util.List;

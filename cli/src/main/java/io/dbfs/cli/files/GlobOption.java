@@ -1,7 +1,7 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.host.files.NamePattern;
-import io.dbfs.host.path.SystemPath;
+import io.dbfs.commands.NamePattern;
+import io.dbfs.host.SystemPath;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Option;
 

@@ -2,11 +2,11 @@ package io.dbfs.cli.files;
 
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.PathArgument;
+import io.dbfs.commands.Outcomes;
+import io.dbfs.commands.RemotePaths;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.host.files.Outcomes;
-import io.dbfs.host.files.RemotePaths;
 import io.dbfs.services.client.FileLocation;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.path.FilePath;

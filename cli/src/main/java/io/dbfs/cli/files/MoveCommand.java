@@ -2,14 +2,14 @@ package io.dbfs.cli.files;
 
 import io.dbfs.admin.connection.GatewayFailures;
 import io.dbfs.cli.base.PathOperands;
+import io.dbfs.commands.Outcomes;
+import io.dbfs.commands.RemotePaths;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.UpdateRequest;
-import io.dbfs.host.error.CommandError;
-import io.dbfs.host.files.Outcomes;
-import io.dbfs.host.files.RemotePaths;
-import io.dbfs.host.path.SystemPath;
+import io.dbfs.host.CommandError;
+import io.dbfs.host.SystemPath;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.path.FilePath;
 import io.grpc.StatusRuntimeException;

@@ -1,17 +1,17 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.cli.base.PathOperands;
+import io.dbfs.commands.InterruptedUploads;
+import io.dbfs.commands.ParallelCopies;
+import io.dbfs.commands.RemotePaths;
+import io.dbfs.commands.TreePath;
+import io.dbfs.commands.TreeUpload;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Name;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.host.copy.InterruptedUploads;
-import io.dbfs.host.copy.ParallelCopies;
-import io.dbfs.host.copy.TreeUpload;
-import io.dbfs.host.files.RemotePaths;
-import io.dbfs.host.files.StandardStreams;
-import io.dbfs.host.files.TreePath;
-import io.dbfs.host.path.SystemPath;
+import io.dbfs.host.StandardStreams;
+import io.dbfs.host.SystemPath;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.path.FilePath;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import io.dbfs.common.text.ByteText;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.UpdateRequest;
 import io.dbfs.files.WriteRange;
-import io.dbfs.host.files.StandardStreams;
+import io.dbfs.host.StandardStreams;
 import io.dbfs.services.client.FilesClient;
 import java.io.IOException;
 import java.io.InputStream;

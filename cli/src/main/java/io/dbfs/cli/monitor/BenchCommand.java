@@ -6,7 +6,7 @@ import io.dbfs.cli.base.Output;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.host.io.DirectoryBenchmark;
+import io.dbfs.setup.diagnostics.DirectoryBenchmark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

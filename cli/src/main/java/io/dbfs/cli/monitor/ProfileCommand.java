@@ -7,7 +7,7 @@ import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemOptions;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.CommandFailure;
-import io.dbfs.host.path.LocalPaths;
+import io.dbfs.host.LocalPaths;
 import io.dbfs.proto.MountStatus;
 import io.dbfs.support.host.HostName;
 import java.time.Duration;

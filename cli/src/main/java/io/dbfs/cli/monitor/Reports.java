@@ -2,7 +2,7 @@ package io.dbfs.cli.monitor;
 
 import io.dbfs.cli.base.CommandFactory;
 import io.dbfs.common.ExitCode;
-import io.dbfs.host.error.CommandError;
+import io.dbfs.host.CommandError;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.dbfs.cli.monitor;
 
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.CommandFactory;
-import io.dbfs.host.support.Bundle;
-import io.dbfs.host.support.HostEvidence;
+import io.dbfs.setup.diagnostics.Bundle;
+import io.dbfs.setup.diagnostics.HostEvidence;
 import io.dbfs.support.host.HostName;
 import java.io.IOException;
 import java.nio.file.Path;

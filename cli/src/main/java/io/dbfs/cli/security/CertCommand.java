@@ -10,7 +10,7 @@ import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
-import io.dbfs.host.setup.HostRenewal;
+import io.dbfs.setup.HostRenewal;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;

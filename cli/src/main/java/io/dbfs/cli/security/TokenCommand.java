@@ -7,7 +7,7 @@ import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemOptions;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.text.Quoting;
-import io.dbfs.host.service.Launcher;
+import io.dbfs.host.Launcher;
 import io.dbfs.proto.CreateTokenRequest;
 import java.util.List;
 import java.util.Objects;

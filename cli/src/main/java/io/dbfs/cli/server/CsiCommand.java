@@ -10,7 +10,7 @@ import io.dbfs.csi.CsiDriver.MountedHost;
 import io.dbfs.csi.CsiDriver.SystemContact;
 import io.dbfs.daemon.process.ShutdownSequence;
 import io.dbfs.daemon.process.SystemdNotifier;
-import io.dbfs.host.access.HostSettings;
+import io.dbfs.host.HostSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

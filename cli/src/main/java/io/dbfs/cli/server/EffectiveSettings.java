@@ -3,7 +3,7 @@ package io.dbfs.cli.server;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.Setting;
 import io.dbfs.common.config.Settings;
-import io.dbfs.host.access.HostSettings;
+import io.dbfs.host.HostSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package io.dbfs.cli.server;
 
 import io.dbfs.cli.base.BaseCommand;
-import io.dbfs.host.local.Servers;
+import io.dbfs.server.Servers;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

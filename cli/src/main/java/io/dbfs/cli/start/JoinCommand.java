@@ -2,7 +2,7 @@ package io.dbfs.cli.start;
 
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.common.security.JoinToken;
-import io.dbfs.host.setup.Enrollment;
+import io.dbfs.setup.Enrollment;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -4,7 +4,7 @@ import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.daemon.process.User;
-import io.dbfs.host.setup.HostDeparture;
+import io.dbfs.setup.HostDeparture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

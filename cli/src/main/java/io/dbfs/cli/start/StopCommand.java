@@ -3,7 +3,7 @@ package io.dbfs.cli.start;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.daemon.process.Run;
-import io.dbfs.host.service.Stopper;
+import io.dbfs.host.Stopper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.dbfs.cli.start;
 
 import io.dbfs.daemon.process.Run;
-import io.dbfs.host.persistent.PersistentMountRemoval;
-import io.dbfs.host.service.Stopper;
+import io.dbfs.host.Stopper;
+import io.dbfs.setup.PersistentMountRemoval;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.dbfs.cli.storage;
 
 import io.dbfs.common.security.RecoveryKey;
-import io.dbfs.host.encryption.RecoveryText;
+import io.dbfs.server.encryption.RecoveryText;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

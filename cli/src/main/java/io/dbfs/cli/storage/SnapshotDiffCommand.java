@@ -9,7 +9,7 @@ import io.dbfs.cli.base.PathArgument;
 import io.dbfs.cli.base.PathOperands;
 import io.dbfs.cli.base.SystemFlags;
 import io.dbfs.cli.output.NameOutput;
-import io.dbfs.host.path.SystemPath;
+import io.dbfs.host.SystemPath;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.SnapshotDifference;
 import java.util.ArrayList;

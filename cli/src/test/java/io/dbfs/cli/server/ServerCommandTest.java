@@ -2,8 +2,8 @@ package io.dbfs.cli.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.dbfs.host.error.CommandError;
-import io.dbfs.host.local.Servers.Server;
+import io.dbfs.host.CommandError;
+import io.dbfs.server.Servers.Server;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,7 +1,7 @@
 package io.dbfs.test.compatibility;
 
 import io.dbfs.common.config.Schema;
-import io.dbfs.host.local.Servers;
+import io.dbfs.server.Servers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

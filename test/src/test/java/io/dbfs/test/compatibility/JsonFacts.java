@@ -157,12 +157,12 @@ final class JsonFacts {
         add("version", "", "cli.start.VersionCommand$Release");
         add("config check", "--show " + system.configurationOf("a"), "cli.server.EffectiveSettings");
         add("config keys", "", "cli.server.KeyTable$ConfigurationKey");
-        add("doctor", "--config " + system.configuration(), "host.doctor.Diagnosis");
-        add("warmup", system.mountPoint().resolve("docs").toString(), "host.io.CacheWarmer$Result");
+        add("doctor", "--config " + system.configuration(), "setup.diagnostics.Diagnosis");
+        add("warmup", system.mountPoint().resolve("docs").toString(), "commands.CacheWarmer$Result");
         add(
                 "bench",
                 system.mountPoint() + " --size 1MiB --files 2 --rounds 1 --local " + system.directory(),
-                "host.io.DirectoryBenchmark$Comparison");
+                "setup.diagnostics.DirectoryBenchmark$Comparison");
     }
 
     /** None of these changes the members: the only process is added and promoted, and one that is not a member is removed. */

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.metrics.Metrics;
-import io.dbfs.host.local.LocalSystem;
 import io.dbfs.natives.ProcessUser;
 import io.dbfs.natives.UserDatabase;
 import io.dbfs.proto.CreateConsoleLinkRequest;
@@ -18,6 +17,7 @@ import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.wire.WireConnection;
 import io.dbfs.rpc.wire.WireKind;
+import io.dbfs.server.LocalSystem;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.support.http.MetricsEndpoint;
 import io.dbfs.test.harness.Shell;

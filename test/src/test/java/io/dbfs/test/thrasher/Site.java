@@ -6,7 +6,7 @@ import io.dbfs.cli.Dbfs;
 import io.dbfs.common.security.RecoveryKey;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
-import io.dbfs.host.encryption.EncryptionMark;
+import io.dbfs.server.encryption.EncryptionMark;
 import io.dbfs.supernode.authority.NewSystem;
 import io.dbfs.test.disk.ImageDisks;
 import io.dbfs.test.harness.FaultyHost;

@@ -1,5 +1,0 @@
-/** Creates, verifies and restores metadata backups. */
-@NullMarked
-package io.dbfs.host.backup;
-
-import org.jspecify.annotations.NullMarked;

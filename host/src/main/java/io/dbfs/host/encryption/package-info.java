@@ -1,5 +1,0 @@
-/** Encryption at rest on one host: data directories, their keys, and the reports to the supernode. */
-@NullMarked
-package io.dbfs.host.encryption;
-
-import org.jspecify.annotations.NullMarked;

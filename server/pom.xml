@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.dbfs</groupId><artifactId>dbfs</artifactId><version>0.4.0</version></parent>
+  <artifactId>dbfs-server</artifactId>
+  <name>DBFS server</name>
+  <description>Starts the servers of each role from their settings, and unlocks encrypted data directories.</description>
+  <dependencies>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-host</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-cluster</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-s3</artifactId></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-console</artifactId></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-testing</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-machine</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.dbfs</groupId><artifactId>dbfs-supernode</artifactId><type>test-jar</type><scope>test</scope></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,112 @@
+package io.dbfs.setup;
+
+import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.common.config.YamlAddresses;
+import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.rpc.HostPort;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * What a host has: its services, their addresses and files.
+ *
+ * @param name the host's, unique in the system
+ * @param address host name or IP address where others reach it
+ * @param port of the supernode's API
+ * @param config directory of its configuration files
+ * @param data directory of its services' data
+ */
+public record HostPlan(String name, String address, int port, Path config, Path data) {
+    /** Name of the cluster that {@code dbfs init} makes. */
+    static final String CLUSTER = "main";
+
+    private static final int NODE_OFFSET = 100;
+
+    SecurityDirectory security() {
+        return new SecurityDirectory(config.resolve("security"));
+    }
+
+    String supernode() {
+        return new HostPort(address, port).toString();
+    }
+
+    String node() {
+        return new HostPort(address, port + NODE_OFFSET).toString();
+    }
+
+    Path supernodeFile() {
+        return config.resolve("supernode.yaml");
+    }
+
+    Path nodeFile() {
+        return config.resolve("disk1.yaml");
+    }
+
+    Path clientFile() {
+        return config.resolve("client.yaml");
+    }
+
+    String joiningSupernodeText() {
+        return firstSupernodeText() + "join: true\n";
+    }
+
+    String firstSupernodeText() {
+        return """
+                role: supernode
+                address: %s
+                listen: %s
+                data: %s
+                security: %s
+                """.formatted(
+                        YamlAddresses.value(supernode()),
+                        anyAddress(port),
+                        NewDisk.yaml(data.resolve("supernode")),
+                        security().path());
+    }
+
+    String firstNodeText(List<String> supernodes, int replicas) {
+        return joiningNodeText(supernodes, replicas) + "members: " + YamlAddresses.list(List.of(node())) + "\n";
+    }
+
+    /** @param replicas the number of replicas in the cluster */
+    String joiningNodeText(List<String> supernodes, int replicas) {
+        int minReplicas = Math.min(replicas, LeaderSettings.DEFAULTS.minReplicas());
+        return """
+                role: node
+                cluster: %s
+                name: %s
+                address: %s
+                listen: %s
+                supernodes: %s
+                data: %s
+                security: %s
+                """.formatted(
+                                CLUSTER,
+                                name,
+                                YamlAddresses.value(node()),
+                                anyAddress(port + NODE_OFFSET),
+                                YamlAddresses.list(supernodes),
+                                NewDisk.yaml(data.resolve("disk1")),
+                                security().path())
+                + (replicas == LeaderSettings.DEFAULTS.replicas()
+                        ? ""
+                        : "replicas: " + replicas + "\nmin_replicas: " + minReplicas + "\n");
+    }
+
+    String clientText(List<String> supernodes) {
+        return clientText(supernodes, security());
+    }
+
+    /** What a host's commands need to find a system. */
+    static String clientText(List<String> supernodes, SecurityDirectory certificates) {
+        return """
+                supernodes: %s
+                security: %s
+                """.formatted(YamlAddresses.list(supernodes), certificates.path());
+    }
+
+    /** An address given as a name may lead to a loopback address on this host. */
+    private String anyAddress(int listeningPort) {
+        return new HostPort("0.0.0.0", listeningPort).toString();
+    }
+}

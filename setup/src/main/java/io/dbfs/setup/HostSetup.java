@@ -1,0 +1,250 @@
+package io.dbfs.setup;
+
+import io.dbfs.admin.AdminClient;
+import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.SharedDirectory;
+import io.dbfs.common.security.JoinToken;
+import io.dbfs.common.security.Role;
+import io.dbfs.host.HostCertificate;
+import io.dbfs.host.Launcher;
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.GetStatusReply;
+import io.dbfs.server.NodeSettings;
+import io.dbfs.server.SupernodeSettings;
+import io.dbfs.setup.Enrollment.SupernodeOffer;
+import io.dbfs.supernode.authority.NewSystem;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates a system on this host, or adds this host to one. Existing files are kept, so both can be repeated. */
+public final class HostSetup {
+    /** The roles of the first host. */
+    static final List<Role> FOUNDER_ROLES = List.of(Role.SUPERNODE, Role.NODE, Role.GATEWAY, Role.MOUNT, Role.ADMIN);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /** Hosts run {@code dbfs join} again at startup, when the supernode may be waiting for them. */
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostSetup.class);
+
+    private final InstantSource clock = InstantSource.system();
+    private final HostPlan plan;
+    private final SupernodeKeyChoice key;
+    private final boolean starts;
+    private final @Nullable Path mountPoint;
+    private final PrintWriter out;
+    private final HostFiles files;
+    private final EncryptionSetup encryption;
+    private final HostServices services;
+    private final ServiceFile supernode;
+    private final ServiceFile node;
+
+    /**
+     * Changes nothing yet.
+     *
+     * @param starts whether the services are started after their files are written
+     * @param mountPoint where the filesystem is mounted now and at every boot, or null
+     * @param out receives a line for each step
+     * @throws CommandFailure if this host cannot have a persistent mount
+     */
+    public HostSetup(HostPlan plan, SupernodeKeyChoice key, boolean starts, @Nullable Path mountPoint, PrintWriter out)
+            throws IOException {
+        this.plan = plan;
+        this.key = key;
+        this.starts = starts;
+        this.mountPoint = mountPoint;
+        this.out = out;
+        files = new HostFiles(out);
+        encryption = new EncryptionSetup(plan, out);
+        services = new HostServices(plan.security(), plan.data().resolve("log"), out);
+        supernode = new ServiceFile(Role.SUPERNODE.text(), plan.supernodeFile());
+        node = new ServiceFile(Role.NODE.text(), plan.nodeFile());
+        if (mountPoint != null) {
+            PersistentMountSetup.requirePossible(mountPoint);
+        }
+    }
+
+    /** Creates a certificate authority, a supernode and a cluster with this number of replicas, or the default if it is null. */
+    public void init(@Nullable Integer replicas, boolean encrypt) throws IOException {
+        if (replicas != null && Files.exists(plan.nodeFile()) && NodeSettings.replicas(plan.nodeFile()) != replicas) {
+            throw CommandFailure.usage(
+                    "--replicas: " + replicas + " (expected: " + NodeSettings.replicas(plan.nodeFile()) + ", as in "
+                            + plan.nodeFile() + "; to change it, use dbfs cluster set)");
+        }
+        requireUsableData();
+        boolean beginsEncryption = encrypt && !encryption.isOn();
+        if (beginsEncryption) {
+            encryption.requirePossible();
+            key.prepare(supernode);
+        } else if (!encrypt && key.isGiven()) {
+            throw CommandFailure.usage("--key-file and --key-command need --encrypt");
+        }
+        SharedDirectory.create(plan.security().path());
+        if (plan.security().has(Role.ADMIN) && !NewSystem.wasInterrupted(plan.security())) {
+            out.println("kept     " + plan.security().path());
+        } else if (Files.exists(plan.clientFile())) {
+            throw CommandFailure.failed("this host already belongs to a system: " + plan.clientFile());
+        } else {
+            NewSystem.found(List.of(new NewSystem.Host(plan.security(), plan.name(), FOUNDER_ROLES)), clock.instant());
+            out.println(
+                    "written  " + plan.security().path() + ": a certificate authority, and this host's certificates");
+        }
+        if (beginsEncryption) {
+            encryption.begin();
+        }
+        List<String> supernodes = List.of(plan.supernode());
+        write(supernode, plan.firstSupernodeText() + key.yaml());
+        encryption.warnOfExposedKey();
+        write(
+                node,
+                plan.firstNodeText(
+                        supernodes, Objects.requireNonNullElse(replicas, LeaderSettings.DEFAULTS.replicas())));
+        files.write(plan.clientFile(), plan.clientText(supernodes));
+        if (!starts) {
+            out.println("No snapshots are scheduled. When the servers run, see: " + Launcher.command()
+                    + " snapshot schedule --help");
+            return;
+        }
+        services.start(supernode);
+        services.start(node);
+        try (AdminClient admin =
+                HostCertificate.select(plan.security(), supernodes).connect(TIMEOUT, null)) {
+            mount();
+            SetupSummary summary = new SetupSummary(admin, out);
+            summary.printResilience(Optional.of(nodeAddress()));
+            summary.scheduleSnapshots();
+            summary.printConsole();
+            summary.printJoinCommands(Objects.toString(mountPoint, ""));
+        }
+        printMountHint();
+    }
+
+    /** Obtains the certificates and sets up the services for the roles that a token grants. */
+    public void join(JoinToken token) throws IOException {
+        boolean stores = token.roles().contains(Role.NODE);
+        if (mountPoint != null && !token.roles().contains(Role.MOUNT)) {
+            throw CommandFailure.usage(
+                    "--mount: the token does not grant the role mount (expected: a token from dbfs token create --role mount)");
+        }
+        if (stores || token.roles().contains(Role.SUPERNODE)) {
+            requireUsableData();
+        }
+        SharedDirectory.create(plan.security().path());
+        Enrollment.enrollMissing(
+                token, plan.security(), plan.name(), SupernodeOffer.ACCEPT, encryption.obstacle(token.roles()), out);
+        boolean runsSupernode = token.roles().contains(Role.SUPERNODE)
+                || (stores && plan.security().has(Role.SUPERNODE));
+        if (runsSupernode && Files.notExists(plan.supernodeFile())) {
+            encryption.requireSuitable(Role.SUPERNODE);
+            key.prepare(supernode);
+        }
+        if (stores && Files.notExists(plan.nodeFile())) {
+            encryption.requireSuitable(Role.NODE);
+        }
+        List<String> supernodes = Enrollment.currentSupernodes(token, plan.security());
+        // A supernode host must be able to administer the system when the other hosts are gone.
+        List<String> known = Stream.concat(
+                        supernodes.stream(), Stream.of(plan.supernode()).filter(own -> runsSupernode))
+                .distinct()
+                .toList();
+        files.write(plan.clientFile(), plan.clientText(known));
+        if (runsSupernode) {
+            write(supernode, plan.joiningSupernodeText() + key.yaml());
+            encryption.warnOfExposedKey();
+            if (starts) {
+                services.start(supernode);
+                addSupernode(supernodes);
+            }
+        }
+        if (stores) {
+            write(node, Files.exists(plan.nodeFile()) ? "" : plan.joiningNodeText(known, replicas(supernodes)));
+            if (starts) {
+                services.start(node);
+            }
+        }
+        mount();
+        if (starts && (stores || runsSupernode)) {
+            try (AdminClient admin =
+                    new AdminClient(known, TIMEOUT, plan.security().open(stores ? Role.NODE : Role.SUPERNODE))) {
+                GetStatusReply status = new SetupSummary(admin, out)
+                        .printResilience(stores ? Optional.of(nodeAddress()) : Optional.empty());
+                out.println(SetupSummary.nextStep(status));
+            }
+        }
+        if (token.roles().contains(Role.MOUNT)) {
+            printMountHint();
+        }
+    }
+
+    private void requireUsableData() throws IOException {
+        if (Files.notExists(plan.supernodeFile())) {
+            HostServices.requireUsable(supernode, plan.data().resolve("supernode"));
+        }
+        if (Files.notExists(plan.nodeFile())) {
+            HostServices.requireUsable(node, plan.data().resolve("disk1"));
+        }
+    }
+
+    private void write(ServiceFile service, String text) throws IOException {
+        files.write(service.path(), text);
+        services.prepare(service);
+    }
+
+    private String nodeAddress() {
+        return NodeSettings.read(plan.nodeFile()).self().address().api();
+    }
+
+    /** Returns the number of replicas of the cluster that this host's node joins. */
+    private int replicas(List<String> supernodes) throws IOException {
+        int usual = LeaderSettings.DEFAULTS.replicas();
+        try (AdminClient admin =
+                new AdminClient(supernodes, QUERY_TIMEOUT, plan.security().open(Role.NODE))) {
+            return admin.clusters().stream()
+                    .filter(cluster -> cluster.getName().equals(HostPlan.CLUSTER) && cluster.getReplicas() > 0)
+                    .map(ClusterStatus::getReplicas)
+                    .findFirst()
+                    .orElse(usual);
+        } catch (CommandFailure unreachable) {
+            LOG.warn("assuming {} replicas, because the status is not available: {}", usual, unreachable.getMessage());
+            return usual;
+        }
+    }
+
+    /** The new process asks for itself: its certificate allows that, and this host may have none of an administrator. */
+    private void addSupernode(List<String> supernodes) throws IOException {
+        String address = SupernodeSettings.read(plan.supernodeFile()).self().apiAddress();
+        try (AdminClient admin =
+                new AdminClient(supernodes, TIMEOUT, plan.security().open(Role.SUPERNODE))) {
+            admin.supernodes().add(address);
+        }
+        out.println("added    " + address + " to the supernode; see: " + Launcher.command() + " supernode list");
+    }
+
+    private void mount() throws IOException {
+        Path directory = mountPoint;
+        if (directory != null) {
+            SharedDirectory.create(Objects.requireNonNullElse(directory.getParent(), directory));
+            new PersistentMountSetup(directory, out)
+                    .run(Optional.empty(), List.of(), (source, options) -> HostMounts.plan(source, directory, options));
+        }
+    }
+
+    private void printMountHint() {
+        if (mountPoint == null) {
+            out.println(
+                    "To mount the filesystem on this host: " + Launcher.command() + " mount /mnt/dbfs --persistent");
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.dbfs.setup;
+
+import io.dbfs.common.DataDirectory;
+import io.dbfs.common.config.Schema;
+import io.dbfs.common.security.Role;
+import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.daemon.MountSettings;
+import io.dbfs.host.FileUsers;
+import io.dbfs.host.ServerUnit;
+import io.dbfs.host.Stopper;
+import io.dbfs.host.UnitUser;
+import io.dbfs.server.Servers;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The configuration file of a service. */
+public record ServiceFile(String role, Path path) {
+    /**
+     * Those in a directory, by name.
+     *
+     * @throws io.dbfs.common.config.ConfigException if one is not valid
+     */
+    public static List<ServiceFile> find(Path config) throws IOException {
+        List<ServiceFile> found = new ArrayList<>();
+        if (Files.isDirectory(config)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(config, "*.yaml")) {
+                for (Path file : files) {
+                    Schema.roleOf(file)
+                            .map(role -> new ServiceFile(role, file))
+                            .filter(service -> service.schema().isPresent())
+                            .ifPresent(found::add);
+                }
+            }
+        }
+        found.sort(Comparator.comparing(ServiceFile::path));
+        return found;
+    }
+
+    private Optional<Schema> schema() {
+        return Stream.concat(Servers.schemas().stream(), Stream.of(MountSettings.SCHEMA))
+                .filter(schema -> schema.role().equals(role))
+                .findFirst();
+    }
+
+    public boolean isOf(Role other) {
+        return role.equals(other.text());
+    }
+
+    /** The certificates that it uses; empty without security. */
+    public Optional<Path> certificates() {
+        return schema().orElseThrow().read(path).get(SecurityDirectory.SETTING);
+    }
+
+    /** Where its data is; empty for one that stores none. */
+    public Optional<Path> data() {
+        return isOf(Role.SUPERNODE) || isOf(Role.NODE) ? Optional.of(Servers.data(role, path)) : Optional.empty();
+    }
+
+    /** The systemd unit that runs it; empty if there is none on this host. */
+    public Optional<ServerUnit> unit() {
+        return ServerUnit.CONFIGURATION.equals(path.getParent())
+                ? Optional.of(ServerUnit.of(role, path)).filter(ServerUnit::isInstalled)
+                : Optional.empty();
+    }
+
+    /** Lets the unit's user read the certificates that it needs. */
+    public void giveCertificates(SecurityDirectory certificates) throws IOException {
+        for (Role needed : List.of(Role.SUPERNODE, Role.NODE, Role.GATEWAY)) {
+            // A storage node serves files as a gateway.
+            if (certificates.has(needed) && (isOf(needed) || (isOf(Role.NODE) && needed == Role.GATEWAY))) {
+                UnitUser.give(certificates.of(needed));
+            }
+        }
+    }
+
+    /** Ends its process, whether systemd runs it or somebody has started it. */
+    public void stop() throws IOException {
+        Optional<ServerUnit> unit = unit();
+        if (unit.isPresent()) {
+            unit.get().disable();
+        }
+        processes().forEach(process -> Stopper.end(process, ""));
+    }
+
+    /** Returns the processes that use its data directory. */
+    List<ProcessHandle> processes() {
+        return data().map(directory -> FileUsers.find(directory.resolve(DataDirectory.LOCK_FILE)))
+                .orElse(List.of());
+    }
+}

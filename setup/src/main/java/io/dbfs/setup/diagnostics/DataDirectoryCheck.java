@@ -1,0 +1,98 @@
+package io.dbfs.setup.diagnostics;
+
+import io.dbfs.common.config.Quantities;
+import io.dbfs.support.host.DiskSpace;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+
+/** Free space and fsync latency of a data directory, or of where it will be. */
+final class DataDirectoryCheck {
+    private static final int SYNCS = 25;
+    private static final int RECORD_BYTES = 4096;
+    private static final double NANOS_PER_MILLI = 1e6;
+    private static final long SLOW_NANOS = Duration.ofMillis(10).toNanos();
+    private static final long SPACE_LOW_BYTES = 5L << 30;
+    private static final long SPACE_NONE_BYTES = 1L << 30;
+
+    private final LongSupplier nanoTime;
+
+    DataDirectoryCheck(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    List<Diagnosis> run(Path data) {
+        Path existing = data.toAbsolutePath();
+        for (Path parent = existing.getParent();
+                parent != null && Files.notExists(existing);
+                parent = parent.getParent()) {
+            existing = parent;
+        }
+        return List.of(space(data, existing), syncs(data, existing));
+    }
+
+    private static Diagnosis space(Path data, Path existing) {
+        String subject = "space in " + data;
+        try {
+            DiskSpace disk = DiskSpace.of(existing);
+            String detail = Quantities.describeBytes(disk.usableBytes()) + " free of "
+                    + Quantities.describeBytes(disk.totalBytes());
+            if (disk.usableBytes() < SPACE_NONE_BYTES) {
+                return Diagnosis.problem(subject, detail, "free up space, or set `data` to another disk");
+            }
+            return disk.usableBytes() < SPACE_LOW_BYTES
+                    ? Diagnosis.warning(subject, detail, "set `data` to a larger disk")
+                    : Diagnosis.ok(subject, detail);
+        } catch (IOException e) {
+            return Diagnosis.problem(subject, String.valueOf(e.getMessage()), "check the disk");
+        }
+    }
+
+    private Diagnosis syncs(Path data, Path existing) {
+        String subject = "fsync in " + data;
+        if (!Files.isWritable(existing)) {
+            return Diagnosis.warning(
+                    subject, "not measured: this user has no write permission", "run the command as root");
+        }
+        try {
+            long[] nanos = measure(existing);
+            long median = nanos[nanos.length / 2];
+            String detail = String.format(
+                    Locale.ROOT,
+                    "%.2f ms, maximum %.1f ms",
+                    median / NANOS_PER_MILLI,
+                    nanos[nanos.length - 1] / NANOS_PER_MILLI);
+            return median > SLOW_NANOS
+                    ? Diagnosis.warning(
+                            subject, detail, "every commit waits for fsync; use an SSD with power-loss protection")
+                    : Diagnosis.ok(subject, detail);
+        } catch (IOException e) {
+            return Diagnosis.problem(subject, "failed: " + e.getMessage(), "check the disk");
+        }
+    }
+
+    /** Appends as a Raft log does; returns the sorted times. */
+    private long[] measure(Path directory) throws IOException {
+        Path file = Files.createTempFile(directory, ".dbfs-doctor", "");
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            LongStream.Builder nanos = LongStream.builder();
+            for (int sync = 0; sync < SYNCS; sync++) {
+                long started = nanoTime.getAsLong();
+                channel.write(ByteBuffer.allocate(RECORD_BYTES));
+                channel.force(false);
+                nanos.add(nanoTime.getAsLong() - started);
+            }
+            return nanos.build().sorted().toArray();
+        } finally {
+            Files.delete(file);
+        }
+    }
+}

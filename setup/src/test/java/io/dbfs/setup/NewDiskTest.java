@@ -1,0 +1,105 @@
+package io.dbfs.setup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.dbfs.cluster.node.NodeDescription;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.daemon.process.User;
+import io.dbfs.server.NodeSettings;
+import io.dbfs.server.Servers;
+import io.dbfs.testing.TestPorts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class NewDiskTest {
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void configureTheFirstNode() throws IOException {
+        assumeTrue(User.isRoot(), "not root");
+        Files.writeString(directory.resolve("disk1.yaml"), """
+                role: node
+                cluster: main
+                name: b
+                address: 127.0.0.1:%1$d
+                supernodes: [127.0.0.1:1]
+                members:
+                  - 127.0.0.1:%1$d
+                metrics: 127.0.0.1:9501
+                replicas: 3
+                data: %2$s/first
+                """.formatted(TestPorts.next(), directory));
+    }
+
+    private void add(Path data) throws IOException {
+        new NewDisk(directory, new PrintWriter(Writer.nullWriter())).add(data, null, null, false);
+    }
+
+    @Test
+    void eachDiskGetsItsOwnNamePortsAndDirectory() throws IOException {
+        Path odd = directory.resolve("it's: #2");
+        add(odd);
+        add(odd);
+        add(directory.resolve("third"));
+
+        Path file = directory.resolve("disk2.yaml");
+        NodeDescription second = NodeSettings.read(file).self();
+        NodeDescription third =
+                NodeSettings.read(directory.resolve("disk3.yaml")).self();
+        assertEquals(List.of("b-disk2", "b-disk3"), List.of(second.name(), third.name()));
+        assertNotEquals(second.address(), third.address());
+        assertEquals(List.of(), second.founders());
+        assertEquals(3, NodeSettings.replicas(file));
+        assertEquals(odd, Servers.data("node", file));
+        assertFalse(Files.readString(file).contains("metrics"));
+        assertFalse(Files.exists(directory.resolve("disk4.yaml")));
+    }
+
+    @Test
+    void aDirectoryThatIsInUseIsRefusedAndNothingIsWritten() throws IOException {
+        Path used = Files.createDirectory(directory.resolve("used"));
+        Files.createFile(used.resolve("file"));
+
+        assertThrows(CommandFailure.class, () -> add(used));
+        assertThrows(CommandFailure.class, () -> add(directory.resolve("first/below")));
+        assertFalse(Files.exists(directory.resolve("disk2.yaml")));
+    }
+
+    @Test
+    void noAddressThatTheFirstNodeListensOnIsCopied() throws IOException {
+        Files.writeString(directory.resolve("disk1.yaml"), """
+                security: %s/security
+                "listen": 127.0.0.1:7777
+                s3:
+                # For the backups.
+                  127.0.0.1:7900
+                s3_root: /buckets
+                """.formatted(directory), StandardOpenOption.APPEND);
+        add(directory.resolve("second"));
+
+        Path file = directory.resolve("disk2.yaml");
+        String text = Files.readString(file);
+        assertEquals(
+                List.of(),
+                Stream.of("s3:", ":7900\n", ":7777\n", ":9501\n")
+                        .filter(text::contains)
+                        .toList());
+        assertTrue(text.contains("s3_root: /buckets\n"), text);
+        assertEquals("b-disk2", NodeSettings.read(file).self().name());
+    }
+}
