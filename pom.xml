@@ -35,7 +35,7 @@
     <module>daemon</module>
     <module>csi</module>
     <module>sdk/java</module>
-    <module>services</module>
+    <module>gateway</module>
     <module>s3</module>
     <module>console</module>
     <module>host</module>

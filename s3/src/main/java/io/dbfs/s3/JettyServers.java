@@ -1,7 +1,6 @@
 package io.dbfs.s3;
 
 import io.dbfs.rpc.HostPort;
-import io.dbfs.s3.operation.ObjectReads;
 import java.time.Duration;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;

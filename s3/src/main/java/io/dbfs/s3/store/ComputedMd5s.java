@@ -2,8 +2,8 @@ package io.dbfs.s3.store;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.dbfs.s3.body.ContentHasher;
 import io.dbfs.s3.protocol.ByteRange;
+import io.dbfs.s3.protocol.ContentHasher;
 import io.dbfs.s3.protocol.S3Error;
 import io.dbfs.s3.protocol.S3Exception;
 import java.nio.ByteBuffer;

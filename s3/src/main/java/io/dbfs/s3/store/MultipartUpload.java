@@ -12,7 +12,7 @@ import io.dbfs.common.fs.ObjectAccess;
 import io.dbfs.common.fs.QuotaAccess;
 import io.dbfs.proto.S3ObjectRecord;
 import io.dbfs.proto.S3UploadRecord;
-import io.dbfs.s3.body.ChecksumAlgorithm;
+import io.dbfs.s3.protocol.ChecksumAlgorithm;
 import io.dbfs.s3.protocol.S3Error;
 import io.dbfs.s3.protocol.S3Exception;
 import io.dbfs.s3.protocol.Validators;
