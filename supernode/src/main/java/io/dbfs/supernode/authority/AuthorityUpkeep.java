@@ -10,7 +10,7 @@ import io.dbfs.proto.CertificateRecord;
 import io.dbfs.proto.RemoveExpiredCommand;
 import io.dbfs.proto.SecurityCommand;
 import io.dbfs.supernode.authority.AuthorityFiles.Founded;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;

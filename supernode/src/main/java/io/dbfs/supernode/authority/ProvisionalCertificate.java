@@ -7,7 +7,7 @@ import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.proto.SecurityRecord;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;

@@ -18,7 +18,7 @@ import io.dbfs.proto.SecurityCommand;
 import io.dbfs.proto.SecurityOutcome;
 import io.dbfs.proto.SecurityRecord;
 import io.dbfs.proto.Trust;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import java.math.BigInteger;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;

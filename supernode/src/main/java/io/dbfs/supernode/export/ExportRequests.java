@@ -18,7 +18,7 @@ import io.dbfs.proto.RemoveExportCommand;
 import io.dbfs.proto.SecurityCommand;
 import io.dbfs.proto.SecurityOutcome;
 import io.dbfs.supernode.authority.RequestChecks;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.dbfs.supernode.export;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.rpc.RecheckedStream;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;

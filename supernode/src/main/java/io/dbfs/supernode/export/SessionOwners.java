@@ -1,6 +1,6 @@
 package io.dbfs.supernode.export;
 
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import java.util.concurrent.CompletableFuture;
 
 /** Keeps callers that are limited to an export from using sessions of others. Thread-safe. */

@@ -3,7 +3,7 @@ package io.dbfs.supernode.health;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ReplicaStatus;
 import io.dbfs.proto.SupernodeStatus;
-import io.dbfs.supernode.member.MemberQuery;
+import io.dbfs.supernode.group.MemberQuery;
 import io.dbfs.support.host.ProcessProbe;
 import java.time.InstantSource;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.dbfs.proto.QuotaSummary;
 import io.dbfs.proto.QuotaUsage;
 import io.dbfs.proto.SetQuotaReply;
 import io.dbfs.proto.SetQuotaRequest;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

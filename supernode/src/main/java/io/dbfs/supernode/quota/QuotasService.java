@@ -19,7 +19,7 @@ import io.dbfs.proto.SetQuotaReply;
 import io.dbfs.proto.SetQuotaRequest;
 import io.dbfs.search.feed.Freshness.Progress;
 import io.dbfs.supernode.export.ExportScope;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

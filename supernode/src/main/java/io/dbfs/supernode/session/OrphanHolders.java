@@ -9,7 +9,7 @@ import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.OrphanReleases;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.dbfs.supernode.session;
 import io.dbfs.common.SessionId;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.SessionRecord;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -17,7 +17,7 @@ import io.dbfs.proto.PrepareCut;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotCommand;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

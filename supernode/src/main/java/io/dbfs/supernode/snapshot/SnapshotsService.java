@@ -24,7 +24,7 @@ import io.dbfs.proto.SnapshotCommand;
 import io.dbfs.proto.SnapshotKind;
 import io.dbfs.proto.SnapshotsGrpc;
 import io.dbfs.supernode.export.ExportScope;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;

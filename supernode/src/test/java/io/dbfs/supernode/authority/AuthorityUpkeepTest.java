@@ -23,7 +23,7 @@ import io.dbfs.proto.CertificateInfo;
 import io.dbfs.proto.CreateTokenRequest;
 import io.dbfs.proto.ListCertificatesRequest;
 import io.dbfs.supernode.authority.SystemAuthority.Issued;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -21,7 +21,7 @@ import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.state.SecurityReader;
 import io.dbfs.proto.RecertifyReply;
 import io.dbfs.proto.RecertifyRequest;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyPair;

@@ -9,7 +9,7 @@ import io.dbfs.machine.memory.MemoryKvStore;
 import io.dbfs.names.SupernodeMachine;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.SessionRecord;
-import io.dbfs.supernode.replica.SupernodeState;
+import io.dbfs.supernode.group.SupernodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;

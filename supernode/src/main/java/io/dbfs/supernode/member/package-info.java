@@ -1,5 +1,0 @@
-/** Which processes are the supernode: adding and removing them while it runs. */
-@NullMarked
-package io.dbfs.supernode.member;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,58 @@
+package io.dbfs.supernode.namespace;
+
+import io.dbfs.machine.FeatureLevel;
+import io.dbfs.supernode.group.SupernodeState;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings the names of an earlier release into the index, on the leader: some small commands each second, between those of clients. How
+ * far it is belongs to the namespace, so the next leader goes on there. {@link #tick} is called by one thread.
+ */
+public final class NameIndexer {
+    /** Names in one command: a few milliseconds, which other commands may have to wait. */
+    static final int NAMES = 250;
+    /** A million names take two minutes, and about a tenth of a processor. */
+    static final int COMMANDS = 40;
+
+    private static final Logger LOG = LoggerFactory.getLogger(NameIndexer.class);
+
+    private final SupernodeState state;
+    /** A command is under way. */
+    private final AtomicBoolean busy = new AtomicBoolean();
+    /** An index that was complete once stays so. */
+    private boolean complete;
+
+    public NameIndexer(SupernodeState state) {
+        this.state = state;
+    }
+
+    /** Goes on, if there is something left; called about once a second, whether this process leads or not. */
+    public void tick() {
+        if (complete || !state.leads() || state.featureLevel() < FeatureLevel.LOCAL_DECISIONS || busy.get()) {
+            return;
+        }
+        complete = state.readHere(names -> names.index().progress().getComplete());
+        if (complete) {
+            return;
+        }
+        busy.set(true);
+        CompletableFuture<Void> unused = extend(COMMANDS).handle((all, failure) -> {
+            if (failure != null) {
+                LOG.warn("indexing names of the previous release will continue later: {}", failure.toString());
+            } else if (all) {
+                LOG.info("all names of the previous release are indexed");
+            }
+            busy.set(false);
+            return null;
+        });
+    }
+
+    private CompletableFuture<Boolean> extend(int commands) {
+        return state.indexNames(NAMES)
+                .thenCompose(
+                        all -> all || commands == 1 ? CompletableFuture.completedFuture(all) : extend(commands - 1));
+    }
+}

@@ -1,0 +1,5 @@
+/** Serves administrators' walks and checks of the namespace. */
+@NullMarked
+package io.dbfs.supernode.namespace;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.dbfs.supernode.gateway;
-
-import org.jspecify.annotations.NullMarked;

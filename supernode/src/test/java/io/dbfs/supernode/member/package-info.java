@@ -1,4 +1,0 @@
-@NullMarked
-package io.dbfs.supernode.member;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.dbfs.supernode.mirror;
-
-import org.jspecify.annotations.NullMarked;

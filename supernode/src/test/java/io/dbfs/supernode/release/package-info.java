@@ -1,4 +1,0 @@
-@NullMarked
-package io.dbfs.supernode.release;
-
-import org.jspecify.annotations.NullMarked;

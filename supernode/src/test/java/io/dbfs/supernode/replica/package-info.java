@@ -1,4 +1,0 @@
-@NullMarked
-package io.dbfs.supernode.replica;
-
-import org.jspecify.annotations.NullMarked;

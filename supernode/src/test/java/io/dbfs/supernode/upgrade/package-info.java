@@ -1,4 +1,0 @@
-@NullMarked
-package io.dbfs.supernode.upgrade;
-
-import org.jspecify.annotations.NullMarked;
