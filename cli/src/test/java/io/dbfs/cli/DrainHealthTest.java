@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.MountConfig;
-import io.dbfs.cluster.leader.group.LeaderCommands;
+import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;

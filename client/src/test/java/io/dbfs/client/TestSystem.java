@@ -1,6 +1,6 @@
 package io.dbfs.client;
 
-import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

@@ -2,7 +2,7 @@ package io.dbfs.s3;
 
 import com.google.common.base.Suppliers;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.buffer.HeapBudget;

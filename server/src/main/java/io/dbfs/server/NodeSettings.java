@@ -1,7 +1,7 @@
 package io.dbfs.server;
 
 import io.dbfs.cluster.contents.state.FailureDomain;
-import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.cluster.node.BackgroundSettings;
 import io.dbfs.cluster.node.NodeConfig;
 import io.dbfs.cluster.node.NodeDescription;

@@ -1,6 +1,6 @@
 package io.dbfs.setup;
 
-import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.common.config.YamlAddresses;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.rpc.HostPort;

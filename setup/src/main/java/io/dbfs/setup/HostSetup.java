@@ -1,7 +1,7 @@
 package io.dbfs.setup;
 
 import io.dbfs.admin.AdminClient;
-import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.SharedDirectory;
 import io.dbfs.common.security.JoinToken;

@@ -1,17 +1,6 @@
 package io.dbfs.cluster.contents;
 
 import com.google.protobuf.MessageLite;
-import io.dbfs.cluster.contents.operation.Abandon;
-import io.dbfs.cluster.contents.operation.Append;
-import io.dbfs.cluster.contents.operation.Clone;
-import io.dbfs.cluster.contents.operation.Drop;
-import io.dbfs.cluster.contents.operation.ExtentCommit;
-import io.dbfs.cluster.contents.operation.Fence;
-import io.dbfs.cluster.contents.operation.MirrorFile;
-import io.dbfs.cluster.contents.operation.Retain;
-import io.dbfs.cluster.contents.operation.RewriteFile;
-import io.dbfs.cluster.contents.operation.SetContents;
-import io.dbfs.cluster.contents.operation.Touch;
 import io.dbfs.cluster.contents.state.ContentsState;
 import io.dbfs.cluster.contents.state.Reclassification;
 import io.dbfs.cluster.contents.state.SpaceIndex;

@@ -1,6 +1,5 @@
 package io.dbfs.cluster.contents;
 
-import io.dbfs.cluster.contents.operation.Files;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsState;
 import io.dbfs.cluster.contents.state.ContentsTables;

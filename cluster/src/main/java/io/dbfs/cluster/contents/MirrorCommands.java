@@ -1,6 +1,5 @@
 package io.dbfs.cluster.contents;
 
-import io.dbfs.cluster.contents.operation.MirrorFile;
 import io.dbfs.cluster.contents.state.ChunkIdRange;
 import io.dbfs.cluster.contents.state.ContentsState;
 import io.dbfs.cluster.contents.state.ContentsTables;

@@ -1,12 +1,12 @@
 package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.LeaderCommands;
-import io.dbfs.cluster.leader.member.NodeWatch;
-import io.dbfs.cluster.leader.member.ReturnedNodes;
-import io.dbfs.cluster.leader.work.ChunkAudit;
-import io.dbfs.cluster.leader.work.NodeWork;
+import io.dbfs.cluster.member.ContentsGroup;
+import io.dbfs.cluster.member.LeaderCommands;
+import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.ReturnedNodes;
+import io.dbfs.cluster.task.ChunkAudit;
+import io.dbfs.cluster.task.NodeWork;
 import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.runtime.Timeline;
 import io.dbfs.proto.CheckChunksReply;

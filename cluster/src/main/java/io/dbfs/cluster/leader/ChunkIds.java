@@ -2,7 +2,7 @@ package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.contents.state.ChunkIdRange;
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.group.ContentsGroup;
+import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.machine.ReplicatedGroup.Leadership;
 import io.dbfs.machine.ReservedIds;
 import io.dbfs.machine.runtime.Timeline;

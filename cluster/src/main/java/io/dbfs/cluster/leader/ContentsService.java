@@ -1,9 +1,7 @@
 package io.dbfs.cluster.leader;
 
-import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.LeaderCommands;
-import io.dbfs.cluster.leader.pack.PackedReplies;
-import io.dbfs.cluster.leader.placement.Allocator;
+import io.dbfs.cluster.member.ContentsGroup;
+import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

@@ -2,7 +2,7 @@ package io.dbfs.cluster.leader;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.group.ContentsGroup;
+import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.proto.ClusterDuty;
 import java.time.Duration;

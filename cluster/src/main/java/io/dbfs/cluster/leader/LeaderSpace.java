@@ -1,6 +1,6 @@
 package io.dbfs.cluster.leader;
 
-import io.dbfs.cluster.leader.member.NodeWatch;
+import io.dbfs.cluster.member.NodeWatch;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.NodeRecord;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.dbfs.cluster.leader;
 
-import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.LeaderCommands;
-import io.dbfs.cluster.leader.member.Maintenance;
-import io.dbfs.cluster.leader.member.NodeWatch;
-import io.dbfs.cluster.leader.member.ReturnedNodes;
-import io.dbfs.cluster.leader.work.NodeWork;
+import io.dbfs.cluster.member.ContentsGroup;
+import io.dbfs.cluster.member.LeaderCommands;
+import io.dbfs.cluster.member.Maintenance;
+import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.ReturnedNodes;
+import io.dbfs.cluster.task.NodeWork;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.refusal.Refusals;

@@ -2,9 +2,8 @@ package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.member.NodeWatch;
-import io.dbfs.cluster.leader.pack.PackedReplies;
+import io.dbfs.cluster.member.ContentsGroup;
+import io.dbfs.cluster.member.NodeWatch;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

@@ -2,12 +2,12 @@ package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.ReplicaCounts;
-import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.LeaderCommands;
-import io.dbfs.cluster.leader.member.Maintenance;
-import io.dbfs.cluster.leader.member.NodeWatch;
-import io.dbfs.cluster.leader.member.RemovalPolicy;
-import io.dbfs.cluster.leader.member.VoterPolicy;
+import io.dbfs.cluster.member.ContentsGroup;
+import io.dbfs.cluster.member.LeaderCommands;
+import io.dbfs.cluster.member.Maintenance;
+import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.RemovalPolicy;
+import io.dbfs.cluster.member.VoterPolicy;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.refusal.Refusals;

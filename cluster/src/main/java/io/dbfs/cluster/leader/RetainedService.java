@@ -1,12 +1,11 @@
 package io.dbfs.cluster.leader;
 
-import io.dbfs.cluster.contents.operation.Files;
+import io.dbfs.cluster.contents.Files;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.ExtentMap;
-import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.member.NodeWatch;
-import io.dbfs.cluster.leader.pack.PackPorts;
+import io.dbfs.cluster.member.ContentsGroup;
+import io.dbfs.cluster.member.NodeWatch;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

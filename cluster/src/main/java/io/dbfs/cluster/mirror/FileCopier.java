@@ -1,7 +1,7 @@
 package io.dbfs.cluster.mirror;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cluster.contents.operation.MirrorFile;
+import io.dbfs.cluster.contents.MirrorFile;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.task.ParallelParts;
 import io.dbfs.common.Errno;

@@ -2,8 +2,8 @@ package io.dbfs.cluster.mirror;
 
 import io.dbfs.cluster.chunk.ChunkIo;
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.work.LostChunks;
+import io.dbfs.cluster.member.ContentsGroup;
+import io.dbfs.cluster.task.LostChunks;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

@@ -1,6 +1,6 @@
 package io.dbfs.cluster.mirror;
 
-import io.dbfs.cluster.contents.operation.MirrorFile;
+import io.dbfs.cluster.contents.MirrorFile;
 import io.dbfs.common.MirrorVersions;
 import io.dbfs.proto.FileAttributes;
 import io.dbfs.proto.RollbackStatus;

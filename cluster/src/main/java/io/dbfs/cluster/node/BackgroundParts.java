@@ -1,7 +1,7 @@
 package io.dbfs.cluster.node;
 
 import io.dbfs.cluster.chunk.BackgroundBandwidth;
-import io.dbfs.cluster.scrub.ScrubProgress;
+import io.dbfs.cluster.chunk.ScrubProgress;
 import io.dbfs.cluster.task.RunningTasks;
 import io.dbfs.common.metrics.Metrics;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.dbfs.cluster.node;
 
-import io.dbfs.cluster.scrub.BadCopies;
+import io.dbfs.cluster.chunk.BadCopies;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.HeartbeatRequest;

@@ -1,8 +1,8 @@
 package io.dbfs.cluster.node;
 
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.group.ApiLocator;
-import io.dbfs.cluster.leader.group.ContentsGroup;
+import io.dbfs.cluster.member.ApiLocator;
+import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.common.config.ServerAddress;
 import io.dbfs.machine.ReplicatedGroup.Leadership;
 import io.dbfs.proto.NodeRecord;

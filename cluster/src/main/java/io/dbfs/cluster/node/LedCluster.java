@@ -1,7 +1,7 @@
 package io.dbfs.cluster.node;
 
 import io.dbfs.cluster.leader.ClusterLeader;
-import io.dbfs.cluster.leader.group.ContentsGroup;
+import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.mirror.MirrorWorker;
 import java.util.Optional;
 

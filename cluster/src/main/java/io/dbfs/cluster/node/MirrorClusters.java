@@ -2,10 +2,9 @@ package io.dbfs.cluster.node;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.cluster.chunk.ChunkIo;
-import io.dbfs.cluster.leader.group.ApiLocator;
+import io.dbfs.cluster.member.ApiLocator;
 import io.dbfs.cluster.mirror.MirrorSources;
 import io.dbfs.cluster.mirror.MirroredCluster;
-import io.dbfs.cluster.supernode.SupernodeRequests;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.ChangeLogGrpc;
 import io.dbfs.proto.ChangePosition;

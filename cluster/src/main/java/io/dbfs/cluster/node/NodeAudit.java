@@ -1,9 +1,9 @@
 package io.dbfs.cluster.node;
 
+import io.dbfs.cluster.chunk.BadCopies;
+import io.dbfs.cluster.chunk.CopyVerifier;
 import io.dbfs.cluster.chunk.ReplicaMatch;
 import io.dbfs.cluster.chunk.store.ChunkStore;
-import io.dbfs.cluster.scrub.BadCopies;
-import io.dbfs.cluster.scrub.CopyVerifier;
 import io.dbfs.common.ChunkId;
 import io.dbfs.proto.CheckChunksReply;
 import io.dbfs.proto.CheckChunksRequest;

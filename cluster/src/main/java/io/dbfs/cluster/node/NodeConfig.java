@@ -1,7 +1,7 @@
 package io.dbfs.cluster.node;
 
 import io.dbfs.cluster.contents.state.FailureDomain;
-import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.common.config.ServerAddress;
 import io.dbfs.raft.jraft.ReadMode;
 import java.nio.file.Path;

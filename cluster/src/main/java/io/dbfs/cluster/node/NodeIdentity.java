@@ -1,6 +1,5 @@
 package io.dbfs.cluster.node;
 
-import io.dbfs.cluster.supernode.StoredInodeMark;
 import io.dbfs.common.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.dbfs.cluster.node;
 
 import io.dbfs.cluster.chunk.store.ChunkStore;
-import io.dbfs.cluster.leader.group.ApiLocator;
-import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.member.ApiLocator;
+import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.rpc.wire.WireServer;

@@ -1,13 +1,11 @@
 package io.dbfs.cluster.node;
 
+import io.dbfs.cluster.chunk.ScrubProgress;
 import io.dbfs.cluster.chunk.store.ChunkFormat;
 import io.dbfs.cluster.chunk.store.ChunkStoreOptions;
 import io.dbfs.cluster.chunk.store.FileChunkStore;
 import io.dbfs.cluster.contents.ContentsMachine;
-import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.scrub.ScrubProgress;
-import io.dbfs.cluster.supernode.StoredInodeMark;
-import io.dbfs.cluster.supernode.SupernodeFile;
+import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.config.ServerAddress;

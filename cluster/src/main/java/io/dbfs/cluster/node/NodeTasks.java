@@ -1,7 +1,7 @@
 package io.dbfs.cluster.node;
 
+import io.dbfs.cluster.chunk.CopyVerifier;
 import io.dbfs.cluster.chunk.store.ChunkStore;
-import io.dbfs.cluster.scrub.CopyVerifier;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

@@ -1,7 +1,7 @@
 package io.dbfs.cluster.node;
 
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.group.ContentsGroup;
+import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.proto.ContentsRecord;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.dbfs.cluster.node;
 
-import io.dbfs.cluster.scrub.ScrubProgress;
+import io.dbfs.cluster.chunk.ScrubProgress;
 import io.dbfs.cluster.task.RunningTasks;
 import io.dbfs.proto.HeartbeatRequest;
 import io.dbfs.proto.MirrorLag;

@@ -3,8 +3,8 @@ package io.dbfs.cluster.contents;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.work.CopyHistogram;
-import io.dbfs.cluster.leader.work.LostChunks;
+import io.dbfs.cluster.task.CopyHistogram;
+import io.dbfs.cluster.task.LostChunks;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.CommitOperation;
 import io.dbfs.proto.ContentsCommand;

@@ -1,7 +1,7 @@
 package io.dbfs.cluster.contents;
 
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.group.ContentsGroup;
+import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.common.Errno;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KvStore;

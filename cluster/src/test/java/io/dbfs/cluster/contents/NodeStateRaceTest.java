@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.group.LeaderCommands;
+import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ContentsCommand;
 import io.dbfs.proto.NodeRecord;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.contents.ContentsMachine;
-import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.LeaderCommands;
+import io.dbfs.cluster.member.ContentsGroup;
+import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;

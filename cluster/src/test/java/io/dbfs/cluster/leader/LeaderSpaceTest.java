@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.contents.Machine;
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.member.NodeWatch;
+import io.dbfs.cluster.member.NodeWatch;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.HeartbeatRequest;
 import java.time.Duration;

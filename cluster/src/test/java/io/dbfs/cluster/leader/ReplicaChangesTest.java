@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.contents.Machine;
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.member.NodeWatch;
+import io.dbfs.cluster.member.ContentsGroup;
+import io.dbfs.cluster.member.NodeWatch;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.SetReplicasRequest;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.cluster.contents.Machine;
 import io.dbfs.cluster.contents.state.ChunkIdRange;
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.leader.work.LostChunks;
+import io.dbfs.cluster.task.LostChunks;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.cluster.chunk.BackgroundBandwidth;
 import io.dbfs.cluster.chunk.ChunkCopier;
+import io.dbfs.cluster.chunk.ScrubProgress;
 import io.dbfs.cluster.chunk.store.MemoryChunkStore;
 import io.dbfs.cluster.chunk.store.WritableChunk;
-import io.dbfs.cluster.scrub.ScrubProgress;
 import io.dbfs.cluster.task.RunningTasks;
 import io.dbfs.common.ChunkId;
 import io.dbfs.proto.ChunkInfo;

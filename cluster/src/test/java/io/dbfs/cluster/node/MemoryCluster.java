@@ -1,11 +1,11 @@
 package io.dbfs.cluster.node;
 
+import io.dbfs.cluster.chunk.ScrubProgress;
 import io.dbfs.cluster.chunk.store.MemoryChunkStore;
 import io.dbfs.cluster.contents.ContentsMachine;
 import io.dbfs.cluster.contents.state.FailureDomain;
-import io.dbfs.cluster.leader.group.ContentsGroup;
-import io.dbfs.cluster.leader.group.LeaderSettings;
-import io.dbfs.cluster.scrub.ScrubProgress;
+import io.dbfs.cluster.member.ContentsGroup;
+import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.config.ServerAddress;
 import io.dbfs.common.refusal.Refusals;

@@ -2,7 +2,7 @@ package io.dbfs.cluster.node;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.rpc.HostPort;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.cluster.chunk.store.MemoryChunkStore;
-import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.FsException;
 import io.dbfs.common.refusal.Refusals;

@@ -3,7 +3,7 @@ package io.dbfs.cluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.cluster.chunk.BackgroundBandwidth;
-import io.dbfs.cluster.scrub.ScrubProgress;
+import io.dbfs.cluster.chunk.ScrubProgress;
 import io.dbfs.cluster.task.RunningTasks;
 import io.dbfs.proto.HeartbeatRequest;
 import io.dbfs.proto.MirrorLag;

@@ -11,7 +11,7 @@ import com.google.gson.JsonParser;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
 import io.dbfs.admin.security.TokenExchange;
-import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;

@@ -1,6 +1,6 @@
 package io.dbfs.test.history;
 
-import io.dbfs.cluster.leader.group.LeaderSettings;
+import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.supernode.MemorySupernode;

@@ -1,5 +1,0 @@
-/** Operations on files' contents, one class each. */
-@NullMarked
-package io.dbfs.cluster.contents.operation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,56 @@
+package io.dbfs.cluster.member;
+
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.proto.ContentsCommand;
+import io.dbfs.proto.NodeRecord;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.function.Consumer;
+
+/**
+ * The time for which an administrator expects a node to be silent, as for work on its host. Its end is part of the state, by the
+ * leader's wall clock, so that the next leader knows it. Thread-safe.
+ */
+public final class Maintenance {
+    static final Duration LONGEST = Duration.ofDays(30);
+
+    private final NodeWatch nodes;
+    private final InstantSource clock;
+    private final Consumer<ContentsCommand> proposals;
+
+    public Maintenance(NodeWatch nodes, InstantSource clock, Consumer<ContentsCommand> proposals) {
+        this.nodes = nodes;
+        this.clock = clock;
+        this.proposals = proposals;
+    }
+
+    /**
+     * The command that begins a node's maintenance now, or ends it.
+     *
+     * @param millis how long it lasts; 0: ends it
+     * @throws FsException EINVAL if it is too long
+     */
+    public ContentsCommand command(int node, long millis) {
+        if (millis < 0 || millis > LONGEST.toMillis()) {
+            throw new FsException(
+                    Errno.EINVAL,
+                    "maintenance: " + millis + " ms (expected: 0 to " + LONGEST.toMillis() + ", which is 30 days)");
+        }
+        return LeaderCommands.maintenance(node, millis == 0 ? 0 : clock.millis() + millis);
+    }
+
+    /** How long a node's maintenance still lasts, in milliseconds; 0: it is in none. */
+    public long leftMillis(NodeRecord node) {
+        return Math.max(0, node.getMaintenanceUntilMillis() - clock.millis());
+    }
+
+    /** Ends what is over. */
+    public void tick() {
+        for (NodeRecord node : nodes.records()) {
+            if (node.getMaintenanceUntilMillis() != 0 && leftMillis(node) == 0) {
+                proposals.accept(LeaderCommands.maintenance(node.getNodeId(), 0));
+            }
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.dbfs.cluster.member;
+
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.config.Quantities;
+import java.util.List;
+
+/** Decides whether a node may be removed: only if the others can store its chunks and remain a majority. */
+public final class RemovalPolicy {
+    private RemovalPolicy() {}
+
+    /**
+     * The facts that decide a removal.
+     *
+     * @param name of the node
+     * @param alive whether its chunks can be read
+     * @param storedBytes bytes of its chunks; 0 if it is dead
+     * @param leavingBytes bytes of chunks that the others have to take from nodes that are leaving already
+     * @param lastCopies chunks without a replica on any other live node
+     * @param others nodes that may store its chunks
+     * @param copies replicas of each chunk
+     * @param voters the group's voters, including the node if it votes
+     * @param self the node itself, whether it votes or not
+     */
+    public record Removal(
+            String name,
+            boolean alive,
+            long storedBytes,
+            long leavingBytes,
+            long lastCopies,
+            List<Candidate> others,
+            int copies,
+            List<VoterPolicy.Peer> voters,
+            VoterPolicy.Peer self) {
+        public Removal {
+            others = List.copyOf(others);
+            voters = List.copyOf(voters);
+        }
+    }
+
+    /**
+     * Refuses the removal of a node that the cluster needs.
+     *
+     * @throws FsException EBUSY or ENOSPC, with the reason and what to do
+     */
+    public static void check(Removal removal) {
+        String node = "node " + removal.name();
+        if (!removal.alive() && removal.lastCopies() > 0) {
+            throw new FsException(
+                    Errno.EBUSY,
+                    node + " is dead and has the last replica of " + removal.lastCopies()
+                            + " chunks (expected: restart it first, so that they can be copied)");
+        }
+        if (removal.others().size() < removal.copies()) {
+            throw new FsException(
+                    Errno.EBUSY,
+                    node + " is needed: without it " + removal.others().size() + " nodes are left for "
+                            + removal.copies() + " replicas of each chunk (expected: add a node first)");
+        }
+        long room = removal.others().stream().mapToLong(Candidate::freeBytes).sum();
+        long excess = removal.storedBytes() + removal.leavingBytes() - room;
+        if (removal.storedBytes() > 0 && excess > 0) {
+            throw new FsException(
+                    Errno.ENOSPC,
+                    Quantities.describeBytes(Math.min(excess, removal.storedBytes())) + " of the "
+                            + Quantities.describeBytes(removal.storedBytes()) + " on " + node
+                            + " do not fit on the other nodes (expected: add a node first)");
+        }
+        checkMajority(removal);
+    }
+
+    /**
+     * Refuses the removal of a node without which the voters are no majority.
+     *
+     * @throws FsException EBUSY, with the reason and what to do
+     */
+    public static void checkMajority(Removal removal) {
+        if (removal.voters().contains(removal.self()) && !VoterPolicy.keepsMajority(removal.voters(), removal.self())) {
+            throw new FsException(
+                    Errno.EBUSY,
+                    "node " + removal.name()
+                            + " is a voter, and removing it would lose quorum (expected: start the other voters first)");
+        }
+    }
+}

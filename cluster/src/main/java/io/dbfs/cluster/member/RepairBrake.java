@@ -1,0 +1,57 @@
+package io.dbfs.cluster.member;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Decides which silent nodes are declared dead, so that their chunks are re-replicated. Usually one node or one host fails at a
+ * time. When several hosts with a large share of the nodes are silent at once, a network or power failure is more likely:
+ * re-replicating everything would fill the remaining nodes for nothing, so these nodes get more time.
+ */
+final class RepairBrake {
+    /** A mass failure affects more than this share of the nodes, on more than one host. */
+    private static final double SHARE = 1.0 / 3;
+
+    private RepairBrake() {}
+
+    /** How long a node that is not declared dead has been silent. */
+    enum Silence {
+        /** Not silent, or within the timeout of a planned stop. */
+        NONE,
+        /** Silent for a short time. */
+        SUSPECT,
+        /** Silent for the time after which nodes are declared dead. */
+        DEAD,
+        /** Silent for longer than the timeout of a planned stop. */
+        OVERDUE
+    }
+
+    /** A node that is not declared dead. */
+    record Watched(int node, String host, Silence silence) {}
+
+    /**
+     * The decision.
+     *
+     * @param dead nodes to declare dead now
+     * @param held nodes that are not declared dead yet because of the mass failure
+     */
+    record Verdict(Set<Integer> dead, Set<Integer> held) {}
+
+    static Verdict judge(List<Watched> nodes) {
+        List<Watched> silent =
+                nodes.stream().filter(node -> node.silence() != Silence.NONE).toList();
+        boolean many = silent.size() > nodes.size() * SHARE
+                && silent.stream().map(Watched::host).distinct().count() > 1;
+        Set<Integer> dead = new HashSet<>();
+        Set<Integer> held = new HashSet<>();
+        for (Watched node : silent) {
+            if (node.silence() == Silence.OVERDUE || (node.silence() == Silence.DEAD && !many)) {
+                dead.add(node.node());
+            } else if (node.silence() == Silence.DEAD) {
+                held.add(node.node());
+            }
+        }
+        return new Verdict(dead, held);
+    }
+}

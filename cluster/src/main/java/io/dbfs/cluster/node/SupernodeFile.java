@@ -1,0 +1,44 @@
+package io.dbfs.cluster.node;
+
+import io.dbfs.common.SupernodeAddresses;
+import io.dbfs.common.file.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the supernode's addresses in a node's data directory, one on each line: a node that starts finds the supernode also when all
+ * of the processes in its configuration have been replaced.
+ */
+public final class SupernodeFile {
+    private static final Logger LOG = LoggerFactory.getLogger(SupernodeFile.class);
+    private static final String FILE = "SUPERNODES";
+
+    private SupernodeFile() {}
+
+    /**
+     * Reads the file, if there is one, and writes all later changes to it.
+     *
+     * @param listener receives all known addresses now and after each change
+     */
+    public static void keep(SupernodeAddresses addresses, Path directory, Consumer<List<String>> listener)
+            throws IOException {
+        Path file = directory.resolve(FILE);
+        if (Files.exists(file)) {
+            addresses.learn(Files.readAllLines(file));
+        }
+        listener.accept(addresses.get());
+        addresses.listen(current -> {
+            try {
+                DurableFiles.write(file, String.join("\n", current) + "\n");
+            } catch (IOException e) {
+                LOG.warn("the supernode's new addresses {} are not stored in {}: {}", current, file, e.toString());
+            }
+            listener.accept(addresses.get());
+        });
+    }
+}

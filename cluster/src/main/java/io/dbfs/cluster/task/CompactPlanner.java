@@ -1,0 +1,147 @@
+package io.dbfs.cluster.task;
+
+import io.dbfs.cluster.contents.state.ContentsTables.RankedChunk;
+import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.common.ChunkId;
+import io.dbfs.common.InodeId;
+import io.dbfs.proto.ChunkRecord;
+import io.dbfs.proto.CompactTask;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Assigns files with many inline extents or wasteful chunks to nodes for compaction; to busy ones only if no node is idle.
+ * Thread-safe.
+ */
+public final class CompactPlanner {
+    private static final int SCAN_MAX = 256;
+
+    /** One assignment takes further files only while it has fewer bytes to rewrite, so that it ends within seconds. */
+    private static final long BATCH_BYTES = 4 << 20;
+    /** A file is assigned again when its node has not reported for so long that it works on it. */
+    private static final long TASK_NANOS = Duration.ofSeconds(15).toNanos();
+
+    private final NodeWatch nodes;
+    private final WorkBackoff backoff;
+    private final SettlePolicy settling;
+    private final LongSupplier nanoClock;
+    /** Deadline of each assigned file. Bounded by the nodes' workers. */
+    private final Map<InodeId, Long> inProgress = new HashMap<>();
+
+    /** Where the pass over the wasteful chunks continues. Chunks that are still changing must not hide the others. */
+    private RankedChunk cursor = RankedChunk.FIRST;
+
+    public CompactPlanner(NodeWatch nodes, WorkBackoff backoff, SettlePolicy settling, LongSupplier nanoClock) {
+        this.settling = settling;
+        this.nodes = nodes;
+        this.backoff = backoff;
+        this.nanoClock = nanoClock;
+    }
+
+    /** Assigns up to {@code limit} files to a node. */
+    synchronized List<CompactTask> plan(ContentsView view, int node, int limit) {
+        long now = nanoClock.getAsLong();
+        inProgress.values().removeIf(deadline -> deadline - now < 0);
+        if (limit <= 0 || new IdleNodes(nodes.idle(), node).take(other -> true)) {
+            return List.of();
+        }
+        Assignment assignment = new Assignment(limit);
+        int[] seen = new int[1];
+        view.crowded(inode -> {
+            assignment.add(inode, BATCH_BYTES).ifPresent(task -> task.setBackground(false));
+            return ++seen[0] < SCAN_MAX;
+        });
+        view.sparse(chunk -> {
+            view.chunk(chunk).ifPresent(record -> assignment.add(chunk, record));
+            return ++seen[0] < 2 * SCAN_MAX;
+        });
+        addWasteful(view, assignment);
+        assignment.tasks.keySet().forEach(inode -> inProgress.put(inode, now + TASK_NANOS));
+        return assignment.tasks.values().stream()
+                .map(CompactTask.Builder::build)
+                .toList();
+    }
+
+    /** Looks at the sparsest chunks every time, and continues the pass over the rest if that leaves room. */
+    private void addWasteful(ContentsView view, Assignment assignment) {
+        SettlePolicy.Verdict verdict = settling.now();
+        Optional<RankedChunk> rest = scan(view, RankedChunk.FIRST, verdict, assignment);
+        if (rest.isPresent() && !assignment.isFull()) {
+            cursor = scan(view, cursor.equals(RankedChunk.FIRST) ? rest.get() : cursor, verdict, assignment)
+                    .orElse(RankedChunk.FIRST);
+        }
+    }
+
+    /** Returns where the scan has stopped, unless it has reached the end. */
+    private static Optional<RankedChunk> scan(
+            ContentsView view, RankedChunk from, SettlePolicy.Verdict verdict, Assignment assignment) {
+        List<RankedChunk> visited = new ArrayList<>();
+        view.wastefulChunks(from, ranked -> {
+            view.chunk(ranked.chunk())
+                    .filter(verdict::isDue)
+                    .ifPresent(record -> assignment.add(ranked.chunk(), record));
+            visited.add(ranked);
+            return visited.size() < SCAN_MAX;
+        });
+        return visited.size() < SCAN_MAX
+                ? Optional.empty()
+                : Optional.of(visited.get(SCAN_MAX - 1).next());
+    }
+
+    /** A node reports that it is still compacting a file. */
+    synchronized void renew(InodeId inode) {
+        inProgress.put(inode, nanoClock.getAsLong() + TASK_NANOS);
+    }
+
+    public synchronized void clear() {
+        inProgress.clear();
+        cursor = RankedChunk.FIRST;
+    }
+
+    /** The tasks for one node. */
+    private final class Assignment {
+        private final Map<InodeId, CompactTask.Builder> tasks = new LinkedHashMap<>();
+        private final int limit;
+        private long bytes;
+
+        Assignment(int limit) {
+            this.limit = limit;
+        }
+
+        boolean isFull() {
+            return tasks.size() >= limit || bytes >= BATCH_BYTES;
+        }
+
+        void add(ChunkId chunk, ChunkRecord record) {
+            add(new InodeId(record.getInode()), record.getLiveBytes()).ifPresent(task -> {
+                task.addSparseChunks(chunk.value());
+                task.setBackground(task.getBackground() && !SettlePolicy.isUrgent(record));
+            });
+        }
+
+        /** Returns the task for a file, unless the file cannot be assigned now. */
+        Optional<CompactTask.Builder> add(InodeId inode, long rewrittenBytes) {
+            if (!tasks.containsKey(inode)) {
+                WorkBackoff.Work work = WorkBackoff.Work.compact(inode);
+                if (isFull() || inProgress.containsKey(inode) || !backoff.isDue(work)) {
+                    return Optional.empty();
+                }
+                tasks.put(
+                        inode,
+                        CompactTask.newBuilder()
+                                .setInode(inode.value())
+                                .setFailures(backoff.failures(work))
+                                .setBackground(true));
+            }
+            bytes += rewrittenBytes;
+            return Optional.ofNullable(tasks.get(inode));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.dbfs.cluster.task;
+
+import io.dbfs.cluster.contents.state.DomainCount;
+import io.dbfs.cluster.contents.state.FailureDomain;
+import io.dbfs.cluster.member.Candidate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides which node may store a chunk's next replica: one in a zone without a replica, else one on a host without a replica, if such a
+ * node has space.
+ */
+final class CopyTargets {
+    private final List<Candidate> candidates;
+
+    /** {@code candidates}: all nodes that may store new chunks. */
+    CopyTargets(List<Candidate> candidates) {
+        this.candidates = List.copyOf(candidates);
+    }
+
+    /**
+     * Whether {@code node} may store the next replica of an under-replicated chunk.
+     *
+     * @param holders the nodes with a replica that counts
+     * @param domains where these replicas are
+     */
+    boolean takesMissing(int node, Set<Integer> holders, List<FailureDomain> domains, long bytes) {
+        return candidate(node)
+                .filter(own -> candidates.stream()
+                        .filter(other -> !holders.contains(other.nodeId()) && other.freeBytes() >= bytes)
+                        .noneMatch(other ->
+                                other.domain().distance(domains) > own.domain().distance(domains)))
+                .isPresent();
+    }
+
+    /** Whether {@code node} may store a replica of a chunk whose replicas are in too few zones or on too few hosts. */
+    boolean takesMisplaced(int node, List<FailureDomain> domains, long bytes) {
+        boolean sharesHost = DomainCount.of(domains).hosts() < domains.size();
+        return candidate(node)
+                .filter(own -> own.freeBytes() >= bytes)
+                .filter(own -> own.domain().distance(domains) > (sharesHost ? 0 : 1))
+                .isPresent();
+    }
+
+    /** Whether {@code node} may store new chunks, and has space for one. */
+    boolean hasRoom(int node, long bytes) {
+        return candidate(node).filter(own -> own.freeBytes() >= bytes).isPresent();
+    }
+
+    private Optional<Candidate> candidate(int node) {
+        return candidates.stream()
+                .filter(candidate -> candidate.nodeId() == node)
+                .findFirst();
+    }
+}

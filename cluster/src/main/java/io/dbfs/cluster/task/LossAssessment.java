@@ -1,0 +1,99 @@
+package io.dbfs.cluster.task;
+
+import io.dbfs.cluster.contents.state.ContentsLimits;
+import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.common.ChunkId;
+import io.dbfs.proto.AssessLossReply;
+import io.dbfs.proto.AssessLossRequest;
+import io.dbfs.proto.ChunkRecord;
+import io.dbfs.proto.LossPosition;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/** Says what the loss of some nodes at once would do to chunks, page by page: looks through the chunks of these nodes. */
+public final class LossAssessment {
+    /** Chunks that one request looks at. */
+    private static final int VISITS_MAX = 20_000;
+
+    private final ContentsView view;
+    private final List<Integer> lost;
+    private final IntPredicate alive;
+    private final AssessLossReply.Builder reply = AssessLossReply.newBuilder();
+    private int visits;
+    private long lastCopies;
+    private long bytesToCopy;
+    private long seenBytes;
+
+    private LossAssessment(ContentsView view, List<Integer> lost, IntPredicate alive) {
+        this.view = view;
+        this.lost = lost;
+        this.alive = alive;
+    }
+
+    /**
+     * Assesses the next part.
+     *
+     * @param alive whether a node's copies can be read now
+     */
+    public static AssessLossReply page(ContentsView view, AssessLossRequest request, IntPredicate alive) {
+        List<Integer> lost = request.getNodesList().stream().distinct().sorted().toList();
+        return new LossAssessment(view, lost, alive).from(request.getAfter());
+    }
+
+    private AssessLossReply from(LossPosition after) {
+        for (int node : lost) {
+            if (node >= after.getNode()) {
+                visit(node, node == after.getNode() ? after.getChunk() : 0);
+                if (reply.hasNext()) {
+                    break;
+                }
+            }
+        }
+        return reply.setLastCopies(lastCopies)
+                .setBytesToCopy(bytesToCopy)
+                .setSeenBytes(seenBytes)
+                .build();
+    }
+
+    private void visit(int node, long after) {
+        view.chunksOn(node, after, chunk -> {
+            view.chunk(chunk).ifPresent(record -> {
+                seenBytes += Integer.toUnsignedLong(record.getLength());
+                if (isFirst(record, node)) {
+                    assess(chunk, record);
+                }
+            });
+            boolean full = ++visits >= VISITS_MAX || reply.getLostCount() >= ContentsLimits.REPLY_ENTRIES_MAX;
+            if (full) {
+                reply.setNext(LossPosition.newBuilder().setNode(node).setChunk(chunk.value()));
+            }
+            return !full;
+        });
+    }
+
+    /** Whether the chunk is visited for the first time: it may be on several of the nodes. */
+    private boolean isFirst(ChunkRecord record, int node) {
+        return lost.stream()
+                        .filter(record.getReplicasList()::contains)
+                        .findFirst()
+                        .orElse(node)
+                == node;
+    }
+
+    private void assess(ChunkId chunk, ChunkRecord record) {
+        List<Integer> readable = record.getReplicasList().stream()
+                .filter(node -> WholeReplicas.isWholeOn(record, node) && alive.test(node))
+                .toList();
+        long left = readable.stream().filter(node -> !lost.contains(node)).count();
+        if (readable.size() == left) {
+            // What is on these nodes cannot be read now either.
+            return;
+        }
+        if (left == 0) {
+            reply.addLost(LostChunks.describe(view, chunk, record));
+            return;
+        }
+        lastCopies += left == 1 ? 1 : 0;
+        bytesToCopy += (readable.size() - left) * record.getLength();
+    }
+}

@@ -1,0 +1,158 @@
+package io.dbfs.cluster.task;
+
+import io.dbfs.cluster.contents.state.ContentsTables.RankedChunk;
+import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.cluster.contents.state.Reclassification;
+import io.dbfs.cluster.contents.state.ReplicaCounts;
+import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.common.ChunkId;
+import io.dbfs.common.InodeId;
+import io.dbfs.proto.ChunkRecord;
+import io.dbfs.proto.ContentsRecord;
+import io.dbfs.proto.HeartbeatRequest;
+import io.dbfs.proto.ListTasksReply;
+import io.dbfs.proto.NodeRecord;
+import io.dbfs.proto.RunningTask;
+import io.dbfs.proto.TaskKind;
+import io.dbfs.proto.WaitingTasks;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** The cluster's background work at one moment: what runs, by the nodes' last heartbeats, and what waits, by the replicated state. */
+final class TaskList {
+    /** Files named for each kind. */
+    private static final int FILES_MAX = 10;
+    /** Files to compact that are counted. */
+    private static final int COMPACTIONS_MAX = 1000;
+
+    private final ContentsView view;
+    private final NodeWatch nodes;
+    private final LostChunks lost;
+    private final ListTasksReply.Builder reply = ListTasksReply.newBuilder();
+
+    TaskList(ContentsView view, NodeWatch nodes, LostChunks lost) {
+        this.view = view;
+        this.nodes = nodes;
+        this.lost = lost;
+    }
+
+    /** {@code rebalances}: whether chunks wait to be moved from fuller nodes. */
+    ListTasksReply of(boolean rebalances) {
+        for (HeartbeatRequest report : nodes.reports()) {
+            String node =
+                    nodes.record(report.getNodeId()).map(NodeRecord::getName).orElse("n" + report.getNodeId());
+            report.getRunningList()
+                    .forEach(task -> reply.addRunning(withFile(task).setNode(node)));
+            reply.addAllWaiting(report.getWaitingList());
+        }
+        ContentsRecord cluster = view.cluster();
+        // Chunks without a replica wait for a node to return, not for work.
+        chunks(TaskKind.TASK_REPAIR, cluster.getChunksBelowCopies() - lost.count(view), this::underReplicated);
+        chunks(TaskKind.TASK_SPREAD, cluster.getChunksMisplaced(), this::misplaced);
+        chunks(TaskKind.TASK_REPLICATE, cluster.getChunksGrowing(), this::growing);
+        reclassifications(cluster);
+        if (rebalances) {
+            long bytes = nodes.fillLevels().surplusBytes();
+            reply.addWaiting(
+                    WaitingTasks.newBuilder().setKind(TaskKind.TASK_REBALANCE).setBytes(bytes));
+        }
+        compactions();
+        return reply.build();
+    }
+
+    /** Nodes know chunks, not their files. */
+    private RunningTask.Builder withFile(RunningTask task) {
+        RunningTask.Builder named = task.toBuilder();
+        Optional<ChunkRecord> chunk =
+                task.getChunk() == 0 ? Optional.empty() : view.chunk(new ChunkId(task.getChunk()));
+        chunk.ifPresent(record -> {
+            named.setInode(record.getInode());
+            if (task.getKind() == TaskKind.TASK_REPAIR && record.getWaitsAt() == 0 && record.getMisplaced()) {
+                named.setKind(TaskKind.TASK_SPREAD);
+            } else if (task.getKind() == TaskKind.TASK_REPAIR && record.getGrowing()) {
+                named.setKind(TaskKind.TASK_REPLICATE);
+            }
+        });
+        return named;
+    }
+
+    private void chunks(TaskKind kind, long all, Consumer<Set<Long>> first) {
+        long running = reply.getRunningList().stream()
+                .filter(task -> task.getKind() == kind)
+                .count();
+        if (all > running) {
+            Set<Long> files = new LinkedHashSet<>();
+            first.accept(files);
+            reply.addWaiting(WaitingTasks.newBuilder()
+                    .setKind(kind)
+                    .setCount(all - running)
+                    .addAllInodes(files));
+        }
+    }
+
+    private void underReplicated(Set<Long> files) {
+        int most = ReplicaCounts.most(view.cluster());
+        Predicate<ChunkId> isLost = lost.filter(view);
+        for (int copies = 0; copies < most && files.size() < FILES_MAX; copies++) {
+            int[] left = {RepairScan.SCAN_MAX};
+            view.belowCopies(copies, 0, chunk -> (isLost.test(chunk) || add(files, chunk)) && --left[0] > 0);
+        }
+    }
+
+    private void misplaced(Set<Long> files) {
+        int[] left = {RepairScan.SCAN_MAX};
+        view.misplaced(0, chunk -> add(files, chunk) && --left[0] > 0);
+    }
+
+    private void growing(Set<Long> files) {
+        int[] left = {RepairScan.SCAN_MAX};
+        view.growing(0, chunk -> add(files, chunk) && --left[0] > 0);
+    }
+
+    /** Counts the files and chunks that a change of the number of replicas has not reached yet. */
+    private void reclassifications(ContentsRecord cluster) {
+        if (Reclassification.isPending(cluster)) {
+            long chunks = cluster.hasReview()
+                    ? Math.max(1, cluster.getChunks() - cluster.getReview().getVisited())
+                    : 0;
+            WaitingTasks.Builder waiting = WaitingTasks.newBuilder()
+                    .setKind(TaskKind.TASK_RECLASSIFY)
+                    .setCount(chunks + cluster.getFilesReclassifying());
+            view.reclassifying(inode -> waiting.addInodes(inode.value()).getInodesCount() < FILES_MAX);
+            reply.addWaiting(waiting);
+        }
+    }
+
+    /** Whether there is room for more. */
+    private boolean add(Set<Long> files, ChunkId chunk) {
+        view.chunk(chunk).ifPresent(record -> files.add(record.getInode()));
+        return files.size() < FILES_MAX;
+    }
+
+    private void compactions() {
+        Set<Long> files = new LinkedHashSet<>();
+        view.crowded((InodeId inode) -> files.add(inode.value()) && files.size() < COMPACTIONS_MAX);
+        int[] left = {COMPACTIONS_MAX};
+        Predicate<ChunkId> addOwner = chunk -> {
+            view.chunk(chunk).ifPresent(record -> files.add(record.getInode()));
+            return files.size() < COMPACTIONS_MAX && --left[0] > 0;
+        };
+        view.sparse(addOwner);
+        view.wastefulChunks(RankedChunk.FIRST, ranked -> addOwner.test(ranked.chunk()));
+        reply.getRunningList().stream()
+                .filter(task -> task.getKind() == TaskKind.TASK_COMPACTION)
+                .forEach(task -> files.remove(task.getInode()));
+        if (!files.isEmpty()) {
+            List<Long> first = files.stream().limit(FILES_MAX).toList();
+            reply.addWaiting(WaitingTasks.newBuilder()
+                    .setKind(TaskKind.TASK_COMPACTION)
+                    .setCount(files.size())
+                    .setMore(files.size() >= COMPACTIONS_MAX || left[0] <= 0)
+                    .addAllInodes(first));
+        }
+    }
+}

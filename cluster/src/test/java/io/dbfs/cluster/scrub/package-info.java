@@ -1,5 +1,0 @@
-/** Tests of scrubbing. */
-@NullMarked
-package io.dbfs.cluster.scrub;
-
-import org.jspecify.annotations.NullMarked;
