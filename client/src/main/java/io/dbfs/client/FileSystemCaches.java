@@ -1,7 +1,7 @@
 package io.dbfs.client;
 
-import io.dbfs.client.attributes.InodeCache;
-import io.dbfs.client.handle.OpenFiles;
+import io.dbfs.client.inode.InodeCache;
+import io.dbfs.client.inode.OpenFiles;
 import io.dbfs.client.lease.MountCaches;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.operations.RemoteInvalidations;

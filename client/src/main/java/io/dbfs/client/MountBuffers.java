@@ -1,8 +1,8 @@
 package io.dbfs.client;
 
-import io.dbfs.client.read.BlockCache;
-import io.dbfs.client.read.ReadAhead;
-import io.dbfs.client.upload.ChunkBuffer;
+import io.dbfs.client.contents.BlockCache;
+import io.dbfs.client.contents.ChunkBuffer;
+import io.dbfs.client.contents.ReadAhead;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.metrics.Metrics;

@@ -1,6 +1,6 @@
 package io.dbfs.client;
 
-import io.dbfs.client.file.WriteLimits;
+import io.dbfs.client.contents.WriteLimits;
 import io.dbfs.common.fs.AccessTimes;
 import java.time.Duration;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.dbfs.client;
 
 import io.dbfs.client.connection.Connection;
 import io.dbfs.client.connection.NamesClient;
+import io.dbfs.client.contents.Flusher;
+import io.dbfs.client.inode.QuotaLedger;
 import io.dbfs.client.model.Headroom;
 import io.dbfs.client.model.QuotaKinds;
-import io.dbfs.client.quota.QuotaLedger;
-import io.dbfs.client.write.Flusher;
 import io.dbfs.common.InodeId;
 import io.dbfs.rpc.leader.RemoteCall;
 import java.time.Duration;

@@ -1,17 +1,17 @@
 package io.dbfs.client;
 
-import io.dbfs.client.attributes.AttributeService;
-import io.dbfs.client.file.UnseenErrors;
-import io.dbfs.client.handle.UnsyncedFiles;
-import io.dbfs.client.kept.HandleRecords;
-import io.dbfs.client.kept.InheritedBatch;
+import io.dbfs.client.contents.HomeCluster;
+import io.dbfs.client.contents.HomeClusters;
+import io.dbfs.client.contents.UnseenErrors;
+import io.dbfs.client.inode.AttributeService;
+import io.dbfs.client.inode.FileQuotas;
+import io.dbfs.client.inode.UnsyncedFiles;
 import io.dbfs.client.lock.FileLocks;
 import io.dbfs.client.model.Identity;
-import io.dbfs.client.namespace.Directories;
+import io.dbfs.client.operations.Directories;
 import io.dbfs.client.operations.FileOperations;
-import io.dbfs.client.quota.FileQuotas;
-import io.dbfs.client.upload.HomeCluster;
-import io.dbfs.client.upload.HomeClusters;
+import io.dbfs.client.takeover.HandleRecords;
+import io.dbfs.client.takeover.InheritedBatch;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

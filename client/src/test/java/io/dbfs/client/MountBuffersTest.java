@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.client.read.BlockCache;
-import io.dbfs.client.upload.ChunkBuffer;
+import io.dbfs.client.contents.BlockCache;
+import io.dbfs.client.contents.ChunkBuffer;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.kept.KeptStore;
 import java.nio.ByteBuffer;

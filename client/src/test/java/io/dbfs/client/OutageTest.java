@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.client.TestMount.Fd;
+import io.dbfs.client.contents.HomeCluster;
 import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.client.model.ChunkReplica;
-import io.dbfs.client.upload.HomeCluster;
 import io.dbfs.cluster.chunk.store.MemoryChunkStore;
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.Caller;

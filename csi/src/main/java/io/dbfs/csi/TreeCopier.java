@@ -1,8 +1,8 @@
 package io.dbfs.csi;
 
-import io.dbfs.client.restore.CloneRules;
-import io.dbfs.client.restore.CloneTotals;
-import io.dbfs.client.restore.TreeClone;
+import io.dbfs.client.snapshot.CloneRules;
+import io.dbfs.client.snapshot.CloneTotals;
+import io.dbfs.client.snapshot.TreeClone;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

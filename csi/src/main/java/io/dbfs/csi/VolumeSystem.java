@@ -2,8 +2,8 @@ package io.dbfs.csi;
 
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.MountConfig;
-import io.dbfs.client.membership.CertificateKeeper;
-import io.dbfs.client.membership.CertificateRenewal;
+import io.dbfs.client.connection.CertificateKeeper;
+import io.dbfs.client.connection.CertificateRenewal;
 import io.dbfs.common.Version;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;

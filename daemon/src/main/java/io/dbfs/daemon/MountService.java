@@ -1,10 +1,10 @@
 package io.dbfs.daemon;
 
 import io.dbfs.client.DbfsFileSystem;
-import io.dbfs.client.export.SquashedFileSystem;
-import io.dbfs.client.membership.CertificateDiagnosis;
-import io.dbfs.client.membership.CertificateKeeper;
-import io.dbfs.client.membership.CertificateRenewal;
+import io.dbfs.client.SquashedFileSystem;
+import io.dbfs.client.connection.CertificateDiagnosis;
+import io.dbfs.client.connection.CertificateKeeper;
+import io.dbfs.client.connection.CertificateRenewal;
 import io.dbfs.client.model.Restarts;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;

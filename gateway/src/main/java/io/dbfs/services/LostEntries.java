@@ -1,8 +1,8 @@
 package io.dbfs.services;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.dbfs.client.restore.DirectoryWalk;
-import io.dbfs.client.restore.DirectoryWalk.Child;
+import io.dbfs.client.snapshot.DirectoryWalk;
+import io.dbfs.client.snapshot.DirectoryWalk.Child;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;

@@ -2,8 +2,8 @@ package io.dbfs.services;
 
 import com.google.common.collect.Lists;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.dbfs.client.restore.CloneTotals;
-import io.dbfs.client.restore.DirectoryWalk.Child;
+import io.dbfs.client.snapshot.CloneTotals;
+import io.dbfs.client.snapshot.DirectoryWalk.Child;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;

@@ -1,12 +1,12 @@
 package io.dbfs.services;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.client.restore.CloneRules;
-import io.dbfs.client.restore.CloneRules.Ownership;
-import io.dbfs.client.restore.CloneTotals;
-import io.dbfs.client.restore.DirectoryWalk;
-import io.dbfs.client.restore.DirectoryWalk.Child;
-import io.dbfs.client.restore.TreeClone;
+import io.dbfs.client.snapshot.CloneRules;
+import io.dbfs.client.snapshot.CloneRules.Ownership;
+import io.dbfs.client.snapshot.CloneTotals;
+import io.dbfs.client.snapshot.DirectoryWalk;
+import io.dbfs.client.snapshot.DirectoryWalk.Child;
+import io.dbfs.client.snapshot.TreeClone;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;

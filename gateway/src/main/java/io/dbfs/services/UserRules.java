@@ -1,7 +1,7 @@
 package io.dbfs.services;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.client.restore.CloneRules.Ownership;
+import io.dbfs.client.snapshot.CloneRules.Ownership;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.client.restore.DirectoryWalk;
-import io.dbfs.client.restore.DirectoryWalk.Child;
+import io.dbfs.client.snapshot.DirectoryWalk;
+import io.dbfs.client.snapshot.DirectoryWalk.Child;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;

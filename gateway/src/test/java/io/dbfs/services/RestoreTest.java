@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.reflect.Reflection;
-import io.dbfs.client.restore.CloneTotals;
-import io.dbfs.client.restore.TreeClone;
+import io.dbfs.client.snapshot.CloneTotals;
+import io.dbfs.client.snapshot.TreeClone;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;

@@ -9,7 +9,7 @@ import com.google.common.collect.Maps;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Ints;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.dbfs.client.restore.DirectoryWalk;
+import io.dbfs.client.snapshot.DirectoryWalk;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import java.util.Base64;

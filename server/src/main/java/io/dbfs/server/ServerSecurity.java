@@ -1,6 +1,6 @@
 package io.dbfs.server;
 
-import io.dbfs.client.membership.CertificateKeeper;
+import io.dbfs.client.connection.CertificateKeeper;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;

@@ -1,8 +1,8 @@
 package io.dbfs.setup;
 
 import io.dbfs.admin.security.TokenExchange;
-import io.dbfs.client.membership.CertificateRefusedException;
-import io.dbfs.client.membership.CertificateRenewal;
+import io.dbfs.client.connection.CertificateRefusedException;
+import io.dbfs.client.connection.CertificateRenewal;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.FsException;
 import io.dbfs.common.PrivateDirectory;

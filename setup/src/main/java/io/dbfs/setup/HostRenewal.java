@@ -1,7 +1,7 @@
 package io.dbfs.setup;
 
-import io.dbfs.client.membership.CertificateDiagnosis;
-import io.dbfs.client.membership.CertificateRenewal;
+import io.dbfs.client.connection.CertificateDiagnosis;
+import io.dbfs.client.connection.CertificateRenewal;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

@@ -2,7 +2,7 @@ package io.dbfs.client.codec;
 
 import io.dbfs.client.model.ContentsCommand;
 import io.dbfs.client.model.ContentsOutcome;
-import io.dbfs.client.model.lock.LockFence;
+import io.dbfs.client.model.LockFence;
 import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.AppendOperation;

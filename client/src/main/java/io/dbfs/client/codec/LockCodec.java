@@ -1,10 +1,10 @@
 package io.dbfs.client.codec;
 
-import io.dbfs.client.model.lock.LockCommand;
-import io.dbfs.client.model.lock.LockNews;
-import io.dbfs.client.model.lock.LockOutcome;
-import io.dbfs.client.model.lock.LockRenewal;
-import io.dbfs.client.model.lock.LockRequest;
+import io.dbfs.client.model.LockCommand;
+import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockOutcome;
+import io.dbfs.client.model.LockRenewal;
+import io.dbfs.client.model.LockRequest;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem.Lock;
 import io.dbfs.proto.AcquireLock;

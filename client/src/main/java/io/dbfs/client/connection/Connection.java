@@ -2,8 +2,8 @@ package io.dbfs.client.connection;
 
 import io.dbfs.client.coherence.InvalidationTable;
 import io.dbfs.client.inflight.ThreadOperation;
-import io.dbfs.client.kept.OperationRecords;
 import io.dbfs.client.model.MountIdentity;
+import io.dbfs.client.takeover.OperationRecords;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.kept.KeptStore;

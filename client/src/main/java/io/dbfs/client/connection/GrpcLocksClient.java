@@ -1,11 +1,11 @@
 package io.dbfs.client.connection;
 
 import io.dbfs.client.codec.LockCalls;
-import io.dbfs.client.model.lock.LockCommand;
-import io.dbfs.client.model.lock.LockNews;
-import io.dbfs.client.model.lock.LockOutcome;
-import io.dbfs.client.model.lock.LockRenewal;
-import io.dbfs.client.model.lock.LockRequest;
+import io.dbfs.client.model.LockCommand;
+import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockOutcome;
+import io.dbfs.client.model.LockRenewal;
+import io.dbfs.client.model.LockRequest;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

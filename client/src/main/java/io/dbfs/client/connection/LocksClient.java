@@ -1,9 +1,9 @@
 package io.dbfs.client.connection;
 
-import io.dbfs.client.model.lock.LockNews;
-import io.dbfs.client.model.lock.LockOutcome;
-import io.dbfs.client.model.lock.LockRenewal;
-import io.dbfs.client.model.lock.LockRequest;
+import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockOutcome;
+import io.dbfs.client.model.LockRenewal;
+import io.dbfs.client.model.LockRequest;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.LockHolder;
 import io.dbfs.common.fs.FileSystem.Lock;

@@ -1,7 +1,7 @@
 package io.dbfs.client.connection;
 
-import io.dbfs.client.kept.OperationRecords;
 import io.dbfs.client.model.OperationId;
+import io.dbfs.client.takeover.OperationRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.kept.KeptRecord;

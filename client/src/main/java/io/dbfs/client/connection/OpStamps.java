@@ -2,8 +2,8 @@ package io.dbfs.client.connection;
 
 import com.google.protobuf.MessageLite;
 import io.dbfs.client.codec.CommandCall;
-import io.dbfs.client.kept.OperationRecords;
 import io.dbfs.client.model.OperationId;
+import io.dbfs.client.takeover.OperationRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.CallDeadline;

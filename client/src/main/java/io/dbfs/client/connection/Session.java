@@ -2,7 +2,6 @@ package io.dbfs.client.connection;
 
 import io.dbfs.client.codec.NameCalls;
 import io.dbfs.client.codec.SessionCalls;
-import io.dbfs.client.kept.SessionRecords;
 import io.dbfs.client.model.MountIdentity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
@@ -10,6 +9,7 @@ import io.dbfs.client.model.QuotaKinds;
 import io.dbfs.client.model.SessionLease;
 import io.dbfs.client.model.SessionRenewal;
 import io.dbfs.client.model.SessionRenewal.ProfileOrder;
+import io.dbfs.client.takeover.SessionRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

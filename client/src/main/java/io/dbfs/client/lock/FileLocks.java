@@ -1,14 +1,14 @@
 package io.dbfs.client.lock;
 
-import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.coherence.KernelPages;
-import io.dbfs.client.handle.EofPageGuard;
-import io.dbfs.client.handle.OpenFile;
-import io.dbfs.client.kept.LockRecords;
+import io.dbfs.client.contents.HomeCluster;
+import io.dbfs.client.contents.LockFences;
+import io.dbfs.client.inode.AttributeService;
+import io.dbfs.client.inode.EofPageGuard;
+import io.dbfs.client.inode.OpenFile;
 import io.dbfs.client.model.ContentsAttributes;
-import io.dbfs.client.model.lock.LockFence;
-import io.dbfs.client.upload.HomeCluster;
-import io.dbfs.client.write.LockFences;
+import io.dbfs.client.model.LockFence;
+import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.buffer.HeapBudget;

@@ -1,7 +1,7 @@
 package io.dbfs.client.lock;
 
-import io.dbfs.client.kept.LockRecords;
 import io.dbfs.client.lock.LockOwners.Owner;
+import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.kept.KeptRecord;
 import java.util.HashMap;
 import java.util.Map;

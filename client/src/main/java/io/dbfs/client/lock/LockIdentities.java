@@ -1,7 +1,7 @@
 package io.dbfs.client.lock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.client.kept.LockRecords;
+import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.buffer.HeapBudget;

@@ -1,6 +1,6 @@
 package io.dbfs.client.lock;
 
-import io.dbfs.client.model.lock.LockOutcome;
+import io.dbfs.client.model.LockOutcome;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.dbfs.client.lock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.client.kept.LockRecords;
 import io.dbfs.client.lock.LockOwners.Owner;
-import io.dbfs.client.model.lock.LockFence;
-import io.dbfs.client.model.lock.LockNews;
-import io.dbfs.client.model.lock.LockOutcome;
-import io.dbfs.client.model.lock.LockRenewal;
+import io.dbfs.client.model.LockFence;
+import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockOutcome;
+import io.dbfs.client.model.LockRenewal;
+import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

@@ -2,8 +2,8 @@ package io.dbfs.client.lock;
 
 import io.dbfs.client.connection.LocksClient;
 import io.dbfs.client.lock.LockKeeper.Round;
-import io.dbfs.client.model.lock.LockNews;
-import io.dbfs.client.model.lock.LockRenewal;
+import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockRenewal;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

@@ -1,7 +1,7 @@
 package io.dbfs.client.lock;
 
-import io.dbfs.client.model.lock.LockNews;
-import io.dbfs.client.model.lock.LockRenewal;
+import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockRenewal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.dbfs.client.lock;
 
-import io.dbfs.client.kept.LockRecords;
 import io.dbfs.client.lock.LockIdentities.Identity;
 import io.dbfs.client.model.ContentsAttributes;
-import io.dbfs.client.model.lock.LockCommand;
+import io.dbfs.client.model.LockCommand;
+import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

@@ -1,11 +1,10 @@
 package io.dbfs.client.operations;
 
-import io.dbfs.client.attributes.AttributeService;
-import io.dbfs.client.handle.OpenFile;
+import io.dbfs.client.contents.ContentsChange;
+import io.dbfs.client.inode.AttributeService;
+import io.dbfs.client.inode.OpenFile;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
-import io.dbfs.client.namespace.NameOperations;
-import io.dbfs.client.write.ContentsChange;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.Attributes;

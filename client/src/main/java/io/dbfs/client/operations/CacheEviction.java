@@ -1,12 +1,12 @@
 package io.dbfs.client.operations;
 
-import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.coherence.KernelNotices;
 import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.client.coherence.Span;
 import io.dbfs.client.connection.NamesClient;
 import io.dbfs.client.connection.Watches;
-import io.dbfs.client.read.BlockCache;
+import io.dbfs.client.contents.BlockCache;
+import io.dbfs.client.inode.AttributeService;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.concurrent.CallDeadline;
 import java.util.concurrent.CompletableFuture;

@@ -1,17 +1,17 @@
 package io.dbfs.client.operations;
 
-import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.coherence.KernelNotices;
 import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.client.coherence.Span;
-import io.dbfs.client.file.WriteMode;
-import io.dbfs.client.handle.EofPageGuard;
-import io.dbfs.client.handle.FileHandle;
-import io.dbfs.client.handle.OpenFile;
-import io.dbfs.client.handle.OpenFlags;
-import io.dbfs.client.kept.KeptBatch;
+import io.dbfs.client.contents.WriteMode;
+import io.dbfs.client.inode.AttributeService;
+import io.dbfs.client.inode.EofPageGuard;
+import io.dbfs.client.inode.FileHandle;
+import io.dbfs.client.inode.FileQuotas;
+import io.dbfs.client.inode.OpenFile;
+import io.dbfs.client.inode.OpenFlags;
 import io.dbfs.client.lock.FileLocks;
-import io.dbfs.client.quota.FileQuotas;
+import io.dbfs.client.takeover.KeptBatch;
 import io.dbfs.common.Caller;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem;

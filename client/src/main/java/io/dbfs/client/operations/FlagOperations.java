@@ -1,11 +1,10 @@
 package io.dbfs.client.operations;
 
-import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.coherence.KernelNotices;
+import io.dbfs.client.contents.ContentsChange;
+import io.dbfs.client.inode.AttributeService;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
-import io.dbfs.client.namespace.NameOperations;
-import io.dbfs.client.write.ContentsChange;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;

@@ -1,15 +1,14 @@
 package io.dbfs.client.operations;
 
-import io.dbfs.client.attributes.AttributeService;
-import io.dbfs.client.attributes.AttributeViews;
 import io.dbfs.client.connection.Clusters;
 import io.dbfs.client.connection.NamesClient;
+import io.dbfs.client.inode.AttributeService;
+import io.dbfs.client.inode.AttributeViews;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.EntryName;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.SortedNames;
-import io.dbfs.client.namespace.NameOperations;
 import io.dbfs.common.Caller;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;

@@ -1,7 +1,7 @@
 package io.dbfs.client.operations;
 
-import io.dbfs.client.handle.OpenFile;
-import io.dbfs.client.handle.OpenFlags;
+import io.dbfs.client.inode.OpenFile;
+import io.dbfs.client.inode.OpenFlags;
 import io.dbfs.client.model.Identity;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;

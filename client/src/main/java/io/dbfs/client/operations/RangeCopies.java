@@ -1,11 +1,11 @@
 package io.dbfs.client.operations;
 
-import io.dbfs.client.handle.EofPageGuard;
-import io.dbfs.client.handle.FileHandle;
+import io.dbfs.client.contents.FileReader;
+import io.dbfs.client.inode.EofPageGuard;
+import io.dbfs.client.inode.FileHandle;
+import io.dbfs.client.inode.FileQuotas;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.model.PastFile;
-import io.dbfs.client.quota.FileQuotas;
-import io.dbfs.client.read.FileReader;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

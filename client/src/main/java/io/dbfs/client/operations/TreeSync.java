@@ -1,10 +1,10 @@
 package io.dbfs.client.operations;
 
-import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.connection.NamesClient;
-import io.dbfs.client.file.UnseenErrors;
-import io.dbfs.client.handle.FileTable;
+import io.dbfs.client.contents.UnseenErrors;
 import io.dbfs.client.inflight.ThreadOperation;
+import io.dbfs.client.inode.AttributeService;
+import io.dbfs.client.inode.FileTable;
 import io.dbfs.client.model.Identity;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

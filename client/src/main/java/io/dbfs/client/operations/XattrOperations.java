@@ -1,9 +1,8 @@
 package io.dbfs.client.operations;
 
-import io.dbfs.client.attributes.AttributeService;
 import io.dbfs.client.connection.NamesClient;
+import io.dbfs.client.inode.AttributeService;
 import io.dbfs.client.model.NameCommand;
-import io.dbfs.client.namespace.NameOperations;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

@@ -2,9 +2,9 @@ package io.dbfs.client.snapshot;
 
 import io.dbfs.client.codec.SnapshotCalls;
 import io.dbfs.client.connection.SnapshotClient;
-import io.dbfs.client.kept.SnapshotViewRecords;
 import io.dbfs.client.snapshot.SnapshotNodes.Node;
 import io.dbfs.client.snapshot.SnapshotNodes.View;
+import io.dbfs.client.takeover.SnapshotViewRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

@@ -1,6 +1,6 @@
 package io.dbfs.client.snapshot;
 
-import io.dbfs.client.handle.OpenFlags;
+import io.dbfs.client.inode.OpenFlags;
 import io.dbfs.client.model.EntryName;
 import io.dbfs.client.model.Identity;
 import io.dbfs.client.operations.FileOperations;

@@ -1,7 +1,7 @@
 package io.dbfs.client.snapshot;
 
 import io.dbfs.client.connection.SnapshotClient;
-import io.dbfs.client.handle.FileFactory;
+import io.dbfs.client.inode.FileFactory;
 import io.dbfs.client.operations.FileOperations;
 import io.dbfs.client.operations.ObjectOperations;
 import io.dbfs.client.operations.RangeCopies;

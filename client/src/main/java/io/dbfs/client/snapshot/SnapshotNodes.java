@@ -1,7 +1,7 @@
 package io.dbfs.client.snapshot;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.client.kept.SnapshotViewRecords;
+import io.dbfs.client.takeover.SnapshotViewRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

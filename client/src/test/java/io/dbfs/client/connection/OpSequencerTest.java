@@ -3,8 +3,8 @@ package io.dbfs.client.connection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.dbfs.client.kept.OperationRecords;
 import io.dbfs.client.model.OperationId;
+import io.dbfs.client.takeover.OperationRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.kept.KeptRecord;

@@ -3,9 +3,9 @@ package io.dbfs.client.lock;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.client.kept.LockRecords;
 import io.dbfs.client.lock.LockOwners.Owner;
-import io.dbfs.client.model.lock.LockCommand;
+import io.dbfs.client.model.LockCommand;
+import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

@@ -2,11 +2,11 @@ package io.dbfs.client.lock;
 
 import io.dbfs.client.connection.LocksClient;
 import io.dbfs.client.model.ContentsAttributes;
-import io.dbfs.client.model.lock.LockCommand;
-import io.dbfs.client.model.lock.LockNews;
-import io.dbfs.client.model.lock.LockOutcome;
-import io.dbfs.client.model.lock.LockRenewal;
-import io.dbfs.client.model.lock.LockRequest;
+import io.dbfs.client.model.LockCommand;
+import io.dbfs.client.model.LockNews;
+import io.dbfs.client.model.LockOutcome;
+import io.dbfs.client.model.LockRenewal;
+import io.dbfs.client.model.LockRequest;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;

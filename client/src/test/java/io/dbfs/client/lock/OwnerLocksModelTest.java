@@ -3,9 +3,9 @@ package io.dbfs.client.lock;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.client.kept.LockRecords;
 import io.dbfs.client.lock.MemoryLocks.Place;
 import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.takeover.LockRecords;
 import io.dbfs.common.Caller;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;

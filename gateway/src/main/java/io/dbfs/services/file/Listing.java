@@ -1,6 +1,6 @@
 package io.dbfs.services.file;
 
-import io.dbfs.client.restore.DirectoryWalk.Child;
+import io.dbfs.client.snapshot.DirectoryWalk.Child;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;

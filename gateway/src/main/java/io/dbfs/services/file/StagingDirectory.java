@@ -1,7 +1,7 @@
 package io.dbfs.services.file;
 
-import io.dbfs.client.restore.DirectoryWalk;
-import io.dbfs.client.restore.DirectoryWalk.Child;
+import io.dbfs.client.snapshot.DirectoryWalk;
+import io.dbfs.client.snapshot.DirectoryWalk.Child;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.AttributeChange.TimeChange;
 import io.dbfs.common.Attributes;

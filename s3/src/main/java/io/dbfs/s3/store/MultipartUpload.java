@@ -2,7 +2,7 @@ package io.dbfs.s3.store;
 
 import com.google.common.base.Strings;
 import com.google.common.primitives.Longs;
-import io.dbfs.client.restore.DirectoryWalk;
+import io.dbfs.client.snapshot.DirectoryWalk;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

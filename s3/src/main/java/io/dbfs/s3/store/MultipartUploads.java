@@ -1,7 +1,7 @@
 package io.dbfs.s3.store;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.dbfs.client.restore.DirectoryWalk;
+import io.dbfs.client.snapshot.DirectoryWalk;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

@@ -2,7 +2,7 @@ package io.dbfs.s3.store;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
-import io.dbfs.client.restore.DirectoryWalk;
+import io.dbfs.client.snapshot.DirectoryWalk;
 import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Attributes;
 import io.dbfs.common.Caller;

@@ -1,6 +1,6 @@
 package io.dbfs.server.encryption;
 
-import io.dbfs.client.membership.CertificateRenewal;
+import io.dbfs.client.connection.CertificateRenewal;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.SystemIdentity;

@@ -169,7 +169,7 @@ final class LayeringTest {
             .resideInAPackage("io.dbfs.client..")
             .and()
             .resideOutsideOfPackages(
-                    "io.dbfs.client.codec", "io.dbfs.client.chunk", "io.dbfs.client.lease", "io.dbfs.client.kept")
+                    "io.dbfs.client.codec", "io.dbfs.client.chunk", "io.dbfs.client.lease", "io.dbfs.client.takeover")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.dbfs.proto..")

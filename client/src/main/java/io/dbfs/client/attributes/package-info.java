@@ -1,5 +1,0 @@
-/** Attributes of inodes: merges identity, contents and uncommitted writes for stat(2). Uses {@code handle} and below. */
-@NullMarked
-package io.dbfs.client.attributes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,128 @@
+package io.dbfs.client.contents;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.coherence.NoticeGate;
+import io.dbfs.common.InodeId;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the kernel's pages at the end of an open file; see {@link ZeroFilledTail} and {@link ShortReads}. Thread-safe: each
+ * method is atomic with respect to those of the file's {@link FileState}.
+ */
+public final class EofPages {
+    private final Object lock;
+
+    @GuardedBy("lock")
+    private final FileContents contents;
+
+    @GuardedBy("lock")
+    private final ZeroFilledTail zeros = new ZeroFilledTail();
+
+    @GuardedBy("lock")
+    private final ShortReads shortReads = new ShortReads();
+
+    /** The largest size that was reported to the kernel since a short read has made it smaller. */
+    @GuardedBy("lock")
+    private long largestShown;
+
+    private final InodeId inode;
+    private final LongSupplier nanoTime;
+
+    EofPages(Object lock, FileContents contents, InodeId inode, LongSupplier nanoTime) {
+        this.lock = lock;
+        this.contents = contents;
+        this.inode = inode;
+        this.nanoTime = nanoTime;
+    }
+
+    /**
+     * Called after the kernel requested data up to {@code wanted} and the read ended at {@code end}.
+     *
+     * @param remoteChanges number of remote changes when the read began
+     * @return whether the file still ends there; if not, the read must continue
+     */
+    public boolean endsAt(long end, long wanted, int remoteChanges) {
+        synchronized (lock) {
+            if (contents.size() > end || contents.remoteChanges() != remoteChanges) {
+                return false;
+            }
+            zeros.made(end, wanted);
+            return true;
+        }
+    }
+
+    /**
+     * Whether a read may return only the data before {@code end}. Notices about the file are then delayed until the kernel has
+     * received this reply, or the next one.
+     *
+     * @param contested the file was changed remotely a moment ago
+     * @param remoteChanges number of remote changes when the read arrived
+     */
+    public boolean admitsShortRead(
+            ShortReads.Read read, long end, boolean contested, int remoteChanges, NoticeGate gate) {
+        synchronized (lock) {
+            int now = contents.remoteChanges();
+            if (ShortReads.isOrdinary(read, end, contested || now != remoteChanges)) {
+                return true;
+            }
+            long nowNanos = nanoTime.getAsLong();
+            boolean shrinks = largestShown > end || ShortReads.isBeyond(read, end);
+            boolean admitted = shortReads.admits(read, end, now, gate.pause(inode), nowNanos);
+            if (admitted) {
+                gate.answering(inode, shrinks);
+                largestShown = Math.min(largestShown, end);
+            } else {
+                shortReads.refuse(read, now, gate.hold(inode, shrinks), nowNanos);
+            }
+            return admitted;
+        }
+    }
+
+    /** Records that a local program has extended the file to at least {@code end}, and that the kernel knows this size. */
+    public void extendedHere(long end) {
+        synchronized (lock) {
+            zeros.extendedHere(end);
+            shortReads.extendedHere();
+        }
+    }
+
+    /** The size to report to the kernel for a file of this size. */
+    public long reportableSize(long size) {
+        synchronized (lock) {
+            return zeros.reportableSize(size, nanoTime.getAsLong());
+        }
+    }
+
+    /** Records a size that is being reported to the kernel. Returns whether it is larger than those before. */
+    public boolean show(long size) {
+        synchronized (lock) {
+            boolean grows = size > largestShown;
+            largestShown = Math.max(largestShown, size);
+            shortReads.shown(size);
+            return grows;
+        }
+    }
+
+    /** See {@link ZeroFilledTail#leave}. */
+    public ZeroFilledTail.@Nullable Leaving leave(long size) {
+        synchronized (lock) {
+            return zeros.leave(size, nanoTime.getAsLong());
+        }
+    }
+
+    /** See {@link ZeroFilledTail#left}. */
+    public boolean left(ZeroFilledTail.Leaving leaving) {
+        synchronized (lock) {
+            return zeros.left(leaving);
+        }
+    }
+
+    /** See {@link ZeroFilledTail#allGone}. */
+    public CompletableFuture<Void> allGone() {
+        synchronized (lock) {
+            return zeros.allGone();
+        }
+    }
+}

@@ -1,0 +1,258 @@
+package io.dbfs.client.contents;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.dbfs.client.coherence.KernelPages;
+import io.dbfs.client.model.ContentsAttributes;
+import io.dbfs.client.model.ContentsOutcome;
+import io.dbfs.client.model.Extent;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.common.buffer.BufferPool;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prepares commits of this mount's changes to an open file, and applies their results. Thread-safe: each method is atomic with
+ * respect to those of the file's {@link FileState}. Buffers returned at the end of a batch must be passed to {@link #release}
+ * once no upload uses them any more.
+ */
+public final class LocalCommits {
+    private final Object lock;
+
+    @GuardedBy("lock")
+    private final FileContents contents;
+
+    private final WriteErrors errors;
+    private final InodeId inode;
+    private final BufferPool pool;
+    private final WriteLimits limits;
+    private final KernelPages kernelPages;
+    private final ContentsCache cache;
+
+    LocalCommits(
+            Object lock,
+            FileContents contents,
+            WriteErrors errors,
+            InodeId inode,
+            BufferPool pool,
+            WriteLimits limits,
+            KernelPages kernelPages,
+            ContentsCache cache) {
+        this.lock = lock;
+        this.contents = contents;
+        this.errors = errors;
+        this.inode = inode;
+        this.pool = pool;
+        this.limits = limits;
+        this.kernelPages = kernelPages;
+        this.cache = cache;
+    }
+
+    /** The next batch to commit. */
+    public @Nullable WriteBatch oldest() {
+        synchronized (lock) {
+            return contents.batches().peekFirst();
+        }
+    }
+
+    /** Whether the batch's data is sent inline with its commit: it is small, and no upload of it has started. */
+    public boolean isInline(WriteBatch batch) {
+        synchronized (lock) {
+            if (batch.isSent()) {
+                return false;
+            }
+            long live = batch.bytes();
+            if (batch.kind() != WriteBatch.Kind.APPENDED) {
+                live = 0;
+                for (Extent piece : batch.extents(contents.overlay())) {
+                    live += piece.length();
+                }
+            }
+            return live <= limits.inlineBytes();
+        }
+    }
+
+    /** Freezes the batch's buffers, so that they can be stored, and returns them. */
+    public List<ChunkBuffer> freeze(WriteBatch batch) {
+        synchronized (lock) {
+            List<ChunkBuffer> buffers = List.copyOf(batch.logs());
+            buffers.forEach(ChunkBuffer::freeze);
+            return buffers;
+        }
+    }
+
+    /** Whether the buffer is still part of the batch, and was not lost. */
+    public boolean holds(WriteBatch batch, ChunkBuffer buffer) {
+        synchronized (lock) {
+            return batch.logs().contains(buffer);
+        }
+    }
+
+    /** Returns a copy of a frozen buffer's bytes, unless its memory has been freed. */
+    public Optional<ByteBuffer> copyOf(ChunkBuffer buffer) {
+        synchronized (lock) {
+            if (buffer.isReleased()) {
+                return Optional.empty();
+            }
+            ByteBuffer copy = ByteBuffer.allocateDirect(buffer.length());
+            buffer.copyOut(0, copy);
+            return Optional.of(copy.flip());
+        }
+    }
+
+    /** The batch as a commit. {@code inline}: with the bytes themselves; otherwise every buffer must be stored. */
+    public BatchCommit toCommit(WriteBatch batch, boolean inline) {
+        synchronized (lock) {
+            return BatchCommit.of(batch, contents.attributes(), contents.overlay(), inline);
+        }
+    }
+
+    /** Applies a successful commit; {@code stamp} was taken before its request. Returns the batch's buffers. */
+    public List<ChunkBuffer> committed(WriteBatch batch, BatchCommit commit, ContentsOutcome outcome, long stamp) {
+        synchronized (lock) {
+            ContentsAttributes after = outcome.attributes();
+            contents.overlay().removeIf(batch::holds);
+            if (batch.kind() == WriteBatch.Kind.APPENDED
+                    && (outcome.appendedAt() != batch.start() || outcome.appliedEarlier())) {
+                moveAppended(outcome.appendedAt() - batch.start());
+                contents.forgetExtents();
+            } else {
+                contents.committed(after.version(), commit.pieces());
+                kernelPages.changed(inode, after.version());
+            }
+            contents.batches().remove(batch);
+            batch.end(pool);
+            cache.update(after, stamp);
+            if (outcome.appliedEarlier()) {
+                contents.observe(after);
+            } else {
+                contents.changed(after);
+            }
+            return List.copyOf(batch.logs());
+        }
+    }
+
+    /** Other mounts appended first: moves the data that this mount appended later. */
+    @GuardedBy("lock")
+    private void moveAppended(long delta) {
+        for (WriteBatch later : contents.batches()) {
+            if (later.kind() == WriteBatch.Kind.APPENDED) {
+                List<Extent> pieces = contents.overlay().select(later::holds);
+                contents.overlay().removeIf(later::holds);
+                for (Extent piece : pieces) {
+                    contents.overlay().put(piece.offset() + delta, piece.length(), piece.source());
+                }
+                later.move(delta);
+            }
+        }
+    }
+
+    /** Removes a batch without anything to commit. Returns its buffers. */
+    public List<ChunkBuffer> discard(WriteBatch batch) {
+        synchronized (lock) {
+            batch.close();
+            contents.overlay().removeIf(batch::holds);
+            contents.batches().remove(batch);
+            batch.end(pool);
+            contents.updateSize();
+            return List.copyOf(batch.logs());
+        }
+    }
+
+    /** Drops a batch whose commit was refused, and records the error. Returns its buffers. */
+    public List<ChunkBuffer> drop(WriteBatch batch, FsException error) {
+        synchronized (lock) {
+            errors.add(error);
+            contents.forgetExtents();
+            kernelPages.lost(inode);
+            return discard(batch);
+        }
+    }
+
+    /**
+     * Drops a buffer that cannot be stored, and everything written after it; earlier data stays in the batch. Returns the lost
+     * buffers; none if they were dropped before.
+     */
+    public List<ChunkBuffer> dropFrom(WriteBatch batch, ChunkBuffer buffer, FsException error) {
+        synchronized (lock) {
+            WriteBatch.Lost lost = batch.cutAt(buffer, contents.overlay());
+            if (!lost.logs().isEmpty()) {
+                cutLaterBatches(batch, lost.offset());
+                kernelPages.lost(inode);
+                contents.updateSize();
+                // Under the same lock, so that no program can continue as if the data were there.
+                errors.add(error);
+            }
+            return lost.logs();
+        }
+    }
+
+    /**
+     * If the lost data was the end of the file, also drops what later batches wrote beyond it. Storing that would leave a gap of
+     * zeros that nobody wrote.
+     */
+    @GuardedBy("lock")
+    private void cutLaterBatches(WriteBatch batch, long lostFrom) {
+        List<WriteBatch> later = new ArrayList<>();
+        long end = contents.attributes().sizeBytes();
+        boolean seen = false;
+        for (WriteBatch other : contents.batches()) {
+            if (other.kind() == WriteBatch.Kind.APPENDED) {
+                // Appended data goes to the actual end of the file.
+                return;
+            }
+            if (seen) {
+                later.add(other);
+            } else {
+                end = Math.max(end, other.minSize());
+            }
+            seen |= other.equals(batch);
+        }
+        if (lostFrom >= end) {
+            contents.overlay().cut(lostFrom, Long.MAX_VALUE);
+            later.forEach(other -> other.endAt(lostFrom));
+        }
+    }
+
+    /** Frees the memory of buffers that are stored or dropped. */
+    public void release(List<ChunkBuffer> buffers) {
+        synchronized (lock) {
+            buffers.forEach(buffer -> buffer.release(pool));
+        }
+    }
+
+    /** Applies this mount's own truncation, also to uncommitted data. */
+    public void truncated(long size, long nowNanos, ContentsAttributes after, long stamp) {
+        synchronized (lock) {
+            contents.batches().forEach(batch -> batch.truncated(size, nowNanos));
+            contents.resized(after.version(), size);
+            changed(after, stamp);
+        }
+    }
+
+    /** Applies this mount's own change, which created these extents. */
+    public void changed(List<Extent> pieces, ContentsAttributes after, long stamp) {
+        synchronized (lock) {
+            contents.committed(after.version(), pieces);
+            changed(after, stamp);
+        }
+    }
+
+    /** Applies this mount's own change, whose extents are unknown here. */
+    public void changedUnknown(ContentsAttributes after, long stamp) {
+        synchronized (lock) {
+            contents.forgetExtents();
+            changed(after, stamp);
+        }
+    }
+
+    @GuardedBy("lock")
+    private void changed(ContentsAttributes after, long stamp) {
+        kernelPages.changed(inode, after.version());
+        cache.update(after, stamp);
+        contents.changed(after);
+    }
+}

@@ -1,0 +1,16 @@
+package io.dbfs.client.contents;
+
+/** Where a write puts its data. */
+public enum WriteMode {
+    /** At its offset. */
+    POSITIONED,
+
+    /** At the end of the file at the time of the commit. */
+    APPEND,
+
+    /** An append through the page cache that the kernel may have split at a page boundary. The next write is then its rest. */
+    APPEND_FIRST_PART,
+
+    /** Any other append through the page cache. */
+    APPEND_LAST_PART
+}

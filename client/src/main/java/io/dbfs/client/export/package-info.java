@@ -1,5 +1,0 @@
-/** Exports as a mount sees them. */
-@NullMarked
-package io.dbfs.client.export;
-
-import org.jspecify.annotations.NullMarked;

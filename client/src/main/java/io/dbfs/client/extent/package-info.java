@@ -1,7 +1,0 @@
-/**
- * Maps ranges of a file to the place of their bytes, and caches the extents of its home cluster. Uses {@code upload} and below.
- */
-@NullMarked
-package io.dbfs.client.extent;
-
-import org.jspecify.annotations.NullMarked;

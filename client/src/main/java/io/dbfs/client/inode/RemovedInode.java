@@ -1,0 +1,56 @@
+package io.dbfs.client.inode;
+
+import io.dbfs.client.model.Identity;
+import io.dbfs.client.model.NameCommand;
+import io.dbfs.common.AttributeChange.TimeChange;
+
+/**
+ * A directory, pipe, socket or device without links. The supernode has deleted it, but POSIX lets programs that hold it open, or
+ * work in it, go on using it: this mount serves them from its last known attributes. Other mounts cannot reach it.
+ */
+final class RemovedInode {
+    private RemovedInode() {}
+
+    /**
+     * Whether the attributes are all there is to the inode. False for regular files: their contents are kept while they are open.
+     */
+    static boolean isLeftOf(Identity last) {
+        return !last.isRegular();
+    }
+
+    static Identity of(Identity last) {
+        return last.withLinkCount(0);
+    }
+
+    /** Applies the change as the supernode would; {@code nowNanos} since the epoch. */
+    static Identity changed(Identity last, NameCommand.SetIdentity change, long nowNanos) {
+        return new Identity(
+                last.inode(),
+                last.type(),
+                change.mode().orElse(last.mode()),
+                change.uid().orElse(last.uid()),
+                change.gid().orElse(last.gid()),
+                0,
+                last.device(),
+                last.sizeBytes(),
+                nanos(change.atime(), last.atimeNanos(), nowNanos),
+                nanos(change.mtime(), last.mtimeNanos(), nowNanos),
+                Math.max(nowNanos, last.ctimeNanos()),
+                last.ctimeSteps(),
+                last.birthNanos(),
+                last.homeCluster(),
+                last.hasXattrs(),
+                last.hasCapability(),
+                last.flags(),
+                last.parent(),
+                last.replicas());
+    }
+
+    private static long nanos(TimeChange change, long lastNanos, long nowNanos) {
+        return switch (change.kind()) {
+            case KEEP -> lastNanos;
+            case NOW -> nowNanos;
+            case SET -> change.nanos();
+        };
+    }
+}

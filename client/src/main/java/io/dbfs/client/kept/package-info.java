@@ -1,5 +1,0 @@
-/** Writes and reads the records in shared memory from which the next daemon continues this mount's work. */
-@NullMarked
-package io.dbfs.client.kept;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,20 @@
+package io.dbfs.client.model;
+
+import io.dbfs.common.InodeId;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Renews a mount's lock lease and long-polls for lock events.
+ *
+ * @param waiting its queued requests
+ * @param holdFor how long the cluster may delay the reply
+ */
+public record LockRenewal(long holder, long lease, List<Waiting> waiting, Duration holdFor) {
+    public LockRenewal {
+        waiting = List.copyOf(waiting);
+    }
+
+    /** A queued request for a file. */
+    public record Waiting(InodeId inode, long ticket) {}
+}

@@ -1,9 +1,0 @@
-package io.dbfs.client.model.lock;
-
-/**
- * Fences writes by the lock lease under which they were made: after the lease has ended they are refused, since another mount may
- * hold the lock.
- *
- * @param holder the mount, as {@link LockRequest#holder}
- */
-public record LockFence(long holder, long lease) {}
