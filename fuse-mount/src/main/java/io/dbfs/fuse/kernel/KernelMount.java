@@ -1,8 +1,6 @@
 package io.dbfs.fuse.kernel;
 
 import io.dbfs.fuse.Mount;
-import io.dbfs.fuse.kernel.device.InheritedRequest;
-import io.dbfs.fuse.kernel.device.Workers;
 import io.dbfs.fuse.libfuse.SessionMount;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,5 @@
 package io.dbfs.fuse.kernel;
 
-import io.dbfs.fuse.kernel.device.IsolatedSenders;
-import io.dbfs.fuse.kernel.device.Workers;
-import io.dbfs.fuse.kernel.protocol.Requests;
 import io.dbfs.fuse.libfuse.KernelConnection;
 import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.fuse.libfuse.LibC;

@@ -1,8 +1,6 @@
 package io.dbfs.fuse.kernel;
 
 import io.dbfs.common.metrics.CallTimes;
-import io.dbfs.fuse.kernel.protocol.Requests;
-import io.dbfs.fuse.kernel.protocol.Signals;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 

@@ -1,0 +1,17 @@
+package io.dbfs.fuse.kernel;
+
+/** Detects fatal signals of threads. Thread-safe. */
+@FunctionalInterface
+public interface Signals {
+    /** How far a fatal signal has got with a thread. */
+    enum State {
+        /** The thread has no fatal signal, or its state is unknown. */
+        NONE,
+        /** A fatal signal is pending, or the thread no longer exists. */
+        PENDING,
+        /** A fatal signal has been delivered, and the kernel is closing the thread's files. */
+        DELIVERED
+    }
+
+    State fatalSignal(int pid);
+}
