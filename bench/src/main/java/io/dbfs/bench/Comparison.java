@@ -1,6 +1,6 @@
 package io.dbfs.bench;
 
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

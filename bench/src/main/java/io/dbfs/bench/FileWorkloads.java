@@ -3,7 +3,7 @@ package io.dbfs.bench;
 import static io.dbfs.bench.FileSize.mebibytes;
 import static io.dbfs.bench.FileSize.megabytes;
 
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.FileTrees;
 import io.dbfs.test.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,14 +1,14 @@
 package io.dbfs.bench;
 
-import io.dbfs.admin.quota.QuotaAdmin;
+import io.dbfs.admin.tree.QuotaAdmin;
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
+import io.dbfs.common.FileTrees;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.Progress;
-import io.dbfs.common.file.FileTrees;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.test.harness.LoopbackSystem.Server;
 import io.dbfs.test.harness.ServerProcess;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.admin.connection.Polling;
+import io.dbfs.common.FileTrees;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.common.file.FileTrees;
 import io.dbfs.files.UpdateRequest;
 import io.dbfs.server.Servers;
 import io.dbfs.services.Gateway;

@@ -3,7 +3,7 @@ package io.dbfs.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.common.health.HealthCode;
+import io.dbfs.common.HealthCode;
 import io.dbfs.proto.Severity;
 import java.io.IOException;
 import java.nio.file.Files;

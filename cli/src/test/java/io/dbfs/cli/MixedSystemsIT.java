@@ -12,7 +12,7 @@ import io.dbfs.admin.connection.Polling;
 import io.dbfs.cluster.node.NodeServer;
 import io.dbfs.common.DataDirectoryException;
 import io.dbfs.common.DirectoryLabel;
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.FileTrees;
 import io.dbfs.files.UpdateRequest;
 import io.dbfs.server.LocalSystem;
 import io.dbfs.server.Servers;

@@ -10,7 +10,7 @@ import io.dbfs.admin.connection.Replicas;
 import io.dbfs.admin.connection.StatusMerge;
 import io.dbfs.admin.status.StatusJson;
 import io.dbfs.cli.monitor.StatusText;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.Health;

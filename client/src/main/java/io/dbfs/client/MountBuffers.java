@@ -4,8 +4,8 @@ import io.dbfs.client.contents.BlockCache;
 import io.dbfs.client.contents.ChunkBuffer;
 import io.dbfs.client.contents.ReadAhead;
 import io.dbfs.common.buffer.BufferPool;
-import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.metrics.Metrics;
+import io.dbfs.common.takeover.KeptStore;
 
 /**
  * The off-heap memory of a mount, with one limit per part.

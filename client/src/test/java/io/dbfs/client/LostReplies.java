@@ -1,7 +1,7 @@
 package io.dbfs.client;
 
 import io.dbfs.common.Errno;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.ContentsOutcome;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.client.contents.BlockCache;
 import io.dbfs.client.contents.ChunkBuffer;
 import io.dbfs.common.buffer.BufferPool;
-import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.takeover.KeptStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.common.security.CapabilityKey;
 import io.dbfs.common.security.CapabilityKeys;
 import io.dbfs.common.security.CapabilitySubject;

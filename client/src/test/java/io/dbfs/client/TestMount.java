@@ -13,7 +13,7 @@ import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.Whence;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import io.dbfs.rpc.RpcCounter;
 import io.dbfs.rpc.wire.WirePool;
 import io.dbfs.support.invalidation.WatchTimes;

@@ -2,7 +2,7 @@ package io.dbfs.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.common.security.Role;
 import io.dbfs.proto.CloseSessionRequest;
 import io.dbfs.proto.CreateSnapshotRequest;

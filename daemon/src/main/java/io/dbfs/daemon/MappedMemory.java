@@ -1,6 +1,6 @@
 package io.dbfs.daemon;
 
-import io.dbfs.common.kept.SharedMemory;
+import io.dbfs.common.takeover.SharedMemory;
 import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.natives.MemoryFile;
 import io.dbfs.natives.ReadableFile;

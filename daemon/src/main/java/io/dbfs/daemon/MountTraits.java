@@ -2,9 +2,9 @@ package io.dbfs.daemon;
 
 import io.dbfs.common.InodeId;
 import io.dbfs.common.access.ExportedTree;
-import io.dbfs.common.kept.KeptRecord;
-import io.dbfs.common.kept.KeptStore;
-import io.dbfs.common.kept.RecordKind;
+import io.dbfs.common.takeover.KeptRecord;
+import io.dbfs.common.takeover.KeptStore;
+import io.dbfs.common.takeover.RecordKind;
 
 /** The properties of a tree that are fixed when the kernel mounts it. Only those of an export differ from {@link #WHOLE_TREE}. */
 record MountTraits(InodeId root, boolean readOnly, boolean checksPermissions) {

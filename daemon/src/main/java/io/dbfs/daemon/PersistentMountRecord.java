@@ -1,8 +1,8 @@
 package io.dbfs.daemon;
 
 import io.dbfs.client.codec.SessionCalls;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.daemon.process.User;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.metrics.CallTimes;
+import io.dbfs.common.takeover.KeptStore;
 import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.fuse.libfuse.Unmounter;
 import io.dbfs.fuse.mount.MountPoints;

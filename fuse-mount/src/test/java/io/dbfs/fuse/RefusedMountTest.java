@@ -3,8 +3,8 @@ package io.dbfs.fuse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.metrics.CallTimes;
+import io.dbfs.common.takeover.KeptStore;
 import io.dbfs.fuse.jnr.JnrMounter;
 import io.dbfs.fuse.kernel.KernelMounter;
 import java.nio.file.Path;

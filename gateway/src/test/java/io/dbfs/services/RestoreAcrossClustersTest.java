@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.node.MemoryCluster;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.files.RestoreProgress;
 import io.dbfs.proto.ChangeMirrorRequest;
 import io.dbfs.proto.GetInodesRequest;

@@ -3,7 +3,7 @@ package io.dbfs.services;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.FinalizeUpgradeRequest;
 import io.dbfs.proto.RegistryGrpc;

@@ -4,7 +4,7 @@ import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.console.ConsoleServer;
-import io.dbfs.console.backend.TokenLogin;
+import io.dbfs.console.TokenLogin;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.supernode.SupernodeServer;
 import java.io.IOException;

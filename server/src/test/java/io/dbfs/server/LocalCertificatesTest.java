@@ -3,7 +3,7 @@ package io.dbfs.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.FileTrees;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.LocalPeers;
 import io.dbfs.common.security.Role;

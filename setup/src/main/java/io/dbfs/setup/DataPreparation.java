@@ -2,8 +2,8 @@ package io.dbfs.setup;
 
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DataDirectory;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.SharedDirectory;
-import io.dbfs.common.file.DurableFiles;
 import io.dbfs.daemon.process.User;
 import io.dbfs.host.ServerUnit;
 import io.dbfs.host.UnitUser;

@@ -1,7 +1,7 @@
 package io.dbfs.setup;
 
 import io.dbfs.common.CommandFailure;
-import io.dbfs.common.health.HealthCode;
+import io.dbfs.common.HealthCode;
 import io.dbfs.common.security.RecoveryKey;
 import io.dbfs.common.security.Role;
 import io.dbfs.host.CommandError;

@@ -2,9 +2,9 @@ package io.dbfs.setup;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.DurableFiles;
+import io.dbfs.common.FileTrees;
 import io.dbfs.common.Progress;
-import io.dbfs.common.file.DurableFiles;
-import io.dbfs.common.file.FileTrees;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.raft.backup.BackupDownload;
 import io.dbfs.raft.backup.BackupKey;

@@ -1,7 +1,7 @@
 package io.dbfs.setup;
 
 import io.dbfs.common.CommandFailure;
-import io.dbfs.common.file.DurableFiles;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.daemon.MountPlan;
 import io.dbfs.daemon.MountService;
 import io.dbfs.daemon.process.Programs;

@@ -2,8 +2,8 @@ package io.dbfs.setup;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.SharedDirectory;
-import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.security.JoinToken;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;

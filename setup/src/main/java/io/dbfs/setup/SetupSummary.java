@@ -2,9 +2,9 @@ package io.dbfs.setup;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Polling;
-import io.dbfs.admin.snapshot.SnapshotAdmin;
-import io.dbfs.admin.snapshot.SnapshotViews;
 import io.dbfs.admin.status.Resilience;
+import io.dbfs.admin.tree.SnapshotAdmin;
+import io.dbfs.admin.tree.SnapshotViews;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.host.Launcher;

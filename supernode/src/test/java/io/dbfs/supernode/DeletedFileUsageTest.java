@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.InodeId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.GetTreeUsageReply;
 import io.dbfs.proto.GetTreeUsageRequest;
 import io.dbfs.proto.KeepAliveReply;

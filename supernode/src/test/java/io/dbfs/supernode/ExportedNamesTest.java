@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
-import io.dbfs.common.kept.Intent;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
+import io.dbfs.common.takeover.Intent;
 import io.dbfs.names.lease.LeaseHolder;
 import io.dbfs.names.lease.LeasedRecords;
 import io.dbfs.proto.AcquireLeaseRequest;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.FileTrees;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.NameOutcome;
 import io.dbfs.testing.TestPorts;

@@ -2,7 +2,7 @@ package io.dbfs.bench.component;
 
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ChunkWriteBegin;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.RpcServer;

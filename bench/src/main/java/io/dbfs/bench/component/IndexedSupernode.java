@@ -1,7 +1,7 @@
 package io.dbfs.bench.component;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.DescribeIndexReply;
 import io.dbfs.proto.DescribeIndexRequest;

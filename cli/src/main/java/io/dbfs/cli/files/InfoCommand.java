@@ -1,6 +1,6 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.admin.replica.FileDescription;
+import io.dbfs.admin.check.FileDescription;
 import io.dbfs.admin.tree.UsageRow;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;

@@ -1,8 +1,8 @@
 package io.dbfs.cli.monitor;
 
 import io.dbfs.admin.connection.Polling;
-import io.dbfs.admin.health.HealthReport;
 import io.dbfs.admin.status.FindingView;
+import io.dbfs.admin.status.HealthReport;
 import io.dbfs.admin.status.Verdict;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;

@@ -1,7 +1,7 @@
 package io.dbfs.cli.monitor;
 
 import io.dbfs.admin.AdminClient;
-import io.dbfs.admin.replica.LostReport;
+import io.dbfs.admin.check.LostReport;
 import io.dbfs.cli.base.Output;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Progress;

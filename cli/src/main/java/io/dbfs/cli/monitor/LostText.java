@@ -1,6 +1,6 @@
 package io.dbfs.cli.monitor;
 
-import io.dbfs.admin.replica.LostReport;
+import io.dbfs.admin.check.LostReport;
 import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.CommandFailure;

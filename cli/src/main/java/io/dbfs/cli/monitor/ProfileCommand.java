@@ -1,6 +1,6 @@
 package io.dbfs.cli.monitor;
 
-import io.dbfs.admin.health.ProfiledView;
+import io.dbfs.admin.status.ProfiledView;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;

@@ -2,7 +2,7 @@ package io.dbfs.cli.monitor;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.SystemAccess;
-import io.dbfs.admin.health.SlowView;
+import io.dbfs.admin.status.SlowView;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
 import io.dbfs.cli.base.Output;

@@ -1,9 +1,9 @@
 package io.dbfs.cli.monitor;
 
 import io.dbfs.admin.connection.Polling;
-import io.dbfs.admin.health.ActivityView;
-import io.dbfs.admin.health.HealthAdmin;
 import io.dbfs.admin.json.JsonText;
+import io.dbfs.admin.status.ActivityView;
+import io.dbfs.admin.status.HealthAdmin;
 import io.dbfs.admin.status.Verdict;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;

@@ -1,6 +1,6 @@
 package io.dbfs.cli.storage;
 
-import io.dbfs.admin.replica.LossReport;
+import io.dbfs.admin.check.LossReport;
 import java.util.ArrayList;
 import java.util.List;
 

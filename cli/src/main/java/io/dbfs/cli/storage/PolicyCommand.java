@@ -1,8 +1,8 @@
 package io.dbfs.cli.storage;
 
 import com.google.gson.JsonObject;
-import io.dbfs.admin.placement.PolicyAdmin;
-import io.dbfs.admin.placement.ReplicaCountAdmin;
+import io.dbfs.admin.tree.PolicyAdmin;
+import io.dbfs.admin.tree.ReplicaCountAdmin;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.PathArgument;

@@ -1,11 +1,11 @@
 package io.dbfs.cli.storage;
 
+import io.dbfs.admin.check.CopyCheck;
+import io.dbfs.admin.check.FileChunks;
+import io.dbfs.admin.check.LostReport;
+import io.dbfs.admin.check.ReplicaAdmin;
+import io.dbfs.admin.check.ScrubReport;
 import io.dbfs.admin.json.JsonText;
-import io.dbfs.admin.replica.CopyCheck;
-import io.dbfs.admin.replica.FileChunks;
-import io.dbfs.admin.replica.LostReport;
-import io.dbfs.admin.replica.ReplicaAdmin;
-import io.dbfs.admin.replica.ScrubReport;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
 import io.dbfs.cli.base.Output;

@@ -1,12 +1,12 @@
 package io.dbfs.cli.storage;
 
-import io.dbfs.admin.snapshot.SnapshotAdmin;
-import io.dbfs.admin.snapshot.SnapshotViews;
-import io.dbfs.admin.snapshot.SnapshotViews.Created;
-import io.dbfs.admin.snapshot.SnapshotViews.Deleted;
-import io.dbfs.admin.snapshot.SnapshotViews.Listed;
-import io.dbfs.admin.snapshot.SnapshotViews.Listing;
-import io.dbfs.admin.snapshot.SnapshotViews.Rule;
+import io.dbfs.admin.tree.SnapshotAdmin;
+import io.dbfs.admin.tree.SnapshotViews;
+import io.dbfs.admin.tree.SnapshotViews.Created;
+import io.dbfs.admin.tree.SnapshotViews.Deleted;
+import io.dbfs.admin.tree.SnapshotViews.Listed;
+import io.dbfs.admin.tree.SnapshotViews.Listing;
+import io.dbfs.admin.tree.SnapshotViews.Rule;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemFlags;

@@ -1,7 +1,7 @@
 package io.dbfs.cli.storage;
 
-import io.dbfs.admin.snapshot.SnapshotAdmin;
-import io.dbfs.admin.snapshot.SnapshotViews.Rule;
+import io.dbfs.admin.tree.SnapshotAdmin;
+import io.dbfs.admin.tree.SnapshotViews.Rule;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;

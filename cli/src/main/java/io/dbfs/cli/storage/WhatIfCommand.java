@@ -1,8 +1,8 @@
 package io.dbfs.cli.storage;
 
-import io.dbfs.admin.replica.Forecast;
-import io.dbfs.admin.replica.LossReport;
-import io.dbfs.admin.replica.SupernodeLoss;
+import io.dbfs.admin.check.Forecast;
+import io.dbfs.admin.check.LossReport;
+import io.dbfs.admin.check.SupernodeLoss;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
 import io.dbfs.cli.base.Output;

@@ -1,8 +1,8 @@
 package io.dbfs.cli.storage;
 
-import io.dbfs.admin.replica.CopyGroup;
-import io.dbfs.admin.replica.FileCopyReport;
-import io.dbfs.admin.replica.MirroredCopy;
+import io.dbfs.admin.check.CopyGroup;
+import io.dbfs.admin.check.FileCopyReport;
+import io.dbfs.admin.check.MirroredCopy;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.PathArgument;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.dbfs.admin.check.LostReport;
 import io.dbfs.admin.json.JsonText;
-import io.dbfs.admin.replica.LostReport;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

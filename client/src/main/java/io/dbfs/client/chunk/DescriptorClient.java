@@ -3,7 +3,7 @@ package io.dbfs.client.chunk;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.natives.ReadableFile;
 import io.dbfs.natives.UnixSocket;
 import io.dbfs.proto.DescriptorReply;

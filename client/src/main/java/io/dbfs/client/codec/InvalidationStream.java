@@ -4,7 +4,7 @@ import io.dbfs.client.model.EntryName;
 import io.dbfs.client.model.Invalidations;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ChangesGrpc;
 import io.dbfs.proto.WatchReply;
 import io.dbfs.proto.WatchRequest;

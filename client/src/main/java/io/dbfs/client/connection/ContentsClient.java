@@ -11,7 +11,7 @@ import io.dbfs.client.model.PlacementOffer;
 import io.dbfs.client.model.RewrittenChunks;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

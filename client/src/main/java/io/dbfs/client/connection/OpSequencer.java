@@ -4,7 +4,7 @@ import io.dbfs.client.model.OperationId;
 import io.dbfs.client.takeover.OperationRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.kept.KeptRecord;
+import io.dbfs.common.takeover.KeptRecord;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;

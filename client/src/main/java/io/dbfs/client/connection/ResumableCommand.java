@@ -2,7 +2,7 @@ package io.dbfs.client.connection;
 
 import io.dbfs.client.codec.CommandCall;
 import io.dbfs.common.FsException;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import io.dbfs.rpc.leader.GroupCalls;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;

@@ -14,7 +14,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.buffer.HeapBudget;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

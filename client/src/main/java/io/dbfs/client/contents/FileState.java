@@ -13,7 +13,7 @@ import io.dbfs.common.TimeSource;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.Whence;
-import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.takeover.KeptStore;
 import java.nio.ByteBuffer;
 import java.util.List;
 

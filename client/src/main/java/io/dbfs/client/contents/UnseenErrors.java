@@ -2,8 +2,8 @@ package io.dbfs.client.contents;
 
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.kept.KeptRecord;
-import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.takeover.KeptRecord;
+import io.dbfs.common.takeover.KeptStore;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.dbfs.client.model.Extent;
 import io.dbfs.client.model.ExtentSource;
 import io.dbfs.client.takeover.KeptBatch;
 import io.dbfs.common.buffer.BufferPool;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.fs.AccessTimes;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -21,7 +21,7 @@ import io.dbfs.common.InodeId;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.buffer.BufferPool;
 import io.dbfs.common.buffer.HeapBudget;
-import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.takeover.KeptStore;
 
 /** Creates the state, reader and writer of an open file. Thread-safe; sends no request. */
 public final class FileFactory {

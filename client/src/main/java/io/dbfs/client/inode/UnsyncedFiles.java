@@ -2,9 +2,9 @@ package io.dbfs.client.inode;
 
 import io.dbfs.client.model.Identity;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.kept.KeptRecord;
-import io.dbfs.common.kept.KeptStore;
-import io.dbfs.common.kept.RecordKind;
+import io.dbfs.common.takeover.KeptRecord;
+import io.dbfs.common.takeover.KeptStore;
+import io.dbfs.common.takeover.RecordKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.concurrent.DaemonThreads;
-import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.takeover.KeptStore;
 import io.dbfs.names.lease.LeaseHolder;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.dbfs.client.lease;
 
 import io.dbfs.client.codec.CommandCall;
 import io.dbfs.common.TimeSource;
-import io.dbfs.common.kept.Intent;
-import io.dbfs.common.kept.KeptRecord;
-import io.dbfs.common.kept.KeptStore;
-import io.dbfs.common.kept.RecordKind;
+import io.dbfs.common.takeover.Intent;
+import io.dbfs.common.takeover.KeptRecord;
+import io.dbfs.common.takeover.KeptStore;
+import io.dbfs.common.takeover.RecordKind;
 import io.dbfs.names.lease.LeaseHolder;
 import io.dbfs.names.lease.LeaseJournal;
 import io.dbfs.proto.JournalEntry;

@@ -10,7 +10,7 @@ import io.dbfs.client.model.NameCommand;
 import io.dbfs.client.model.NameOutcome;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.names.lease.NotLeasedException;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.LeasedNames;

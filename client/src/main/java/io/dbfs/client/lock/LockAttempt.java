@@ -7,7 +7,7 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem.PendingLock;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.dbfs.client.lock;
 
 import io.dbfs.client.lock.LockOwners.Owner;
 import io.dbfs.client.takeover.LockRecords;
-import io.dbfs.common.kept.KeptRecord;
+import io.dbfs.common.takeover.KeptRecord;
 import java.util.HashMap;
 import java.util.Map;
 

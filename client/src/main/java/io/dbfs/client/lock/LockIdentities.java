@@ -8,7 +8,7 @@ import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.buffer.HeapBudget.Reservation;
 import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.HandleId;
-import io.dbfs.common.kept.KeptRecord;
+import io.dbfs.common.takeover.KeptRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -11,7 +11,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem.Lock;
-import io.dbfs.common.kept.KeptRecord;
+import io.dbfs.common.takeover.KeptRecord;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

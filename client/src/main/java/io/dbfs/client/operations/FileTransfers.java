@@ -16,7 +16,7 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.FsException;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import io.dbfs.natives.MemoryPages;
 import java.nio.ByteBuffer;
 import java.util.OptionalInt;

@@ -11,7 +11,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.FileSystem;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 
 /** Copies ranges of files by sharing their chunks. Thread-safe; blocks. */
 public final class RangeCopies {

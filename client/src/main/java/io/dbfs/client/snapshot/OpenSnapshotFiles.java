@@ -16,7 +16,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.HandleId;
-import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.takeover.KeptStore;
 import org.jspecify.annotations.Nullable;
 
 /** The open files in snapshots. Their handles are negative, and so differ from those of live files. Thread-safe. */

@@ -8,7 +8,7 @@ import io.dbfs.client.operations.RangeCopies;
 import io.dbfs.common.Name;
 import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.common.fs.FileSystem;
-import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.takeover.KeptStore;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;

@@ -2,10 +2,10 @@ package io.dbfs.client.takeover;
 
 import io.dbfs.common.InodeId;
 import io.dbfs.common.fs.HandleId;
-import io.dbfs.common.kept.Intent;
-import io.dbfs.common.kept.KeptRecord;
-import io.dbfs.common.kept.KeptStore;
-import io.dbfs.common.kept.RecordKind;
+import io.dbfs.common.takeover.Intent;
+import io.dbfs.common.takeover.KeptRecord;
+import io.dbfs.common.takeover.KeptStore;
+import io.dbfs.common.takeover.RecordKind;
 import io.dbfs.proto.KeptHandle;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.dbfs.client.takeover;
 
 import io.dbfs.common.InodeId;
-import io.dbfs.common.kept.KeptRecord;
-import io.dbfs.common.kept.KeptStore;
-import io.dbfs.common.kept.RecordKind;
+import io.dbfs.common.takeover.KeptRecord;
+import io.dbfs.common.takeover.KeptStore;
+import io.dbfs.common.takeover.RecordKind;
 import io.dbfs.proto.KeptSnapshotView;
 import java.util.function.BiConsumer;
 

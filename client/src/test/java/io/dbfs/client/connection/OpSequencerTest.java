@@ -7,7 +7,7 @@ import io.dbfs.client.model.OperationId;
 import io.dbfs.client.takeover.OperationRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.kept.KeptRecord;
+import io.dbfs.common.takeover.KeptRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import io.dbfs.common.InodeFlags;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.MirrorVersions;
 import io.dbfs.common.buffer.HeapBudget;
-import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.takeover.KeptStore;
 import org.junit.jupiter.api.Test;
 
 class FileContentsTest {

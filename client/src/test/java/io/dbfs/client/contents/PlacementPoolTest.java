@@ -20,7 +20,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -18,7 +18,7 @@ import io.dbfs.common.fs.FileSystem.LockOwner;
 import io.dbfs.common.fs.FileSystem.PendingLock;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.RequestOrder;
-import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.takeover.KeptStore;
 import io.dbfs.testing.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -9,9 +9,9 @@ import io.dbfs.client.takeover.SnapshotViewRecords;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.kept.KeptRecord;
-import io.dbfs.common.kept.KeptStore;
-import io.dbfs.common.kept.MemoryImage;
+import io.dbfs.common.takeover.KeptRecord;
+import io.dbfs.common.takeover.KeptStore;
+import io.dbfs.common.takeover.MemoryImage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

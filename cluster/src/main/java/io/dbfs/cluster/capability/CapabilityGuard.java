@@ -1,7 +1,7 @@
 package io.dbfs.cluster.capability;
 
 import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.machine.NotLeaderException;

@@ -5,7 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkWriteBegin;
 import io.dbfs.proto.ChunkWriteReply;

@@ -2,7 +2,7 @@ package io.dbfs.cluster.chunk;
 
 import com.google.protobuf.TextFormat;
 import io.dbfs.common.ChunkId;
-import io.dbfs.common.file.DurableFiles;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.proto.GetScrubReply;
 import io.dbfs.proto.RunningTask;

@@ -5,7 +5,7 @@ import io.dbfs.cluster.contents.state.ContentsState;
 import io.dbfs.cluster.contents.state.Reclassification;
 import io.dbfs.cluster.contents.state.SpaceIndex;
 import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.machine.ApplyContext;
 import io.dbfs.machine.Command;
 import io.dbfs.machine.FeatureLevel;

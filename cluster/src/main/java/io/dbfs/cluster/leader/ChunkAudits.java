@@ -7,7 +7,7 @@ import io.dbfs.cluster.member.NodeWatch;
 import io.dbfs.cluster.member.ReturnedNodes;
 import io.dbfs.cluster.task.ChunkAudit;
 import io.dbfs.cluster.task.NodeWork;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.machine.runtime.Timeline;
 import io.dbfs.proto.CheckChunksReply;
 import io.dbfs.proto.CheckChunksRequest;

@@ -16,7 +16,7 @@ import io.dbfs.proto.CollectChunksRequest;
 import io.dbfs.proto.ContentsChecksGrpc;
 import io.dbfs.proto.NodeRecord;
 import io.dbfs.proto.TimelineCommand;
-import io.dbfs.raft.reply.Replies;
+import io.dbfs.raft.Replies;
 import io.grpc.stub.StreamObserver;
 
 /** Serves an administrator's checks of the contents. No method blocks. */

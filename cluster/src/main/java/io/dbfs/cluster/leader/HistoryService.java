@@ -17,7 +17,7 @@ import io.dbfs.proto.ListReleasedDataReply;
 import io.dbfs.proto.ListReleasedDataRequest;
 import io.dbfs.proto.ListWrittenFilesReply;
 import io.dbfs.proto.ListWrittenFilesRequest;
-import io.dbfs.raft.reply.Replies;
+import io.dbfs.raft.Replies;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 

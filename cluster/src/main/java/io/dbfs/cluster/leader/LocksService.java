@@ -24,7 +24,7 @@ import io.dbfs.proto.SettledRequest;
 import io.dbfs.proto.TestLockReply;
 import io.dbfs.proto.TestLockRequest;
 import io.dbfs.proto.WaitingTicket;
-import io.dbfs.raft.reply.Replies;
+import io.dbfs.raft.Replies;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -19,7 +19,7 @@ import io.dbfs.proto.ListFilesRequest;
 import io.dbfs.proto.MirrorSourceGrpc;
 import io.dbfs.proto.ReadFileReply;
 import io.dbfs.proto.ReadFileRequest;
-import io.dbfs.raft.reply.Replies;
+import io.dbfs.raft.Replies;
 import io.grpc.stub.StreamObserver;
 import java.util.TreeSet;
 

@@ -10,7 +10,7 @@ import io.dbfs.cluster.member.RemovalPolicy;
 import io.dbfs.cluster.member.VoterPolicy;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.ContentsCommand;

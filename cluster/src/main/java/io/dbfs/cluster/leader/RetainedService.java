@@ -24,7 +24,7 @@ import io.dbfs.proto.ListRetainedRequest;
 import io.dbfs.proto.ReadRetainedReply;
 import io.dbfs.proto.ReadRetainedRequest;
 import io.dbfs.proto.RetainedGrpc;
-import io.dbfs.raft.reply.Replies;
+import io.dbfs.raft.Replies;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;

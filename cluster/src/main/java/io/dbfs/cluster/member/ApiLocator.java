@@ -1,6 +1,6 @@
 package io.dbfs.cluster.member;
 
-import io.dbfs.raft.reply.Replies;
+import io.dbfs.raft.Replies;
 import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.leader.GroupCalls;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.dbfs.cluster.member;
 
 import com.google.protobuf.MessageLite;
 import io.dbfs.cluster.contents.state.ContentsView;
+import io.dbfs.common.Refusals;
 import io.dbfs.common.TimeSource;
-import io.dbfs.common.refusal.Refusals;
 import io.dbfs.machine.BatchCommand;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KvStore;

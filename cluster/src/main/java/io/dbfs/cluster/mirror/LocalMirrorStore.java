@@ -7,7 +7,7 @@ import io.dbfs.cluster.task.LostChunks;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.machine.NotLeaderException;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.ChunkInfo;

@@ -1,6 +1,6 @@
 package io.dbfs.cluster.node;
 
-import io.dbfs.common.file.DurableFiles;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.proto.InodeMark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.dbfs.cluster.node;
 
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.SupernodeAddresses;
-import io.dbfs.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

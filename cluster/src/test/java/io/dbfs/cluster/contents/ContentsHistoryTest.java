@@ -11,7 +11,7 @@ import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.StateReader;
 import io.dbfs.machine.memory.SnapshotModel;

@@ -18,7 +18,7 @@ import io.dbfs.cluster.task.SettlePolicy;
 import io.dbfs.cluster.task.VerifyQueue;
 import io.dbfs.cluster.task.WorkBackoff;
 import io.dbfs.common.ChunkId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.memory.LocalGroup;
 import io.dbfs.machine.memory.MemoryKvStore;

@@ -12,7 +12,7 @@ import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.UnknownOutcomeException;
 import io.dbfs.proto.ChunkInfo;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.FsException;
+import io.dbfs.common.Refusals;
 import io.dbfs.common.config.ServerAddress;
-import io.dbfs.common.refusal.Refusals;
 import io.dbfs.proto.AllocateReply;
 import io.dbfs.proto.OpenReply;
 import io.dbfs.testing.TestPorts;

@@ -7,7 +7,7 @@ import io.dbfs.cluster.chunk.store.MemoryChunkStore;
 import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.CopyState;
 import io.dbfs.proto.GetScrubReply;
 import io.dbfs.proto.GetScrubRequest;

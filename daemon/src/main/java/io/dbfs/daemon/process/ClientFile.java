@@ -1,8 +1,8 @@
 package io.dbfs.daemon.process;
 
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.SupernodeAddresses;
 import io.dbfs.common.config.YamlAddresses;
-import io.dbfs.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.dbfs.fuse.kernel;
 
-import io.dbfs.common.kept.Intent;
-import io.dbfs.common.kept.KeptRecord;
-import io.dbfs.common.kept.KeptStore;
-import io.dbfs.common.kept.RecordKind;
+import io.dbfs.common.takeover.Intent;
+import io.dbfs.common.takeover.KeptRecord;
+import io.dbfs.common.takeover.KeptStore;
+import io.dbfs.common.takeover.RecordKind;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -4,7 +4,7 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.HandleId;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.dbfs.fuse.kernel;
 
 import io.dbfs.common.concurrent.DaemonThreads;
-import io.dbfs.common.kept.Intent;
-import io.dbfs.common.kept.KeptStore;
+import io.dbfs.common.takeover.Intent;
+import io.dbfs.common.takeover.KeptStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

@@ -1,8 +1,8 @@
 package io.dbfs.fuse.mount;
 
 import io.dbfs.common.fs.FileSystem;
-import io.dbfs.common.kept.KeptStore;
 import io.dbfs.common.metrics.CallTimes;
+import io.dbfs.common.takeover.KeptStore;
 import io.dbfs.fuse.Adapter;
 import io.dbfs.fuse.Mount;
 import io.dbfs.fuse.MountException;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.kenai.jffi.MemoryIO;
 import io.dbfs.common.Errno;
-import io.dbfs.common.kept.Intent;
 import io.dbfs.common.metrics.CallTimes;
+import io.dbfs.common.takeover.Intent;
 import io.dbfs.fuse.kernel.Signals.State;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -6,7 +6,7 @@ import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
 import io.dbfs.common.fs.FileSystem.Created;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import io.dbfs.fuse.MemoryFileSystem;
 import io.dbfs.fuse.Privileges;
 import java.nio.ByteBuffer;

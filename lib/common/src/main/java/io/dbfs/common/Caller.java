@@ -1,6 +1,6 @@
 package io.dbfs.common;
 
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 
 /**
  * The process that requested an operation, as reported by the kernel. Ids are unsigned 32 bit.

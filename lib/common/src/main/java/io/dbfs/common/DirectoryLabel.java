@@ -1,6 +1,5 @@
 package io.dbfs.common;
 
-import io.dbfs.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

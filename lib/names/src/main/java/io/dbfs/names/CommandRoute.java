@@ -2,7 +2,7 @@ package io.dbfs.names;
 
 import com.google.protobuf.MessageLite;
 import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.machine.Transaction;
 import io.dbfs.names.state.NamesTransaction;
 import io.dbfs.proto.NameOutcome;

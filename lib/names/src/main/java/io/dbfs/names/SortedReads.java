@@ -5,7 +5,6 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.names.access.DirectorySettings;
 import io.dbfs.names.state.Cookies;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.EntryRecord;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
-import io.dbfs.names.access.AccessLists;
 import io.dbfs.proto.CreateOperation;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;

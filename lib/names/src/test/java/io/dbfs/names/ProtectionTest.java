@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeFlags;
-import io.dbfs.names.access.Capability;
 import io.dbfs.proto.InodeType;
 import io.dbfs.proto.NameOperation;
 import io.dbfs.proto.NameOutcome;

@@ -1,10 +1,6 @@
 package io.dbfs.search;
 
 import io.dbfs.machine.ReplicatedGroup;
-import io.dbfs.search.feed.ClusterContents;
-import io.dbfs.search.feed.IndexKeeper;
-import io.dbfs.search.feed.InodeIndexer;
-import io.dbfs.search.index.NameStore;
 import java.io.IOException;
 import org.apache.lucene.store.Directory;
 

@@ -2,8 +2,8 @@ package io.dbfs.server.encryption;
 
 import io.dbfs.common.DataDirectory;
 import io.dbfs.common.DataDirectoryException;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.PrivateDirectory;
-import io.dbfs.common.file.DurableFiles;
 import io.dbfs.host.UnitUser;
 import io.dbfs.natives.Fscrypt;
 import io.dbfs.supernode.backup.BackupPolicy;

@@ -2,8 +2,8 @@ package io.dbfs.server.encryption;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.DataDirectoryException;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.SharedDirectory;
-import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.security.SecretBox;
 import io.dbfs.common.security.Sha256;
 import io.dbfs.host.UnitUser;

@@ -1,7 +1,7 @@
 package io.dbfs.setup.diagnostics;
 
 import io.dbfs.common.CommandFailure;
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.FileTrees;
 import io.dbfs.daemon.process.Programs;
 import java.io.IOException;
 import java.io.RandomAccessFile;

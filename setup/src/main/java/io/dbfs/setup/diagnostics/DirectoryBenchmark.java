@@ -1,7 +1,7 @@
 package io.dbfs.setup.diagnostics;
 
+import io.dbfs.common.FileTrees;
 import io.dbfs.common.Progress;
-import io.dbfs.common.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.dbfs.setup.diagnostics;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.Refusals;
 import io.dbfs.common.Version;
-import io.dbfs.common.refusal.Refusals;
 import io.dbfs.host.HostCertificate;
 import io.dbfs.proto.DescribeRequest;
 import io.dbfs.proto.GetStatusReply;

@@ -1,11 +1,11 @@
 package io.dbfs.supernode.authority;
 
 import com.google.protobuf.Message;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.common.security.CallPolicy;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.proto.Refusal;
-import io.dbfs.raft.reply.Replies;
+import io.dbfs.raft.Replies;
 import io.dbfs.supernode.group.SupernodeState;
 import io.dbfs.support.audit.AuditLog;
 import io.dbfs.support.audit.AuditLog.Source;

@@ -1,7 +1,7 @@
 package io.dbfs.supernode.authority;
 
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.PrivateDirectory;
-import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.security.Credentials;
 import io.dbfs.common.security.Pem;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.dbfs.supernode.backup;
 
 import io.dbfs.common.DataDirectory;
+import io.dbfs.common.DurableFiles;
+import io.dbfs.common.FileTrees;
 import io.dbfs.common.PrivateDirectory;
-import io.dbfs.common.file.DurableFiles;
-import io.dbfs.common.file.FileTrees;
 import io.dbfs.common.security.SystemIdentity;
 import io.dbfs.proto.BackupHeader;
 import io.dbfs.raft.GroupNames;

@@ -3,7 +3,7 @@ package io.dbfs.supernode.backup;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.GetStatusRequest;

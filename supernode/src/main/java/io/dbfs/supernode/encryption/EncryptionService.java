@@ -20,7 +20,7 @@ import io.dbfs.proto.ReportDirectoryReply;
 import io.dbfs.proto.ReportDirectoryRequest;
 import io.dbfs.proto.RetireNodeKeysRequest;
 import io.dbfs.proto.RotateKeysRequest;
-import io.dbfs.raft.reply.Replies;
+import io.dbfs.raft.Replies;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

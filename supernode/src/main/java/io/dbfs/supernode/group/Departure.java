@@ -1,6 +1,6 @@
 package io.dbfs.supernode.group;
 
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.SupernodeStatus;
 import java.util.LinkedHashSet;

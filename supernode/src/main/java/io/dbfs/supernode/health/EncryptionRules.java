@@ -1,6 +1,6 @@
 package io.dbfs.supernode.health;
 
-import io.dbfs.common.health.HealthCode;
+import io.dbfs.common.HealthCode;
 import io.dbfs.common.security.EncryptionMembers;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.DirectoryProtection;

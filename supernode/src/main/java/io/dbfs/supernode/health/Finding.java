@@ -1,6 +1,6 @@
 package io.dbfs.supernode.health;
 
-import io.dbfs.common.health.HealthCode;
+import io.dbfs.common.HealthCode;
 
 /**
  * Something that is wrong now.

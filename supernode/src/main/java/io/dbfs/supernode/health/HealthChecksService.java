@@ -2,9 +2,9 @@ package io.dbfs.supernode.health;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.HealthCode;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
-import io.dbfs.common.health.HealthCode;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.BeginProfileReply;
 import io.dbfs.proto.BeginProfileRequest;

@@ -1,7 +1,7 @@
 package io.dbfs.supernode.health;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.common.health.HealthCode;
+import io.dbfs.common.HealthCode;
 import io.dbfs.proto.FindingMute;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.HealthFinding;

@@ -1,6 +1,6 @@
 package io.dbfs.supernode.health;
 
-import io.dbfs.common.health.HealthCode;
+import io.dbfs.common.HealthCode;
 import io.dbfs.proto.DaemonRestarts;
 import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.NodeStatus;

@@ -1,7 +1,7 @@
 package io.dbfs.supernode.health;
 
+import io.dbfs.common.HealthCode;
 import io.dbfs.common.config.Quantities;
-import io.dbfs.common.health.HealthCode;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.MountStatus;
 import io.dbfs.proto.ProcessFigures;

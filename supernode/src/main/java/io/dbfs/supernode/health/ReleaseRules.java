@@ -1,6 +1,6 @@
 package io.dbfs.supernode.health;
 
-import io.dbfs.common.health.HealthCode;
+import io.dbfs.common.HealthCode;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.NodeStatus;

@@ -1,7 +1,7 @@
 package io.dbfs.supernode.health;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.health.HealthCode;
+import io.dbfs.common.HealthCode;
 import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.Role;
 import io.dbfs.names.state.SecurityReader;

@@ -2,7 +2,7 @@ package io.dbfs.supernode.namespace;
 
 import com.google.protobuf.MessageLite;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.names.NameReads;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.FindNamesReply;
@@ -32,7 +32,7 @@ import io.dbfs.proto.SetStorageClassReply;
 import io.dbfs.proto.SetStorageClassRequest;
 import io.dbfs.proto.StatFilesystemReply;
 import io.dbfs.proto.StatFilesystemRequest;
-import io.dbfs.raft.reply.Replies;
+import io.dbfs.raft.Replies;
 import io.dbfs.supernode.export.ExportScope;
 import io.dbfs.supernode.export.ExportScope.Holder;
 import io.dbfs.supernode.export.ExportedChange;

@@ -1,8 +1,8 @@
 package io.dbfs.supernode.namespace;
 
 import io.dbfs.common.InodeId;
-import io.dbfs.common.refusal.NotLeaderRefusal;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.NotLeaderRefusal;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.ContentsOutcome;

@@ -1,7 +1,7 @@
 package io.dbfs.supernode.namespace;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ChangedEntry;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.NameOperation;

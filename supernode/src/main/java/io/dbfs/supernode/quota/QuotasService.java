@@ -17,7 +17,7 @@ import io.dbfs.proto.QuotaSubject;
 import io.dbfs.proto.QuotasGrpc;
 import io.dbfs.proto.SetQuotaReply;
 import io.dbfs.proto.SetQuotaRequest;
-import io.dbfs.search.feed.Freshness.Progress;
+import io.dbfs.search.Freshness.Progress;
 import io.dbfs.supernode.export.ExportScope;
 import io.dbfs.supernode.group.SupernodeState;
 import io.grpc.stub.StreamObserver;

@@ -16,7 +16,7 @@ import io.dbfs.proto.ListQuotasRequest;
 import io.dbfs.proto.Quota;
 import io.dbfs.proto.QuotaSubject;
 import io.dbfs.proto.QuotaUsage;
-import io.dbfs.search.usage.UsageReader;
+import io.dbfs.search.UsageReader;
 import io.dbfs.supernode.export.ExportScope;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.dbfs.supernode.quota;
 
+import io.dbfs.common.FileTrees;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.file.FileTrees;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.raft.rocksdb.RocksKvStore;
 import io.dbfs.raft.rocksdb.RocksOptions;
-import io.dbfs.search.feed.ClusterContents;
-import io.dbfs.search.feed.IndexKeeper;
-import io.dbfs.search.usage.UsageIndex;
+import io.dbfs.search.ClusterContents;
+import io.dbfs.search.IndexKeeper;
+import io.dbfs.search.UsageIndex;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Predicate;

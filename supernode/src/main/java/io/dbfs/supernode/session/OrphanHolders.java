@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.SessionId;
 import io.dbfs.machine.FeatureLevel;
-import io.dbfs.names.operation.HomeChoice;
+import io.dbfs.names.HomeChoice;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.OrphanReleases;
 import io.dbfs.proto.NameOperation;

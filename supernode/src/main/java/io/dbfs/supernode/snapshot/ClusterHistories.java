@@ -3,7 +3,7 @@ package io.dbfs.supernode.snapshot;
 import io.dbfs.common.ClusterId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.CheckHistoryReply;
 import io.dbfs.proto.CheckHistoryRequest;
 import io.dbfs.proto.ClusterHistoryGrpc;

@@ -16,7 +16,7 @@ import io.dbfs.proto.SnapshotCommand;
 import io.dbfs.proto.SnapshotKind;
 import io.dbfs.proto.SnapshotSummary;
 import io.dbfs.proto.SnapshotsRecord;
-import io.dbfs.raft.history.HistorySweeper;
+import io.dbfs.raft.HistorySweeper;
 import io.dbfs.rpc.Channels;
 import io.dbfs.supernode.group.SupernodeState;
 import io.dbfs.supernode.registry.ClusterRegistry;

@@ -7,7 +7,7 @@ import io.dbfs.common.SnapshotRetention;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.fs.SnapshotNames;
 import io.dbfs.machine.FeatureLevel;
-import io.dbfs.names.snapshot.SnapshotComparison;
+import io.dbfs.names.SnapshotComparison;
 import io.dbfs.proto.CompareSnapshotsReply;
 import io.dbfs.proto.CompareSnapshotsRequest;
 import io.dbfs.proto.CreateSnapshotReply;

@@ -2,7 +2,7 @@ package io.dbfs.supernode.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.dbfs.common.health.HealthCode;
+import io.dbfs.common.HealthCode;
 import io.dbfs.proto.FindingMute;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.HealthFinding;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.dbfs.common.health.HealthCode;
+import io.dbfs.common.HealthCode;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.CertificateRecord;
 import io.dbfs.proto.ClusterFigures;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.refusal.NotLeaderRefusal;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.NotLeaderRefusal;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ContentsGrpc;
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.ContentsOutcome;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.DataDirectory;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.PrivateDirectory;
-import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.security.RecoveryKey;
 import io.dbfs.common.security.SecretBox;
 import io.dbfs.natives.Fscrypt;

@@ -92,18 +92,18 @@ final class JsonFacts {
 
     private void addSpaceCommands() {
         add("snapshot schedule", "--daily 1", "cli.storage.SnapshotScheduleCommand$Schedule");
-        add("snapshot create", "sample", "admin.snapshot.SnapshotViews$Created");
-        add("snapshot list", "", "admin.snapshot.SnapshotViews$Listing");
+        add("snapshot create", "sample", "admin.tree.SnapshotViews$Created");
+        add("snapshot list", "", "admin.tree.SnapshotViews$Listing");
         add("versions", "/docs/file", null);
         add("snapshot restore", "sample /docs --to /restored", null);
         system.output("mv /moved /renamed");
         add("undelete", "/moved", null);
         add("snapshot diff", "sample", null);
-        add("snapshot delete", "sample --dry-run", "admin.snapshot.SnapshotViews$Deleted");
-        add("quota set", "/docs --bytes 1G --inodes 1000", "admin.quota.QuotaAdmin$Changed");
-        add("quota get", "/docs", "admin.quota.QuotaView");
-        add("quota list", "", "admin.quota.QuotaView");
-        add("quota remove", "/docs", "admin.quota.QuotaAdmin$Changed");
+        add("snapshot delete", "sample --dry-run", "admin.tree.SnapshotViews$Deleted");
+        add("quota set", "/docs --bytes 1G --inodes 1000", "admin.tree.QuotaAdmin$Changed");
+        add("quota get", "/docs", "admin.tree.QuotaView");
+        add("quota list", "", "admin.tree.QuotaView");
+        add("quota remove", "/docs", "admin.tree.QuotaAdmin$Changed");
     }
 
     private void addStatusCommands() {
@@ -112,9 +112,9 @@ final class JsonFacts {
         add("health", "", "admin.status.FindingView");
         add("upgrade status", "", "admin.status.Releases");
         add("tasks", "", "admin.node.TaskOverview");
-        add("slow", "", "admin.health.SlowView");
-        add("top", "", "admin.health.ActivityView");
-        add("profile", system.mountPoint() + " --for 100ms", "admin.health.ProfiledView");
+        add("slow", "", "admin.status.SlowView");
+        add("top", "", "admin.status.ActivityView");
+        add("profile", system.mountPoint() + " --for 100ms", "admin.status.ProfiledView");
         add("supernode list", "", null);
         add("cluster list", "", null);
         system.awaitOutput("node list --json", "\"disk_busy\"");
@@ -123,12 +123,12 @@ final class JsonFacts {
 
     private void addInspectionCommands() {
         add("du", "/", "admin.tree.UsageRow");
-        add("info", "/docs", "admin.replica.FileDescription");
-        add("info", "/docs/file", "admin.replica.FileDescription");
-        add("why", "/docs/file", "admin.replica.FileCopyReport");
-        add("whatif", "--lose a", "admin.replica.LossReport");
-        add("scrub", "/docs/file", "admin.replica.CopyCheck");
-        add("scrub status", "", "admin.replica.ScrubReport");
+        add("info", "/docs", "admin.check.FileDescription");
+        add("info", "/docs/file", "admin.check.FileDescription");
+        add("why", "/docs/file", "admin.check.FileCopyReport");
+        add("whatif", "--lose a", "admin.check.LossReport");
+        add("scrub", "/docs/file", "admin.check.CopyCheck");
+        add("scrub status", "", "admin.check.ScrubReport");
         add("fsck", "", "admin.check.CheckResult");
         add("gc", "--dry-run", "admin.check.GarbageReport");
         system.output("policy set /docs --replicas 1");
@@ -141,7 +141,7 @@ final class JsonFacts {
 
     /** The system is healthy, so none of these changes it. */
     private void addRecoveryCommands() {
-        String version = "admin.placement.RetainedVersion";
+        String version = "admin.tree.RetainedVersion";
         add("retained list", "", version);
         add("retained save", system.directory().resolve("retained").toString(), version);
         add("retained discard", "", version);

@@ -1,6 +1,6 @@
 package io.dbfs.test.disk;
 
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.FileTrees;
 import io.dbfs.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;

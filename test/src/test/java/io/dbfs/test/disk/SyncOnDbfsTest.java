@@ -3,10 +3,10 @@ package io.dbfs.test.disk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.dbfs.common.Caller;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.fs.ForwardingFileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.fuse.MemoryFileSystem;

@@ -1,8 +1,8 @@
 package io.dbfs.test.harness;
 
 import io.dbfs.admin.AdminClient;
-import io.dbfs.admin.snapshot.SnapshotAdmin;
-import io.dbfs.admin.snapshot.SnapshotViews.Rule;
+import io.dbfs.admin.tree.SnapshotAdmin;
+import io.dbfs.admin.tree.SnapshotViews.Rule;
 import io.dbfs.common.security.Role;
 import java.io.IOException;
 import java.io.UncheckedIOException;

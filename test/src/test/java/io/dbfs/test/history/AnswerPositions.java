@@ -1,6 +1,6 @@
 package io.dbfs.test.history;
 
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.ContentsOutcome;
 import io.dbfs.proto.InodeReply;

@@ -3,7 +3,7 @@ package io.dbfs.test.space;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.dbfs.common.file.DurableFiles;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.test.harness.Await;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.dbfs.cluster.chunk.store;
 
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.concurrent.DaemonThreads;
-import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.metrics.LatencyHistogram;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,9 +1,9 @@
 package io.dbfs.cluster.chunk.store;
 
 import io.dbfs.common.ChunkId;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.file.DurableFiles;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.support.host.FilesystemId;
 import java.io.File;

@@ -7,7 +7,7 @@ import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.InodeId;
 import io.dbfs.machine.FeatureLevel;
-import io.dbfs.machine.table.KeySet;
+import io.dbfs.machine.KeySet;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkRecord;
 import io.dbfs.proto.ContentsRecord;

@@ -2,7 +2,7 @@ package io.dbfs.cluster.contents.state;
 
 import io.dbfs.cluster.contents.state.ContentsTables.RankedChunk;
 import io.dbfs.common.ChunkId;
-import io.dbfs.machine.table.KeySet;
+import io.dbfs.machine.KeySet;
 import io.dbfs.proto.ChunkRecord;
 
 /** Maintains the lists of chunks that are worth compacting, and the total of the bytes that this would free. */

@@ -1,7 +1,7 @@
 package io.dbfs.admin.check;
 
 import io.dbfs.admin.connection.SystemAccess;
-import io.dbfs.admin.placement.MirrorAdmin;
+import io.dbfs.admin.tree.MirrorAdmin;
 import io.dbfs.admin.tree.SystemTree;
 import io.dbfs.common.Progress;
 import io.dbfs.proto.ClusterStatus;

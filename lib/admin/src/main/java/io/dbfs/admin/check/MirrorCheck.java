@@ -3,7 +3,7 @@ package io.dbfs.admin.check;
 import io.dbfs.admin.connection.Polling;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.json.JsonText;
-import io.dbfs.admin.placement.MirrorAdmin;
+import io.dbfs.admin.tree.MirrorAdmin;
 import io.dbfs.admin.tree.PathFinder;
 import io.dbfs.common.MirrorVersions;
 import io.dbfs.common.Progress;

@@ -2,8 +2,8 @@ package io.dbfs.admin.check;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.admin.connection.SystemAccess;
-import io.dbfs.admin.placement.MirrorAdmin;
-import io.dbfs.admin.snapshot.SnapshotAdmin;
+import io.dbfs.admin.tree.MirrorAdmin;
+import io.dbfs.admin.tree.SnapshotAdmin;
 import io.dbfs.proto.CheckSavedExtentsReply;
 import io.dbfs.proto.CheckSavedExtentsRequest;
 import io.dbfs.proto.ClusterHistoryGrpc;

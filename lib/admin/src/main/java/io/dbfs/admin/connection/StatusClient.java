@@ -2,7 +2,7 @@ package io.dbfs.admin.connection;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import io.dbfs.common.CommandFailure;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.GetStatusRequest;
 import io.dbfs.proto.RegistryGrpc;

@@ -1,6 +1,6 @@
 package io.dbfs.admin.connection;
 
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ReplicaStatus;

@@ -5,7 +5,7 @@ import io.dbfs.common.ClusterId;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetGatewaysRequest;

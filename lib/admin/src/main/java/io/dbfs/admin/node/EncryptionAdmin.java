@@ -7,7 +7,7 @@ import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.node.EncryptionView.Member;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.ExitCode;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ConvertDirectoryRequest;
 import io.dbfs.proto.EnableEncryptionRequest;
 import io.dbfs.proto.EncryptionGrpc;

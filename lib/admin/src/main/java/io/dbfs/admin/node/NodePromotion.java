@@ -2,7 +2,7 @@ package io.dbfs.admin.node;
 
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.CommandFailure;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.NodePromotionGrpc;

@@ -3,7 +3,7 @@ package io.dbfs.admin.node;
 import io.dbfs.admin.connection.Polling;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.CommandFailure;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.AddSupernodeRequest;
 import io.dbfs.proto.FinalizeUpgradeRequest;
 import io.dbfs.proto.PromoteSupernodeReply;

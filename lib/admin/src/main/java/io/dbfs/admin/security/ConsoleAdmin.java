@@ -3,7 +3,7 @@ package io.dbfs.admin.security;
 import com.google.gson.JsonObject;
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.common.CommandFailure;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.CreateConsoleLinkReply;
 import io.dbfs.proto.CreateConsoleLinkRequest;
 import io.dbfs.proto.GetAuditLogReply;

@@ -2,7 +2,6 @@ package io.dbfs.admin.tree;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.admin.connection.SystemAccess;
-import io.dbfs.admin.snapshot.SnapshotAdmin;
 import io.dbfs.common.AbsolutePaths;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;

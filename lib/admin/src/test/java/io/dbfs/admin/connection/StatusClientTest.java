@@ -8,7 +8,7 @@ import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.SettableFuture;
 import io.dbfs.common.CommandFailure;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ReplicaStatus;

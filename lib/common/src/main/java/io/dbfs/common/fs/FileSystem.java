@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
  * permissions ({@code default_permissions}) unless {@link #checksPermissions}.
  *
  * <p>After a takeover, the requests that had no reply are served again. An operation whose effects must not be repeated
- * therefore takes a {@link Caller}, which carries the request's {@link io.dbfs.common.kept.Intent}. That interface
+ * therefore takes a {@link Caller}, which carries the request's {@link io.dbfs.common.takeover.Intent}. That interface
  * lists the rules for a new operation.
  */
 public interface FileSystem extends AutoCloseable {

@@ -2,10 +2,10 @@ package io.dbfs.machine.changes;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.machine.Codec;
+import io.dbfs.machine.KeyCodec;
+import io.dbfs.machine.Singleton;
 import io.dbfs.machine.StateMachine;
-import io.dbfs.machine.table.KeyCodec;
-import io.dbfs.machine.table.Singleton;
-import io.dbfs.machine.table.Table;
+import io.dbfs.machine.Table;
 import io.dbfs.proto.ChangeLogRecord;
 import io.dbfs.proto.ChangeMinute;
 import io.dbfs.proto.ChangePin;

@@ -1,9 +1,9 @@
 package io.dbfs.machine.history;
 
 import io.dbfs.machine.Codec;
-import io.dbfs.machine.table.KeyCodec;
-import io.dbfs.machine.table.Singleton;
-import io.dbfs.machine.table.Table;
+import io.dbfs.machine.KeyCodec;
+import io.dbfs.machine.Singleton;
+import io.dbfs.machine.Table;
 import io.dbfs.proto.EpochRecord;
 import io.dbfs.proto.HistoryRecord;
 

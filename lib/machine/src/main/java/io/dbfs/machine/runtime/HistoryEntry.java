@@ -2,7 +2,7 @@ package io.dbfs.machine.runtime;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.MessageCommand;
 import io.dbfs.machine.Transaction;

@@ -2,11 +2,11 @@ package io.dbfs.machine.runtime;
 
 import io.dbfs.machine.ApplyContext;
 import io.dbfs.machine.Codec;
+import io.dbfs.machine.Singleton;
 import io.dbfs.machine.StateMachine;
 import io.dbfs.machine.StateReader;
 import io.dbfs.machine.Transaction;
 import io.dbfs.machine.changes.ChangeLog;
-import io.dbfs.machine.table.Singleton;
 import io.dbfs.proto.RollbackStatus;
 import io.dbfs.proto.SkippedIds;
 import io.dbfs.proto.TimelineCommand;

@@ -2,12 +2,12 @@ package io.dbfs.names.lease;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import io.dbfs.machine.Transaction;
+import io.dbfs.names.Capability;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.LeaseCommands;
-import io.dbfs.names.access.Capability;
-import io.dbfs.names.operation.SetIdentity;
+import io.dbfs.names.SetIdentity;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.names.state.NamesTables;
 import io.dbfs.proto.DecidedOperation;

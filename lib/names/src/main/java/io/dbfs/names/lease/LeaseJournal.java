@@ -1,6 +1,6 @@
 package io.dbfs.names.lease;
 
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import io.dbfs.names.JournalRules;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.InodeType;

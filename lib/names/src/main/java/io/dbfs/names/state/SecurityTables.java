@@ -2,10 +2,10 @@ package io.dbfs.names.state;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.machine.Codec;
-import io.dbfs.machine.table.KeyCodec;
-import io.dbfs.machine.table.KeySet;
-import io.dbfs.machine.table.Singleton;
-import io.dbfs.machine.table.Table;
+import io.dbfs.machine.KeyCodec;
+import io.dbfs.machine.KeySet;
+import io.dbfs.machine.Singleton;
+import io.dbfs.machine.Table;
 import io.dbfs.proto.CapabilityKeysRecord;
 import io.dbfs.proto.EncryptionRecord;
 import io.dbfs.proto.ExportRecord;

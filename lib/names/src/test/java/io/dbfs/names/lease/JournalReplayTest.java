@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.names.state.LeaseTable;
 import io.dbfs.proto.AcquireLeaseRequest;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.InodeId;
-import io.dbfs.common.kept.Intent;
+import io.dbfs.common.takeover.Intent;
 import io.dbfs.names.JournalRules;
 import io.dbfs.names.state.NamesTables.Name;
 import io.dbfs.proto.EntryRecord;

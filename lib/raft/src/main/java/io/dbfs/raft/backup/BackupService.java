@@ -14,7 +14,7 @@ import io.dbfs.proto.OpenStateRequest;
 import io.dbfs.proto.ReadStateReply;
 import io.dbfs.proto.ReadStateRequest;
 import io.dbfs.proto.StateOrigin;
-import io.dbfs.raft.reply.Replies;
+import io.dbfs.raft.Replies;
 import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
 import java.util.List;

@@ -15,7 +15,6 @@ import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.machine.StateMachine;
 import io.dbfs.machine.runtime.Applier;
 import io.dbfs.machine.runtime.LogEntry;
-import io.dbfs.raft.cache.WriteBehindKvStore;
 import io.dbfs.raft.jraft.peer.Peers;
 import io.dbfs.raft.jraft.storage.SnapshotFiles;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.dbfs.raft.jraft;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import io.dbfs.common.DataDirectoryException;
-import io.dbfs.common.file.DurableFiles;
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.DurableFiles;
+import io.dbfs.common.FileTrees;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.Mutation;
 import io.dbfs.machine.runtime.RestoredState;

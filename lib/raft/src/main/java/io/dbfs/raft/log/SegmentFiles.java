@@ -1,7 +1,7 @@
 package io.dbfs.raft.log;
 
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.buffer.DirectIo;
-import io.dbfs.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

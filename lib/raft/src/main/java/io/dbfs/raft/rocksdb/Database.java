@@ -1,7 +1,7 @@
 package io.dbfs.raft.rocksdb;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.FileTrees;
 import io.dbfs.raft.DamagedStorageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

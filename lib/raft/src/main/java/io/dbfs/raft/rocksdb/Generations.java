@@ -1,7 +1,7 @@
 package io.dbfs.raft.rocksdb;
 
-import io.dbfs.common.file.DurableFiles;
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.DurableFiles;
+import io.dbfs.common.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import io.dbfs.proto.ReadStateReply;
 import io.dbfs.proto.ReadStateRequest;
 import io.dbfs.proto.Refusal;
 import io.dbfs.proto.StateRecord;
-import io.dbfs.raft.reply.Replies;
+import io.dbfs.raft.Replies;
 import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.util.ArrayList;

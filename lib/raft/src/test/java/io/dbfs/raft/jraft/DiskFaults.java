@@ -2,7 +2,6 @@ package io.dbfs.raft.jraft;
 
 import io.dbfs.machine.Mutation;
 import io.dbfs.raft.DurableKvStore;
-import io.dbfs.raft.cache.ForwardingKvStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

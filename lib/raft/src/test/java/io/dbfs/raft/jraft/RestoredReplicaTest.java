@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.DataDirectoryException;
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.FileTrees;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.Proposal;

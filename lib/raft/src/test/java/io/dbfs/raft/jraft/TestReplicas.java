@@ -1,7 +1,7 @@
 package io.dbfs.raft.jraft;
 
 import com.google.protobuf.BytesValue;
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.FileTrees;
 import io.dbfs.machine.KvStore;
 import io.dbfs.machine.Proposal;
 import io.dbfs.machine.ReplicatedGroup;

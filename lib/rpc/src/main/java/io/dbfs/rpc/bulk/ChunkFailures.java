@@ -3,7 +3,7 @@ package io.dbfs.rpc.bulk;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.NodeId;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ChunkWriteReply;
 import java.io.IOException;
 import java.net.SocketTimeoutException;

@@ -2,8 +2,8 @@ package io.dbfs.rpc.leader;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
+import io.dbfs.common.NotLeaderRefusal;
 import io.dbfs.common.concurrent.CallDeadline;
-import io.dbfs.common.refusal.NotLeaderRefusal;
 import io.dbfs.rpc.Overload;
 import io.dbfs.rpc.TransportFailures;
 import io.grpc.Channel;

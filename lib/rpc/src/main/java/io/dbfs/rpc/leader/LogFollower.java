@@ -3,7 +3,7 @@ package io.dbfs.rpc.leader;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.ChangeLogGrpc;
 import io.dbfs.proto.FollowReply;
 import io.dbfs.proto.FollowRequest;

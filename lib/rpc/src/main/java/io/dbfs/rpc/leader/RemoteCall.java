@@ -2,7 +2,7 @@ package io.dbfs.rpc.leader;
 
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.proto.DescribeRequest;
 import io.dbfs.proto.WireGrpc;
 import io.dbfs.rpc.wire.WireChannel;
@@ -73,7 +73,7 @@ public final class RemoteCall<R> {
      * Sends the request and blocks until the reply arrives.
      *
      * @throws FsException the errno of a refusal; EIO for an invalid reply
-     * @throws io.dbfs.common.refusal.NotLeaderRefusal when another process leads
+     * @throws io.dbfs.common.NotLeaderRefusal when another process leads
      * @throws io.grpc.StatusRuntimeException when no reply arrived; DEADLINE_EXCEEDED after the timeout
      */
     public R send(Channel channel, long timeoutNanos) throws InterruptedException {

@@ -1,9 +1,9 @@
 package io.dbfs.common.security;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.common.PrivateDirectory;
 import io.dbfs.common.SharedDirectory;
-import io.dbfs.common.file.DurableFiles;
 import io.dbfs.proto.Trust;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,7 +1,7 @@
 package io.dbfs.support.audit;
 
 import com.google.protobuf.Message;
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.common.security.CallPolicy;
 import io.dbfs.common.security.Callers;
 import io.dbfs.common.security.PeerIdentity;

@@ -1,6 +1,6 @@
 package io.dbfs.support.invalidation;
 
-import io.dbfs.common.refusal.Refusals;
+import io.dbfs.common.Refusals;
 import io.dbfs.common.security.Callers;
 import io.dbfs.proto.ChangesGrpc;
 import io.dbfs.proto.Refusal;

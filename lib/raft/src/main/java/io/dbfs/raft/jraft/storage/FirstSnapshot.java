@@ -7,7 +7,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.io.ProtoBufFile;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
-import io.dbfs.common.file.DurableFiles;
+import io.dbfs.common.DurableFiles;
 import io.dbfs.raft.DurableKvStore;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.dbfs.raft.jraft.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.dbfs.common.file.DurableFiles;
-import io.dbfs.common.file.FileTrees;
+import io.dbfs.common.DurableFiles;
+import io.dbfs.common.FileTrees;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import java.io.IOException;
 import java.nio.file.Files;

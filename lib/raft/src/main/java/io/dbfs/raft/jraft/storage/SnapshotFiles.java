@@ -2,7 +2,7 @@ package io.dbfs.raft.jraft.storage;
 
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import io.dbfs.common.file.DurableFiles;
+import io.dbfs.common.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

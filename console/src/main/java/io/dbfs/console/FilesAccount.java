@@ -1,0 +1,147 @@
+package io.dbfs.console;
+
+import com.google.protobuf.ByteString;
+import io.dbfs.common.InodeId;
+import io.dbfs.files.FileInfo;
+import io.dbfs.files.RestoreRequest;
+import io.dbfs.proto.Snapshot;
+import io.dbfs.services.client.ClientAccess;
+import io.dbfs.services.client.FilesClient;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A user of the file services at the console: gateways check each call. Thread-safe. */
+final class FilesAccount implements ConsoleAccount {
+    /** Within the time that a reply may take. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+    /** A restore that ends within this time reports its result in the reply to the action. */
+    private static final Duration RESTORE_WAIT = Duration.ofSeconds(2);
+
+    private static final ByteString ROOT = ByteString.copyFromUtf8("/");
+
+    private final String name;
+    private final ClientAccess access;
+    private final Supplier<List<String>> gateways;
+    private final FileQueries pages;
+    private final Restores restores = new Restores(RESTORE_WAIT);
+    private @Nullable FilesClient client;
+
+    /**
+     * @param gateways finds "host:port" of those that are there now
+     * @param snapshots lists all snapshots of the system
+     */
+    FilesAccount(
+            String name,
+            ClientAccess access,
+            Supplier<List<String>> gateways,
+            Supplier<OwnerNames> owners,
+            Supplier<List<Snapshot>> snapshots) {
+        pages = new FileQueries(InstantSource.system(), owners, new SnapshotQueries(snapshots));
+        this.name = name;
+        this.access = access;
+        this.gateways = gateways;
+    }
+
+    /** Connects with the first call: there may be no gateway yet. */
+    private synchronized FilesClient client() {
+        if (client == null) {
+            List<String> found = gateways.get();
+            if (found.isEmpty()) {
+                throw new ConsoleRefusal(Refused.UNAVAILABLE, "files cannot be accessed because no gateway is running");
+            }
+            client = new FilesClient(found, access, TIMEOUT);
+        }
+        return client;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public boolean isRevoked() {
+        try {
+            check();
+            return false;
+        } catch (ConsoleRefusal refusal) {
+            return refusal.status() == Refused.FORBIDDEN;
+        }
+    }
+
+    @Override
+    public boolean administers() {
+        return false;
+    }
+
+    /** @throws ConsoleRefusal if gateways do not accept this user */
+    void check() {
+        FileInfo unused = Refused.from(() -> client().stat(ROOT, /* follows= */ true));
+    }
+
+    @Override
+    public String read(PageQuery query) {
+        return query.page() == ConsolePage.RESTORES ? restores.list() : Refused.from(() -> pages.read(client(), query));
+    }
+
+    @Override
+    public String execute(PageOrder order) {
+        if (order.page() != ConsolePage.FILES) {
+            throw new ConsoleRefusal(Refused.FORBIDDEN, order.page().text() + " is available to administrators only");
+        }
+        return Refused.from(() -> switch (order.action()) {
+            case "restore" -> restore(client(), order.arguments());
+            case "cancel_restore" -> restores.cancel(order.arguments().text("id"));
+            default -> FileOrders.execute(client(), order);
+        });
+    }
+
+    private String restore(FilesClient files, PageArguments arguments) {
+        RestoreRequest request = RestoreArguments.request(files, arguments);
+        return restores.start(progress -> files.restore(request, progress));
+    }
+
+    @Override
+    public FilePart readFile(String path, long offset, int length) {
+        ByteString file = EncodedPath.decode(path);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(length);
+        FileInfo info = Refused.from(() -> {
+            try {
+                FileInfo found = client().read(file, offset, length, bytes);
+                return found.getInode() == 0 ? client().stat(file, /* follows= */ true) : found;
+            } catch (IOException e) {
+                throw new IllegalStateException("cannot write to the memory buffer", e);
+            }
+        });
+        // The marker of the numbers in snapshots changes when the upgrade to release 0.4 is finalized.
+        long inode = info.getInode() % InodeId.FIRST_IN_SNAPSHOTS;
+        return new FilePart(
+                bytes.toByteArray(), inode + "-" + info.getSize() + "-" + info.getMtimeNanos(), info.getSize());
+    }
+
+    @Override
+    public void writeFile(String transfer, long offset, byte[] bytes, boolean last) {
+        boolean unused = Refused.from(() -> {
+            try {
+                client().sendPart(transfer, offset, bytes, last);
+                return true;
+            } catch (IOException e) {
+                throw new ConsoleRefusal(Refused.CONFLICT, String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    @Override
+    public synchronized void close() {
+        restores.close();
+        if (client != null) {
+            client.close();
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.dbfs.admin.check;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a regular file's contents are. The component names are those of its JSON: they may be added, but not changed or removed.
+ *
+ * @param path from the root of the system
+ * @param version counts changes of the contents
+ * @param inlineBytes small pieces, which each of the cluster's voting nodes has with the metadata
+ * @param voters hosts of the cluster's voting nodes, one for each
+ * @param nodes the host of each node of the cluster, by the node's name
+ * @param zones the zone of each host, of those in a named one
+ * @param groups sorted by number of hosts: what is lost first comes first
+ * @param mirror null if the cluster has no mirror
+ */
+public record FileCopyReport(
+        String path,
+        long inode,
+        long version,
+        String cluster,
+        int replicas,
+        long inlineBytes,
+        List<String> voters,
+        Map<String, String> nodes,
+        Map<String, String> zones,
+        List<CopyGroup> groups,
+        @Nullable MirroredCopy mirror) {
+    private static final int LOSSES_SHOWN = 5;
+
+    public FileCopyReport {
+        groups = groups.stream()
+                .sorted(Comparator.comparingInt(group -> group.hosts().size()))
+                .toList();
+    }
+
+    FileCopyReport with(MirroredCopy copy) {
+        return new FileCopyReport(
+                path, inode, version, cluster, replicas, inlineBytes, voters, nodes, zones, groups, copy);
+    }
+
+    /** A node with its host, and the zone if that has a name. */
+    public String located(String node) {
+        String host = nodes.getOrDefault(node, "unknown");
+        String zone = zones.get(host);
+        return node + " (host " + host + (zone == null ? "" : ", zone " + zone) + ")";
+    }
+
+    /** How many hosts may be lost at once, whichever they are; -1 if a part of the file cannot be read now. */
+    int toleratedHosts() {
+        int fewest =
+                groups.stream().mapToInt(group -> group.hosts().size()).min().orElse(Integer.MAX_VALUE);
+        return Math.min(fewest - 1, toleratedByMetadata());
+    }
+
+    /** The cluster needs a majority of its voters. */
+    private int toleratedByMetadata() {
+        List<Long> perHost =
+                voters.stream().collect(Collectors.groupingBy(host -> host, Collectors.counting())).values().stream()
+                        .sorted(Comparator.reverseOrder())
+                        .toList();
+        long spare = (voters.size() - 1L) / 2;
+        int hosts = 0;
+        while (hosts < perHost.size() && perHost.get(hosts) <= spare) {
+            spare -= perHost.get(hosts);
+            hosts++;
+        }
+        return hosts;
+    }
+
+    /** The named zones whose loss would make a part of the file unreadable, sorted. */
+    List<String> fatalZones() {
+        return zones.values().stream()
+                .distinct()
+                .filter(zone -> groups.stream()
+                                .anyMatch(group -> group.hosts().stream().allMatch(host -> isIn(zone, host)))
+                        || voters.stream().filter(host -> isIn(zone, host)).count() > (voters.size() - 1) / 2)
+                .sorted()
+                .toList();
+    }
+
+    private boolean isIn(String zone, String host) {
+        return zone.equals(zones.get(host));
+    }
+
+    /** The hosts that must not be lost together: each list has all copies of some chunk. */
+    List<List<String>> fatalLosses() {
+        return groups.stream().map(CopyGroup::hosts).distinct().toList();
+    }
+
+    /** How many hosts or zones may be lost, in a line. */
+    public String verdict() {
+        int tolerated = toleratedHosts();
+        if (tolerated < 0) {
+            return "part of the file is unreadable: start the dead nodes, or restore the file from a copy outside DBFS";
+        }
+        String losses = fatalLosses().stream()
+                .filter(hosts -> hosts.size() == tolerated + 1)
+                .limit(LOSSES_SHOWN)
+                .map(hosts -> String.join(" and ", hosts))
+                .collect(Collectors.joining("; "));
+        return (tolerated == 0 ? "cannot tolerate a host failure" : "survives the loss of any " + hosts(tolerated))
+                + (losses.isEmpty() ? "" : "; unreadable if these hosts fail: " + losses)
+                + (zones().isEmpty() ? "" : "; " + zoneVerdict(fatalZones()));
+    }
+
+    private static String zoneVerdict(List<String> fatal) {
+        return fatal.isEmpty()
+                ? "survives the loss of any zone"
+                : "unreadable if zone " + String.join(" or ", fatal) + " fails";
+    }
+
+    private static String hosts(int count) {
+        return count == 1 ? "one host" : count + " hosts";
+    }
+}

@@ -1,0 +1,134 @@
+package io.dbfs.admin.check;
+
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.common.ChunkId;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.proto.ChunkInfo;
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.ContentsGrpc;
+import io.dbfs.proto.FileAttributes;
+import io.dbfs.proto.GetExtentsRequest;
+import io.dbfs.proto.Health;
+import io.dbfs.proto.ListedNode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Asks the supernode, a file's cluster and its nodes where the file is. */
+public record FileLocator(SystemAccess system) {
+    /**
+     * Locates a regular file.
+     *
+     * @param path from the root of the system
+     * @throws CommandFailure if there is none, or its cluster does not answer
+     */
+    public FileCopyReport locate(String path) {
+        FileChunks file = FileChunks.of(system, path);
+        Map<Integer, NodeScrub> nodes = new HashMap<>();
+        NodeScrub.ask(system, system.nodes(file.cluster()))
+                .forEach(node -> nodes.put(node.node().getRecord().getNodeId(), node));
+        Map<List<List<String>>, CopyGroup> groups = new HashMap<>();
+        for (ChunkInfo chunk : file.chunks()) {
+            CopyGroup group = group(chunk, file.written(), nodes);
+            groups.merge(List.of(group.nodes(), group.missing(), group.damaged()), group, CopyGroup::and);
+        }
+        FileCopyReport report = new FileCopyReport(
+                path,
+                file.inode(),
+                file.version(),
+                file.cluster().getName(),
+                file.replicas(),
+                file.inlineBytes(),
+                nodes.values().stream()
+                        .map(NodeScrub::node)
+                        .filter(ListedNode::getVotes)
+                        .map(ListedNode::getHost)
+                        .sorted()
+                        .toList(),
+                hosts(nodes.values()),
+                zones(nodes.values()),
+                List.copyOf(groups.values()),
+                null);
+        return file.mirror()
+                .map(mirror -> report.with(mirrored(file.inode(), mirror)))
+                .orElse(report);
+    }
+
+    /** The file's copy in the cluster that does not serve it. */
+    private MirroredCopy mirrored(long inode, ClusterStatus mirror) {
+        try {
+            FileAttributes copy = system.cluster(
+                            mirror,
+                            ContentsGrpc.getGetExtentsMethod(),
+                            GetExtentsRequest.newBuilder()
+                                    .setInode(inode)
+                                    .setFromMirror(true)
+                                    .build())
+                    .getAttributes();
+            return new MirroredCopy(mirror.getName(), copy.getExists() ? copy.getMirroredVersion() : null);
+        } catch (CommandFailure unavailable) {
+            return new MirroredCopy(mirror.getName(), null);
+        }
+    }
+
+    private static Map<String, String> hosts(Collection<NodeScrub> nodes) {
+        Map<String, String> hosts = new TreeMap<>();
+        nodes.forEach(node -> hosts.put(name(node), node.node().getHost()));
+        return hosts;
+    }
+
+    private static Map<String, String> zones(Collection<NodeScrub> nodes) {
+        Map<String, String> zones = new TreeMap<>();
+        for (NodeScrub node : nodes) {
+            String zone = node.node().getRecord().getZone();
+            if (!zone.isEmpty()) {
+                zones.put(node.node().getHost(), zone);
+            }
+        }
+        return zones;
+    }
+
+    private static CopyGroup group(ChunkInfo chunk, Instant written, Map<Integer, NodeScrub> nodes) {
+        List<NodeScrub> listed = chunk.getReplicasList().stream()
+                .map(nodes::get)
+                .filter(Objects::nonNull)
+                .toList();
+        ChunkId id = new ChunkId(chunk.getId());
+        List<NodeScrub> dead = listed.stream()
+                .filter(node -> node.node().getHealth() == Health.DEAD)
+                .toList();
+        List<NodeScrub> damaged =
+                listed.stream().filter(node -> node.isDamaged(id)).toList();
+        List<NodeScrub> good = new ArrayList<>(listed);
+        good.removeAll(dead);
+        good.removeAll(damaged);
+        Map<String, String> verified = new TreeMap<>();
+        good.forEach(node -> verified.put(
+                name(node), node.verifiedSince(id, written).map(String::valueOf).orElse(CopyGroup.NOT_YET)));
+        return new CopyGroup(
+                names(good),
+                good.stream()
+                        .map(node -> node.node().getHost())
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                names(dead),
+                names(damaged),
+                verified,
+                1,
+                chunk.getLength());
+    }
+
+    private static List<String> names(List<NodeScrub> nodes) {
+        return nodes.stream().map(FileLocator::name).sorted().toList();
+    }
+
+    private static String name(NodeScrub node) {
+        return node.node().getRecord().getName();
+    }
+}

@@ -1,0 +1,203 @@
+package io.dbfs.admin.check;
+
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.node.ClusterNode;
+import io.dbfs.admin.node.NodeAdmin;
+import io.dbfs.admin.tree.PathFinder;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.Progress;
+import io.dbfs.proto.AssessLossReply;
+import io.dbfs.proto.AssessLossRequest;
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.ContentsGrpc;
+import io.dbfs.proto.Health;
+import io.dbfs.proto.LostChunk;
+import io.dbfs.proto.SupernodeStatus;
+import io.dbfs.rpc.HostPort;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Asks clusters what the loss of some nodes would do. */
+public record LossForecast(SystemAccess system, Progress progress) {
+    /**
+     * Predicts the effect of losing all of these at once.
+     *
+     * @param names of nodes, hosts, zones or clusters
+     * @throws CommandFailure if one of them is unknown
+     */
+    Forecast of(List<String> names) {
+        List<ClusterNode> all = new NodeAdmin(system).list();
+        List<SupernodeStatus> processes = system.status().getSupernodesList();
+        for (String name : names) {
+            if (all.stream().noneMatch(node -> isNamed(node, name))
+                    && processes.stream().noneMatch(process -> isNamed(process, name, all))) {
+                throw CommandFailure.failed("no node, host, zone or cluster is named " + name + " (available: "
+                        + all.stream()
+                                .flatMap(LossForecast::namesOf)
+                                .distinct()
+                                .sorted()
+                                .collect(Collectors.joining(", "))
+                        + ")");
+            }
+        }
+        Map<ClusterStatus, List<ClusterNode>> lost = new LinkedHashMap<>();
+        all.stream()
+                .filter(node -> names.stream().anyMatch(name -> isNamed(node, name)))
+                .forEach(node -> lost.computeIfAbsent(node.cluster(), cluster -> new ArrayList<>())
+                        .add(node));
+        List<ClusterNode> left = all.stream()
+                .filter(node -> names.stream().noneMatch(name -> isNamed(node, name)))
+                .toList();
+        SupernodeLoss supernode =
+                SupernodeLoss.of(processes, process -> names.stream().anyMatch(name -> isNamed(process, name, all)));
+        return new Forecast(
+                supernode,
+                lost.entrySet().stream()
+                        .map(entry -> report(entry.getKey(), entry.getValue(), left, false, supernode.keepsQuorum()))
+                        .toList());
+    }
+
+    /** What a node's removal would do, if nothing was copied before. It may be dead: the files that it alone has are lost then. */
+    public LossReport ofRemoval(ClusterNode node) {
+        return report(
+                node.cluster(),
+                List.of(node),
+                new NodeAdmin(system)
+                        .list().stream().filter(other -> !isSame(other, node)).toList(),
+                true,
+                true);
+    }
+
+    /** Their figures may be of different moments. */
+    private static boolean isSame(ClusterNode first, ClusterNode second) {
+        return first.cluster().getClusterId() == second.cluster().getClusterId()
+                && first.name().equals(second.name());
+    }
+
+    private static Stream<String> namesOf(ClusterNode node) {
+        return Stream.of(
+                        node.name(),
+                        node.listed().getHost(),
+                        node.listed().getRecord().getZone(),
+                        node.cluster().getName())
+                .filter(name -> !name.isEmpty());
+    }
+
+    private static boolean isNamed(ClusterNode node, String name) {
+        return namesOf(node).anyMatch(name::equals);
+    }
+
+    /** A supernode process is known only by its address, so its host name and zone are those of the nodes with the same IP address. */
+    private static boolean isNamed(SupernodeStatus process, String name, List<ClusterNode> nodes) {
+        String host = HostPort.parse(process.getAddress()).host();
+        return name.equals(process.getAddress())
+                || name.equals(host)
+                || nodes.stream()
+                        .map(ClusterNode::listed)
+                        .filter(node -> HostPort.parse(node.getRecord().getAddress())
+                                .host()
+                                .equals(host))
+                        .anyMatch(node -> name.equals(node.getHost())
+                                || name.equals(node.getRecord().getZone()));
+    }
+
+    /** @param left nodes of all clusters that would not be lost */
+    private LossReport report(
+            ClusterStatus cluster,
+            List<ClusterNode> lost,
+            List<ClusterNode> left,
+            boolean forGood,
+            boolean supernodeKeepsQuorum) {
+        List<ClusterNode> others = left.stream()
+                .filter(node -> node.cluster().getClusterId() == cluster.getClusterId())
+                .filter(node -> node.listed().getHealth() != Health.DEAD)
+                .toList();
+        Set<Long> inodes = new LinkedHashSet<>();
+        long lastCopies = 0;
+        long bytesToCopy = 0;
+        AssessLossRequest.Builder request = AssessLossRequest.newBuilder().setForGood(forGood);
+        lost.forEach(node -> request.addNodes(node.listed().getRecord().getNodeId()));
+        AssessLossReply page;
+        long stored =
+                lost.stream().mapToLong(node -> node.listed().getChunkBytes()).sum();
+        try (Progress.Step step = progress.start(Progress.BYTES, stored)) {
+            do {
+                page = system.cluster(cluster, ContentsGrpc.getAssessLossMethod(), request.build());
+                page.getLostList().stream().map(LostChunk::getInodesList).forEach(inodes::addAll);
+                lastCopies += page.getLastCopies();
+                bytesToCopy += page.getBytesToCopy();
+                step.add(page.getSeenBytes());
+                request.setAfter(page.getNext());
+            } while (page.hasNext() && inodes.size() <= LossReport.FILES_MAX);
+        }
+        Optional<ClusterStatus> mirror = mirror(cluster, left);
+        return new LossReport(
+                cluster.getName(),
+                lost.stream().map(ClusterNode::name).sorted().toList(),
+                page.getKeepsMajority(),
+                paths(inodes.stream().limit(LossReport.FILES_MAX).toList()),
+                inodes.size() > LossReport.FILES_MAX,
+                others.isEmpty() ? cluster.getFigures().getFiles() : 0,
+                lastCopies,
+                bytesToCopy,
+                others.stream()
+                        .mapToLong(node -> node.listed().getUsableFreeBytes())
+                        .sum(),
+                mirror.map(ClusterStatus::getName).orElse(null),
+                mirror.map(other -> other.getPair().getLag().getFiles()).orElse(0L),
+                supernodeKeepsQuorum);
+    }
+
+    /** Returns the cluster's partner if it has copies of all files, and would keep these and its quorum. */
+    private Optional<ClusterStatus> mirror(ClusterStatus cluster, List<ClusterNode> left) {
+        return left.stream()
+                .filter(node -> node.listed().getHealth() == Health.HEALTHY)
+                .map(ClusterNode::cluster)
+                .filter(other -> other.getPair().getPartner().equals(cluster.getName())
+                        && !other.getPair().getServes()
+                        && other.getPair().hasLag()
+                        && !other.getPair().getLag().getCompares()
+                        && other.getFigures().getChunksLost() == 0)
+                .findFirst()
+                .filter(other -> survives(other, left));
+    }
+
+    private boolean survives(ClusterStatus cluster, List<ClusterNode> left) {
+        Set<Integer> remaining = left.stream()
+                .filter(node -> node.cluster().getClusterId() == cluster.getClusterId())
+                .map(node -> node.listed().getRecord().getNodeId())
+                .collect(Collectors.toSet());
+        AssessLossRequest.Builder request = AssessLossRequest.newBuilder();
+        system.nodes(cluster).stream()
+                .map(node -> node.getRecord().getNodeId())
+                .filter(node -> !remaining.contains(node))
+                .forEach(request::addNodes);
+        boolean isMore = request.getNodesCount() > 0;
+        while (isMore) {
+            AssessLossReply page = system.cluster(cluster, ContentsGrpc.getAssessLossMethod(), request.build());
+            if (!page.getKeepsMajority() || page.getLostCount() > 0) {
+                return false;
+            }
+            isMore = page.hasNext();
+            request.setAfter(page.getNext());
+        }
+        return true;
+    }
+
+    /** An unlinked file that is still open is shown by its number. */
+    private List<String> paths(List<Long> inodes) {
+        Map<Long, List<String>> found = PathFinder.find(system, inodes, progress);
+        return inodes.stream()
+                .map(inode -> found.getOrDefault(inode, List.of("inode " + Long.toUnsignedString(inode)))
+                        .get(0))
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,42 @@
+package io.dbfs.admin.check;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the loss of some nodes at once would do to their cluster. The component names are those of its JSON: they may be added, but not
+ * changed or removed.
+ *
+ * @param nodes names of those that would be lost
+ * @param keepsMajority whether the cluster could go on; otherwise no file of it can be read until enough nodes are back
+ * @param lostFiles paths of files of which a part would be lost; at most {@link #FILES_MAX}
+ * @param moreFiles there are more such files
+ * @param allFiles how many files the cluster has if none of its nodes is left: all are lost, also those whose contents are in the
+ *     metadata; otherwise 0
+ * @param lastCopies chunks with one copy left
+ * @param bytesToCopy that would have to be copied for as many copies as before
+ * @param freeBytes that the other nodes have room for
+ * @param mirror a cluster that has copies of all files and can replace this one; null: there is none
+ * @param mirrorLagFiles the files whose latest changes that mirror lacks
+ * @param supernodeKeepsQuorum whether a majority of the supernode processes would remain
+ */
+public record LossReport(
+        String cluster,
+        List<String> nodes,
+        boolean keepsMajority,
+        List<String> lostFiles,
+        boolean moreFiles,
+        long allFiles,
+        long lastCopies,
+        long bytesToCopy,
+        long freeBytes,
+        @Nullable String mirror,
+        long mirrorLagFiles,
+        boolean supernodeKeepsQuorum) {
+    static final int FILES_MAX = 1000;
+
+    /** Whether a file would be lost, or the cluster would stand still. */
+    public boolean isHarmful() {
+        return !keepsMajority || allFiles > 0 || !lostFiles.isEmpty();
+    }
+}

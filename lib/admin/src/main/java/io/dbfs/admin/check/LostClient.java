@@ -1,0 +1,96 @@
+package io.dbfs.admin.check;
+
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.admin.tree.MirrorAdmin;
+import io.dbfs.admin.tree.PathFinder;
+import io.dbfs.common.ChunkId;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.Progress;
+import io.dbfs.proto.ClusterStatus;
+import io.dbfs.proto.ContentsGrpc;
+import io.dbfs.proto.ListLostReply;
+import io.dbfs.proto.ListLostRequest;
+import io.dbfs.proto.LostChunk;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Queries clusters for lost chunks, and the supernode for the paths of their files. */
+public final class LostClient {
+    /** Maximum number of files reported at once: these should be restored first. */
+    static final int FILES_MAX = 10_000;
+
+    static final int CHUNKS_MAX = 100_000;
+
+    private final SystemAccess system;
+    private final List<LostReport.Chunk> chunks = new ArrayList<>();
+    private final Set<Long> files = new LinkedHashSet<>();
+    private boolean complete = true;
+
+    private LostClient(SystemAccess system) {
+        this.system = system;
+    }
+
+    /**
+     * The lost chunks of these clusters, except for those that are down and not responsible for any files.
+     *
+     * @throws CommandFailure if the leader of a cluster or of the supernode does not answer
+     */
+    public static LostReport ask(SystemAccess system, List<ClusterStatus> clusters, Progress progress) {
+        LostClient client = new LostClient(system);
+        long known = clusters.stream()
+                .mapToLong(cluster -> cluster.getFigures().getChunksLost())
+                .sum();
+        try (Progress.Step step = progress.start("chunks", known)) {
+            clusters.stream()
+                    .filter(cluster -> !MirrorAdmin.isStoppedStandby(cluster))
+                    .forEach(cluster -> client.listLost(cluster, step));
+        }
+        Map<Long, List<String>> paths = PathFinder.find(system, client.files, progress);
+        return new LostReport(client.chunks, paths, client.complete);
+    }
+
+    private void listLost(ClusterStatus cluster, Progress.Step step) {
+        long after = 0;
+        for (boolean end = false; !end; ) {
+            ListLostReply page = page(cluster, after);
+            for (LostChunk lost : page.getChunksList()) {
+                if (chunks.size() == CHUNKS_MAX) {
+                    complete = false;
+                    return;
+                }
+                add(cluster.getName(), lost);
+                after = lost.getChunk().getId();
+            }
+            step.add(page.getChunksCount());
+            end = page.getEnd() || page.getChunksCount() == 0;
+        }
+    }
+
+    private ListLostReply page(ClusterStatus cluster, long after) {
+        ListLostRequest request = ListLostRequest.newBuilder().setAfter(after).build();
+        return system.cluster(cluster, ContentsGrpc.getListLostMethod(), request);
+    }
+
+    private void add(String cluster, LostChunk lost) {
+        List<Integer> silent = new ArrayList<>(lost.getChunk().getReplicasList());
+        silent.removeAll(lost.getDamagedList());
+        complete &= !lost.getMoreInodes();
+        for (long inode : lost.getInodesList()) {
+            if (files.size() < FILES_MAX) {
+                files.add(inode);
+            } else {
+                complete &= files.contains(inode);
+            }
+        }
+        chunks.add(new LostReport.Chunk(
+                cluster,
+                new ChunkId(lost.getChunk().getId()).toString(),
+                Integer.toUnsignedLong(lost.getChunk().getLength()),
+                lost.getDamagedList(),
+                silent,
+                lost.getInodesList()));
+    }
+}

@@ -1,5 +1,0 @@
-/** Health findings, activity and slow operations. */
-@NullMarked
-package io.dbfs.admin.health;
-
-import org.jspecify.annotations.NullMarked;

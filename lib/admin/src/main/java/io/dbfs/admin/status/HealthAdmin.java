@@ -1,0 +1,210 @@
+package io.dbfs.admin.status;
+
+import io.dbfs.admin.connection.Polling;
+import io.dbfs.admin.connection.Replicas;
+import io.dbfs.admin.connection.SystemAccess;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.ExitCode;
+import io.dbfs.common.HealthCode;
+import io.dbfs.common.Refusals;
+import io.dbfs.proto.ActivityGrouping;
+import io.dbfs.proto.BeginProfileRequest;
+import io.dbfs.proto.ExpectMountRequest;
+import io.dbfs.proto.GetActivityHistoryReply;
+import io.dbfs.proto.GetActivityHistoryRequest;
+import io.dbfs.proto.GetActivityRequest;
+import io.dbfs.proto.GetEventsRequest;
+import io.dbfs.proto.GetFindingsReply;
+import io.dbfs.proto.GetFindingsRequest;
+import io.dbfs.proto.GetProfileRequest;
+import io.dbfs.proto.GetSlowOperationsRequest;
+import io.dbfs.proto.GetStatusReply;
+import io.dbfs.proto.HealthChecksGrpc;
+import io.dbfs.proto.HealthFinding;
+import io.dbfs.proto.MuteFindingsRequest;
+import io.dbfs.proto.ProfileReport;
+import io.dbfs.proto.ProfileRequest;
+import io.dbfs.proto.SessionsGrpc;
+import io.dbfs.proto.SlowMount;
+import io.dbfs.proto.SlowOperation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Reports the health and activity of a system, and mutes findings. */
+public record HealthAdmin(SystemAccess access) {
+    /** All nodes have reported to a new leader after this time, or are silent. */
+    private static final int PARTIAL_SECONDS_MAX = 15;
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    /** A mount learns of the profile, and reports it, when it renews its session: every 2 s if all is well. */
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
+
+    /**
+     * From the leader, once all nodes have reported to it. Without a leader that is what is wrong.
+     *
+     * @throws CommandFailure if no process of the supernode answers
+     */
+    public HealthReport report() {
+        try {
+            GetFindingsReply reply = request();
+            for (int second = 0;
+                    reply.getPartial() && second < PARTIAL_SECONDS_MAX && Polling.pause(SECOND);
+                    second++) {
+                reply = request();
+            }
+            if (reply.getPartial()) {
+                throw CommandFailure.unavailable(
+                        "the supernode leader was just elected and is still collecting reports; try again");
+            }
+            return new HealthReport(
+                    reply.getFindingsList().stream().map(FindingView::of).toList());
+        } catch (CommandFailure failure) {
+            if (failure.exitCode() != ExitCode.UNAVAILABLE) {
+                throw failure;
+            }
+            return withoutLeader(access.status(), failure);
+        }
+    }
+
+    private GetFindingsReply request() {
+        return access.supernode(HealthChecksGrpc.getGetFindingsMethod(), GetFindingsRequest.getDefaultInstance());
+    }
+
+    private static HealthReport withoutLeader(GetStatusReply status, CommandFailure failure) {
+        if (!Refusals.refused(status.getRefusal())) {
+            throw failure;
+        }
+        HealthCode code = HealthCode.SUPERNODE_WITHOUT_LEADER;
+        List<String> idle = Replicas.notRunning(status);
+        long age = status.getStateAgeMillis();
+        return new HealthReport(List.of(FindingView.of(HealthFinding.newBuilder()
+                .setCode(code.name())
+                .setSeverity(code.severity())
+                .setSubject("supernode")
+                .setDetail(idle.isEmpty() ? "no process is the leader" : String.join("; ", idle))
+                .setRemedy(code.remedy())
+                .setSinceMillis(Instant.now().toEpochMilli() - age)
+                .build())));
+    }
+
+    /**
+     * Mutes a code.
+     *
+     * @param subject empty: all
+     * @param time from now on; zero: not muted any more
+     */
+    public void mute(String code, String subject, Duration time) {
+        MuteFindingsRequest request = MuteFindingsRequest.newBuilder()
+                .setCode(code.toUpperCase(Locale.ROOT))
+                .setSubject(subject)
+                .setDurationMillis(time.toMillis())
+                .build();
+        access.supernode(HealthChecksGrpc.getMuteFindingsMethod(), request);
+    }
+
+    /** Stops reporting a persistent mount as missing. An empty mount point selects all mounts of the host. */
+    public void forgetMount(String host, String mountPoint) {
+        access.supernode(
+                SessionsGrpc.getExpectMountMethod(),
+                ExpectMountRequest.newBuilder()
+                        .setHost(host)
+                        .setMountPoint(mountPoint)
+                        .setExpected(false)
+                        .build());
+    }
+
+    /** Asks the supernode's leader for the busiest. */
+    public List<ActivityView> activity(ActivityGrouping grouping) {
+        GetActivityRequest request =
+                GetActivityRequest.newBuilder().setGrouping(grouping).build();
+        return ActivityView.of(access.supernode(HealthChecksGrpc.getGetActivityMethod(), request)
+                .getRowsList());
+    }
+
+    /** Returns the activity of the whole system, or of one node. */
+    public GetActivityHistoryReply history(GetActivityHistoryRequest request) {
+        return access.supernode(HealthChecksGrpc.getGetActivityHistoryMethod(), request);
+    }
+
+    /** Returns the changes that the supernode's leader has seen, the newest first. */
+    public List<EventView> events() {
+        return access
+                .supernode(HealthChecksGrpc.getGetEventsMethod(), GetEventsRequest.getDefaultInstance())
+                .getEventsList()
+                .stream()
+                .map(EventView::of)
+                .toList();
+    }
+
+    /**
+     * What waits, the longest first. Without a leader the servers themselves say why.
+     *
+     * @param warnings receives a line for each server that does not respond
+     * @param paths finds those of inodes
+     */
+    public List<SlowView> slow(
+            GetStatusReply status, Consumer<String> warnings, Function<Set<Long>, Map<Long, List<String>>> paths) {
+        List<SlowView> slow = new ArrayList<>(SlowServers.ask(access, status, warnings));
+        if (!Refusals.refused(status.getRefusal())) {
+            slow.addAll(ofMounts(paths));
+        }
+        slow.sort(SlowView.LONGEST);
+        return slow;
+    }
+
+    private List<SlowView> ofMounts(Function<Set<Long>, Map<Long, List<String>>> paths) {
+        List<SlowMount> mounts = access.supernode(
+                        HealthChecksGrpc.getGetSlowOperationsMethod(), GetSlowOperationsRequest.getDefaultInstance())
+                .getMountsList();
+        Set<Long> files = mounts.stream()
+                .flatMap(mount -> mount.getOperationsList().stream())
+                .map(SlowOperation::getInode)
+                .filter(inode -> inode != 0)
+                .collect(Collectors.toSet());
+        return SlowView.of(mounts, paths.apply(files));
+    }
+
+    /** Records the operations of a mount for some time, and returns the slowest ones. */
+    public List<ProfiledView> profile(long session, Duration duration) {
+        long id = UUID.randomUUID().getMostSignificantBits();
+        access.supernode(
+                HealthChecksGrpc.getBeginProfileMethod(),
+                BeginProfileRequest.newBuilder()
+                        .setSession(session)
+                        .setProfile(ProfileRequest.newBuilder().setId(id).setDurationMillis((int) duration.toMillis()))
+                        .build());
+        ProfileReport[] last = {ProfileReport.getDefaultInstance()};
+        boolean complete = Polling.pause(duration)
+                && Polling.await(
+                        () -> {
+                            last[0] = report(session, id);
+                            return last[0].getComplete();
+                        },
+                        REPORT_TIMEOUT);
+        if (!complete) {
+            throw CommandFailure.unavailable(
+                    "the mount did not report a profile; it may be hung or run an earlier release (see: dbfs status)");
+        }
+        return ProfiledView.of(last[0]);
+    }
+
+    private ProfileReport report(long session, long id) {
+        return access.supernode(
+                        HealthChecksGrpc.getGetProfileMethod(),
+                        GetProfileRequest.newBuilder()
+                                .setSession(session)
+                                .setId(id)
+                                .build())
+                .getReport();
+    }
+}

@@ -1,0 +1,63 @@
+package io.dbfs.admin.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class FileCopyReportTest {
+    private static final Map<String, String> ZONES = Map.of("a", "x", "b", "x", "c", "y", "d", "z");
+
+    private static CopyGroup on(String... hosts) {
+        return new CopyGroup(List.of(hosts), List.of(hosts), List.of(), List.of(), Map.of(), 1, 100);
+    }
+
+    private static FileCopyReport report(String voters, CopyGroup... groups) {
+        return new FileCopyReport(
+                "/a",
+                5,
+                1,
+                "c",
+                2,
+                0,
+                List.of(voters.split("")),
+                Map.of("n1", "a", "n5", "e"),
+                ZONES,
+                List.of(groups),
+                null);
+    }
+
+    @Test
+    void theChunkWithTheFewestHostsDecides() {
+        FileCopyReport report = report("abcde", on("a", "b", "c"), on("b", "c"));
+        assertEquals(1, report.toleratedHosts());
+        assertEquals(List.of("b", "c"), report.fatalLosses().get(0));
+        assertEquals(0, report("abcde", on("a", "b"), on("a")).toleratedHosts());
+        assertEquals(-1, report("abcde", on("a", "b"), on()).toleratedHosts());
+    }
+
+    @Test
+    void zonesWithAllCopiesOrMostVotersAreFatal() {
+        assertEquals(List.of(), report("acd", on("a", "c"), on("b", "d")).fatalZones());
+        assertEquals(List.of("x"), report("acd", on("a", "c"), on("a", "b")).fatalZones());
+        assertEquals(List.of("x"), report("abc", on("a", "c")).fatalZones());
+        assertEquals(List.of("y"), report("acd", on("c")).fatalZones());
+    }
+
+    @Test
+    void theClusterHasToKeepAMajority() {
+        assertEquals(0, report("a", on("a", "b", "c")).toleratedHosts());
+        assertEquals(1, report("abc").toleratedHosts(), "a file that is all in the metadata");
+        assertEquals(0, report("aab").toleratedHosts(), "two voters on one host");
+        assertEquals(0, report("aaa").toleratedHosts());
+        assertEquals(2, report("abcde").toleratedHosts());
+    }
+
+    @Test
+    void aCopyIsShownWithItsHostAndNamedZone() {
+        FileCopyReport report = report("abc");
+        assertEquals("n1 (host a, zone x)", report.located("n1"));
+        assertEquals("n5 (host e)", report.located("n5"));
+    }
+}

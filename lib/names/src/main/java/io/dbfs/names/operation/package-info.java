@@ -1,5 +1,0 @@
-/** Name operations, one class each. */
-@NullMarked
-package io.dbfs.names.operation;
-
-import org.jspecify.annotations.NullMarked;

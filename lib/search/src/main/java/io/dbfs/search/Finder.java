@@ -1,0 +1,95 @@
+package io.dbfs.search;
+
+import io.dbfs.common.Errno;
+import io.dbfs.common.FsException;
+import io.dbfs.common.InodeId;
+import io.dbfs.names.state.NamesReader;
+import io.dbfs.proto.FindReply;
+import io.dbfs.proto.FindRequest;
+import io.dbfs.proto.FoundName;
+import io.dbfs.proto.FoundPosition;
+import io.dbfs.proto.InodeType;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.search.FieldDoc;
+import org.apache.lucene.search.IndexSearcher;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.ScoreDoc;
+import org.apache.lucene.search.TopFieldDocs;
+
+/** Answers one request from the index. Used by one thread. */
+public final class Finder {
+    public static final int LIMIT_MAX = 1000;
+
+    private final NamesReader names;
+    private final FindRequest request;
+    private final long nowNanos;
+    private final BooleanSupplier isOver;
+
+    /**
+     * @param names as new as the index, or newer
+     * @param nowNanos the time of the wall clock
+     * @param isOver whether it has taken too long
+     */
+    public Finder(NamesReader names, FindRequest request, long nowNanos, BooleanSupplier isOver) {
+        this.names = names;
+        this.request = request;
+        this.nowNanos = nowNanos;
+        this.isOver = isOver;
+    }
+
+    /**
+     * Searches what an index has now.
+     *
+     * @throws FsException EINVAL if the request makes no sense, or takes too long
+     */
+    public FindReply find(DirectoryReader reader) throws IOException {
+        int limit = request.getLimit();
+        if (limit < 1 || limit > LIMIT_MAX) {
+            throw new FsException(
+                    Errno.EINVAL, "limit: " + Integer.toUnsignedString(limit) + " (expected: 1 to " + LIMIT_MAX + ")");
+        }
+        Places places = new Places(
+                names,
+                request.getQuery().getBelow(),
+                request.hasViewer() ? Optional.of(request.getViewer()) : Optional.empty());
+        Query query = Conditions.of(request.getQuery(), places);
+        Order order = new Order(request);
+        FieldDoc after = order.after(Math.max(0, reader.maxDoc() - 1));
+        FindReply.Builder reply = FindReply.newBuilder();
+        if (reader.maxDoc() == 0) {
+            return reply.build();
+        }
+        IndexSearcher searcher = new IndexSearcher(reader);
+        searcher.setQueryCache(null);
+        searcher.setTimeout(isOver::getAsBoolean);
+        ChangedResults changed = new ChangedResults(Order.parse(request.getAfter()), nowNanos);
+        TopFieldDocs found = searcher.searchAfter(after, changed.restrict(query), limit, order.sort(), false);
+        if (searcher.timedOut()) {
+            throw new FsException(Errno.EINVAL, "the search matches too many files to finish in time; add conditions");
+        }
+        for (ScoreDoc each : found.scoreDocs) {
+            name(reader, each.doc).ifPresent(reply::addNames);
+        }
+        if (found.scoreDocs.length == limit) {
+            FoundPosition.Builder next = order.position((FieldDoc) found.scoreDocs[limit - 1]);
+            reply.setNext(changed.deduct(searcher, query, found.scoreDocs, next).toByteString());
+        }
+        return reply.build();
+    }
+
+    /** Empty if the inode has been deleted meanwhile. */
+    private Optional<FoundName> name(DirectoryReader reader, int document) {
+        StoredName stored = StoredName.of(reader, document);
+        return names.inode(new InodeId(stored.number(Fields.ID)))
+                .map(inode -> FoundName.newBuilder()
+                        .setInode(inode)
+                        .setDirectory(stored.number(Fields.DIRECTORY))
+                        .setName(stored.name())
+                        .setSize(inode.getType() == InodeType.REGULAR ? stored.range(Fields.SIZE) : inode.getSize())
+                        .setMtimeNanos(stored.range(Fields.MTIME))
+                        .build());
+    }
+}
