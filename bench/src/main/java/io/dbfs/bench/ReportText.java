@@ -1,6 +1,6 @@
 package io.dbfs.bench;
 
-import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.cli.base.AlignedTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.dbfs.cli;
 
-import io.dbfs.cli.manual.Suggestions;
 import io.dbfs.host.CommandError;
 import java.util.Arrays;
 import java.util.List;

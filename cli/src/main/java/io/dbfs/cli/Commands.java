@@ -1,11 +1,11 @@
 package io.dbfs.cli;
 
-import static io.dbfs.cli.manual.CommandGroup.FILES;
-import static io.dbfs.cli.manual.CommandGroup.GETTING_STARTED;
-import static io.dbfs.cli.manual.CommandGroup.MONITORING;
-import static io.dbfs.cli.manual.CommandGroup.SECURITY;
-import static io.dbfs.cli.manual.CommandGroup.SERVERS;
-import static io.dbfs.cli.manual.CommandGroup.STORAGE;
+import static io.dbfs.cli.CommandGroup.FILES;
+import static io.dbfs.cli.CommandGroup.GETTING_STARTED;
+import static io.dbfs.cli.CommandGroup.MONITORING;
+import static io.dbfs.cli.CommandGroup.SECURITY;
+import static io.dbfs.cli.CommandGroup.SERVERS;
+import static io.dbfs.cli.CommandGroup.STORAGE;
 
 import io.dbfs.cli.files.CatCommand;
 import io.dbfs.cli.files.ConnectionCommand;
@@ -26,10 +26,6 @@ import io.dbfs.cli.files.UpdateCommand;
 import io.dbfs.cli.files.VersionsCommand;
 import io.dbfs.cli.files.WarmupCommand;
 import io.dbfs.cli.files.WatchCommand;
-import io.dbfs.cli.manual.CommandGroup;
-import io.dbfs.cli.manual.CommandReferenceCommand;
-import io.dbfs.cli.manual.CompletionCommand;
-import io.dbfs.cli.manual.ManPagesCommand;
 import io.dbfs.cli.monitor.BenchCommand;
 import io.dbfs.cli.monitor.ConsoleCommand;
 import io.dbfs.cli.monitor.DoctorCommand;

@@ -1,7 +1,5 @@
 package io.dbfs.cli.base;
 
-import io.dbfs.cli.output.ItemProgress;
-import io.dbfs.cli.output.TerminalLine;
 import io.dbfs.common.Progress;
 import io.dbfs.common.TimeSource;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.cli.base.ArgumentChecks;
-import io.dbfs.cli.output.TerminalLine;
+import io.dbfs.cli.base.TerminalLine;
 import io.dbfs.commands.CopyRules;
 import io.dbfs.commands.ParallelCopies;
 import io.dbfs.common.TimeSource;

@@ -2,8 +2,8 @@ package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.admin.json.JsonText;
-import io.dbfs.cli.output.RateWindow;
-import io.dbfs.cli.output.TerminalLine;
+import io.dbfs.cli.base.RateWindow;
+import io.dbfs.cli.base.TerminalLine;
 import io.dbfs.commands.CopyListener;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.Quantities;

@@ -1,13 +1,13 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.admin.tree.UsageRow;
+import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.NameOutput;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.PathArgument;
 import io.dbfs.cli.base.SystemOptions;
-import io.dbfs.cli.output.AlignedTable;
-import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.config.Quantities;
 import java.util.List;
 import java.util.stream.Collectors;

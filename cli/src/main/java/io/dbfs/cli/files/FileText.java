@@ -1,7 +1,7 @@
 package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
-import io.dbfs.cli.output.NameOutput;
+import io.dbfs.cli.base.NameOutput;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileType;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.base.NameOutput;
 import io.dbfs.cli.base.PathOperands;
-import io.dbfs.cli.output.NameOutput;
 import io.dbfs.commands.Outcomes;
 import io.dbfs.commands.RemotePaths;
 import io.dbfs.commands.RemoteTree;

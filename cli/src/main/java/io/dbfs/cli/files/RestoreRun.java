@@ -2,7 +2,7 @@ package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.admin.json.JsonText;
-import io.dbfs.cli.output.SnapshotTime;
+import io.dbfs.cli.base.SnapshotTime;
 import io.dbfs.commands.RemotePaths;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;

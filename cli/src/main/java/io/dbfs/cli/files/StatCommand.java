@@ -1,8 +1,8 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.admin.json.JsonText;
+import io.dbfs.cli.base.NameOutput;
 import io.dbfs.cli.base.PathOperands;
-import io.dbfs.cli.output.NameOutput;
 import io.dbfs.commands.Outcomes;
 import io.dbfs.commands.RemotePaths;
 import io.dbfs.files.FileInfo;

@@ -1,8 +1,8 @@
 package io.dbfs.cli.files;
 
 import com.google.protobuf.ByteString;
+import io.dbfs.cli.base.NameOutput;
 import io.dbfs.cli.base.PathArgument;
-import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.files.FileInfo;

@@ -1,7 +1,7 @@
 package io.dbfs.cli.files;
 
-import io.dbfs.cli.output.AlignedTable;
-import io.dbfs.cli.output.NameOutput;
+import io.dbfs.cli.base.AlignedTable;
+import io.dbfs.cli.base.NameOutput;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.files.Transfer;

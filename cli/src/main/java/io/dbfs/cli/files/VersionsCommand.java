@@ -1,11 +1,11 @@
 package io.dbfs.cli.files;
 
 import io.dbfs.admin.json.JsonText;
+import io.dbfs.cli.base.AlignedTable;
+import io.dbfs.cli.base.NameOutput;
 import io.dbfs.cli.base.PathArgument;
 import io.dbfs.cli.base.PathOperands;
-import io.dbfs.cli.output.AlignedTable;
-import io.dbfs.cli.output.NameOutput;
-import io.dbfs.cli.output.SnapshotTime;
+import io.dbfs.cli.base.SnapshotTime;
 import io.dbfs.commands.RemotePaths;
 import io.dbfs.files.FileInfo;
 import io.dbfs.files.FileVersion;

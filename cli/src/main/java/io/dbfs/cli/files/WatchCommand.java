@@ -1,7 +1,7 @@
 package io.dbfs.cli.files;
 
+import io.dbfs.cli.base.NameOutput;
 import io.dbfs.cli.base.PathArgument;
-import io.dbfs.cli.output.NameOutput;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.files.ChangeType;
 import io.dbfs.files.FileChange;

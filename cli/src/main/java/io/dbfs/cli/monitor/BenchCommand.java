@@ -1,9 +1,9 @@
 package io.dbfs.cli.monitor;
 
+import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
-import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.setup.diagnostics.DirectoryBenchmark;

@@ -2,9 +2,9 @@ package io.dbfs.cli.monitor;
 
 import io.dbfs.admin.status.Verdict;
 import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.Colours;
 import io.dbfs.cli.base.Output;
-import io.dbfs.cli.output.Colours;
-import io.dbfs.cli.output.Terminal;
+import io.dbfs.cli.base.Terminal;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.setup.diagnostics.Diagnosis;
 import io.dbfs.setup.diagnostics.Doctor;

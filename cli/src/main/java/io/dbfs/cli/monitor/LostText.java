@@ -1,8 +1,8 @@
 package io.dbfs.cli.monitor;
 
 import io.dbfs.admin.check.LostReport;
-import io.dbfs.cli.output.AlignedTable;
-import io.dbfs.cli.output.NameOutput;
+import io.dbfs.cli.base.AlignedTable;
+import io.dbfs.cli.base.NameOutput;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.ByteText;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.dbfs.cli.monitor;
 
 import io.dbfs.admin.status.ProfiledView;
+import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemOptions;
-import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.host.LocalPaths;
 import io.dbfs.proto.MountStatus;

@@ -7,7 +7,7 @@ import io.dbfs.admin.status.StatusJson;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
 import io.dbfs.cli.base.Output;
-import io.dbfs.cli.output.Terminal;
+import io.dbfs.cli.base.Terminal;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.ExitCode;
 import io.dbfs.proto.GetStatusReply;

@@ -7,8 +7,8 @@ import io.dbfs.admin.status.ChangePins;
 import io.dbfs.admin.status.FindingView;
 import io.dbfs.admin.status.Verdict;
 import io.dbfs.admin.tree.SnapshotViews;
-import io.dbfs.cli.output.AlignedTable;
-import io.dbfs.cli.output.Colours;
+import io.dbfs.cli.base.AlignedTable;
+import io.dbfs.cli.base.Colours;
 import io.dbfs.common.Refusals;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ClusterFigures;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Help.Ansi;
 /**
  * Formats the status as text.
  *
- * @param colours from {@link io.dbfs.cli.output.Terminal#colours}
+ * @param colours from {@link io.dbfs.cli.base.Terminal#colours}
  */
 public record StatusText(Ansi colours) {
     private static final String NOTHING = "-";

@@ -2,11 +2,10 @@ package io.dbfs.cli.monitor;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.node.TaskOverview;
+import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
 import io.dbfs.cli.base.Output;
-import io.dbfs.cli.base.PathOptions;
-import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.config.Quantities;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.dbfs.cli.security;
 
 import io.dbfs.admin.security.ExportRow;
+import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.BaseCommand;
+import io.dbfs.cli.base.NameOutput;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemOptions;
-import io.dbfs.cli.output.AlignedTable;
-import io.dbfs.cli.output.NameOutput;
 import io.dbfs.proto.CreateExportRequest;
 import java.util.List;
 import picocli.CommandLine.Command;

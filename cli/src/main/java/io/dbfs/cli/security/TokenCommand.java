@@ -1,11 +1,11 @@
 package io.dbfs.cli.security;
 
 import io.dbfs.admin.security.HostViews;
+import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemOptions;
-import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.host.Launcher;
 import io.dbfs.proto.CreateTokenRequest;

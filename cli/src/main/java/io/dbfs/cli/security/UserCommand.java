@@ -2,12 +2,12 @@ package io.dbfs.cli.security;
 
 import io.dbfs.admin.security.UserAdmin;
 import io.dbfs.admin.security.UserViews;
+import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemFlags;
 import io.dbfs.cli.base.SystemOptions;
-import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.proto.AddUserRequest;
 import io.dbfs.proto.UserInfo;

@@ -1,11 +1,11 @@
 package io.dbfs.cli.server;
 
 import io.dbfs.admin.status.Releases;
+import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemOptions;
-import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;
 import io.dbfs.proto.NodeStatus;

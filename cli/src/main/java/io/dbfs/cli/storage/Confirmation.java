@@ -1,6 +1,6 @@
 package io.dbfs.cli.storage;
 
-import io.dbfs.cli.output.Terminal;
+import io.dbfs.cli.base.Terminal;
 import io.dbfs.common.CommandFailure;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.dbfs.cli.storage;
 
 import io.dbfs.admin.tree.RetainedAdmin;
 import io.dbfs.admin.tree.RetainedVersion;
+import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemFlags;
-import io.dbfs.cli.output.AlignedTable;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.DurableFiles;
 import io.dbfs.common.config.Quantities;

@@ -2,7 +2,7 @@ package io.dbfs.cli.storage;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ReplicaState;
 import io.dbfs.proto.ScheduledBackup;

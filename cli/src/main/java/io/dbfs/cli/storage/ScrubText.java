@@ -2,7 +2,7 @@ package io.dbfs.cli.storage;
 
 import io.dbfs.admin.check.CopyCheck;
 import io.dbfs.admin.check.ScrubReport;
-import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.common.config.Quantities;
 import java.util.List;
 

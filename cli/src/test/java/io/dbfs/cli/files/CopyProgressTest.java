@@ -2,7 +2,7 @@ package io.dbfs.cli.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.dbfs.cli.output.TerminalLine;
+import io.dbfs.cli.base.TerminalLine;
 import io.dbfs.common.TimeSource;
 import java.io.PrintWriter;
 import java.io.StringWriter;

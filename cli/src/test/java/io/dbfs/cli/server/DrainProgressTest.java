@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.admin.node.NodeText;
-import io.dbfs.cli.output.TerminalLine;
+import io.dbfs.cli.base.TerminalLine;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.TimeSource;
 import io.dbfs.proto.ListedNode;

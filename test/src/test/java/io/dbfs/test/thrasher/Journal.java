@@ -1,6 +1,6 @@
 package io.dbfs.test.thrasher;
 
-import io.dbfs.cli.output.AlignedTable;
+import io.dbfs.cli.base.AlignedTable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.output;
+package io.dbfs.cli.base;
 
 import io.dbfs.common.Progress;
 import io.dbfs.common.TimeSource;

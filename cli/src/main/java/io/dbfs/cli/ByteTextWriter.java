@@ -1,4 +1,4 @@
-package io.dbfs.cli.output;
+package io.dbfs.cli;
 
 import io.dbfs.common.text.ByteText;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.output;
+package io.dbfs.cli.base;
 
 import java.util.ArrayList;
 import java.util.Arrays;

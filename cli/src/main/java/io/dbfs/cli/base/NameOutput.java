@@ -1,4 +1,4 @@
-package io.dbfs.cli.output;
+package io.dbfs.cli.base;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.common.text.ByteText;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.base;
+package io.dbfs.cli.monitor;
 
 import io.dbfs.admin.AdminClient;
 import io.dbfs.common.Progress;

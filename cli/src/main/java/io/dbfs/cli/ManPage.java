@@ -1,4 +1,4 @@
-package io.dbfs.cli.manual;
+package io.dbfs.cli;
 
 import io.dbfs.common.Version;
 import java.util.Arrays;

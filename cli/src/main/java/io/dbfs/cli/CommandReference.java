@@ -1,4 +1,4 @@
-package io.dbfs.cli.manual;
+package io.dbfs.cli;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.dbfs.cli.output;
+package io.dbfs.cli.base;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package io.dbfs.cli.manual;
+package io.dbfs.cli;
 
 import io.dbfs.cli.base.BaseCommand;
 import java.util.Locale;
