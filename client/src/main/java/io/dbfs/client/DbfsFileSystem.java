@@ -5,9 +5,9 @@ import io.dbfs.client.coherence.KernelNotices;
 import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.client.coherence.NameNotices;
 import io.dbfs.client.connection.Clusters;
+import io.dbfs.client.connection.InvalidationSubscriptions;
 import io.dbfs.client.connection.NamesClient;
 import io.dbfs.client.connection.Session;
-import io.dbfs.client.connection.Watches;
 import io.dbfs.client.contents.Flusher;
 import io.dbfs.client.contents.HomeClusters;
 import io.dbfs.client.contents.ReadSources;
@@ -162,7 +162,7 @@ public final class DbfsFileSystem implements FileSystem {
         Clusters clusters = connection.clusters();
         Session session = connection.system().session();
         this.tree = session.tree();
-        Watches watches = connection.system().watches();
+        InvalidationSubscriptions watches = connection.system().watches();
 
         this.validity = new CacheValidity(
                 nanoTime, config.attributeValidity(), config.entryValidity(), watches.names(), watches::contents);

@@ -16,7 +16,7 @@ import io.dbfs.common.fs.Whence;
 import io.dbfs.common.takeover.Intent;
 import io.dbfs.rpc.RpcCounter;
 import io.dbfs.rpc.wire.WirePool;
-import io.dbfs.support.invalidation.WatchTimes;
+import io.dbfs.support.invalidation.CacheLeaseTimes;
 import io.dbfs.testing.Await;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -110,7 +110,7 @@ public final class TestMount {
     /** Waits for the supernode's invalidations of all earlier changes. They precede its reply to the next ping. */
     void awaitInvalidations() {
         InvalidationTable names = fileSystem.validity.names();
-        long earlierLeasesEnd = leaseClock.getAsLong() + WatchTimes.LEASE.toNanos();
+        long earlierLeasesEnd = leaseClock.getAsLong() + CacheLeaseTimes.LEASE.toNanos();
         Await.until("a later ping is answered", () -> {
             long earlierLeaseLeft = earlierLeasesEnd - leaseClock.getAsLong();
             return names.leaseNanos() > Math.max(0, earlierLeaseLeft);

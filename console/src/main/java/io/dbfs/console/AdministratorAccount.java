@@ -24,7 +24,7 @@ final class AdministratorAccount implements ConsoleAccount {
     private final AdminClient admin;
     private final Supplier<AdminClient> snapshotClients;
     private final SystemPages pages;
-    private final SystemOrders orders;
+    private final SystemActions orders;
     private final QuotaActions quotas;
     private final FilesAccount files;
     private final BooleanSupplier isRevoked;
@@ -53,7 +53,7 @@ final class AdministratorAccount implements ConsoleAccount {
         admin = new AdminClient(supernodes, TIMEOUT, security);
         snapshotClients = () -> new AdminClient(supernodes, SNAPSHOT_TIMEOUT, security);
         pages = new SystemPages(admin, shared);
-        orders = new SystemOrders(admin);
+        orders = new SystemActions(admin);
         quotas = new QuotaActions(admin.quotas(), shared.owners());
         files = new FilesAccount(
                 name, ClientAccess.of(ROOT, security), admin::gateways, shared.owners(), shared.snapshots());
@@ -104,7 +104,7 @@ final class AdministratorAccount implements ConsoleAccount {
     }
 
     @Override
-    public String execute(PageOrder order) {
+    public String execute(PageAction order) {
         requireWritable();
         requireNotRevoked();
         return switch (order.page()) {
@@ -115,7 +115,7 @@ final class AdministratorAccount implements ConsoleAccount {
         };
     }
 
-    private String executeOnSnapshots(PageOrder order) {
+    private String executeOnSnapshots(PageAction order) {
         try (AdminClient client = snapshotClients.get()) {
             return new SnapshotActions(client.snapshots(), System::nanoTime).execute(order);
         }

@@ -30,7 +30,7 @@ record AuditedAccount(ConsoleAccount account, PeerIdentity identity, AuditLog lo
             "inodes");
 
     @Override
-    public String execute(PageOrder order) {
+    public String execute(PageAction order) {
         try {
             String result = account.execute(order);
             add(order, AuditLog.DONE);
@@ -41,7 +41,7 @@ record AuditedAccount(ConsoleAccount account, PeerIdentity identity, AuditLog lo
         }
     }
 
-    private void add(PageOrder order, String outcome) {
+    private void add(PageAction order, String outcome) {
         String subject = SUBJECTS.stream()
                 .flatMap(name -> order.arguments().find(name).stream())
                 .collect(Collectors.joining(" "));

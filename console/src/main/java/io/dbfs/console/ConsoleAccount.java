@@ -23,7 +23,7 @@ public interface ConsoleAccount extends AutoCloseable {
     String read(PageQuery query);
 
     /** Does what the command does, under the same conditions; returns a JSON object. */
-    String execute(PageOrder order);
+    String execute(PageAction order);
 
     /**
      * Reads a part of a file.

@@ -123,7 +123,7 @@ final class ConsoleApi {
     private void serve(WebRequest request, ConsolePage page, ConsoleAccount account) throws IOException {
         if (request.method().equals("POST")) {
             PageArguments arguments = request.arguments();
-            WebReply done = WebReply.json(account.execute(new PageOrder(page, arguments.text("action"), arguments)));
+            WebReply done = WebReply.json(account.execute(new PageAction(page, arguments.text("action"), arguments)));
             if (page.isShared()) {
                 streams.refresh();
             }

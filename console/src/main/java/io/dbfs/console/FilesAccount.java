@@ -91,14 +91,14 @@ final class FilesAccount implements ConsoleAccount {
     }
 
     @Override
-    public String execute(PageOrder order) {
+    public String execute(PageAction order) {
         if (order.page() != ConsolePage.FILES) {
             throw new ConsoleRefusal(Refused.FORBIDDEN, order.page().text() + " is available to administrators only");
         }
         return Refused.from(() -> switch (order.action()) {
             case "restore" -> restore(client(), order.arguments());
             case "cancel_restore" -> restores.cancel(order.arguments().text("id"));
-            default -> FileOrders.execute(client(), order);
+            default -> FileActions.execute(client(), order);
         });
     }
 

@@ -20,7 +20,7 @@ record QuotaActions(QuotaAdmin quotas, Supplier<OwnerNames> names) {
     private static final long ID_MAX = 0xFFFF_FFFEL;
 
     /** Returns a JSON object. */
-    String execute(PageOrder order) {
+    String execute(PageAction order) {
         PageArguments arguments = order.arguments();
         QuotaAdmin.Changed changed = switch (order.action()) {
             case "set" -> set(arguments);

@@ -20,7 +20,7 @@ record SnapshotActions(SnapshotAdmin snapshots, LongSupplier nanoTime) {
     private static final Duration ESTIMATE_TIME_MAX = Duration.ofSeconds(6);
 
     /** Returns a JSON object. */
-    String execute(PageOrder order) {
+    String execute(PageAction order) {
         PageArguments arguments = order.arguments();
         Object result = switch (order.action()) {
             case "create" -> snapshots.create(arguments.find("name").filter(name -> !name.isEmpty()));

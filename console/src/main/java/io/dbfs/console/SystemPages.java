@@ -33,7 +33,7 @@ final class SystemPages {
             case STATUS -> statuses.refresh(admin).json().toString();
             case NODES -> nodes();
             case ACTIVITY -> activity(grouping(arguments));
-            case HISTORY -> new HistoryPage(admin).read(arguments);
+            case HISTORY -> new ChartsPage(admin).read(arguments);
             case EVENTS -> json(admin.health().events());
             case AUDITS -> json(admin.consoles().audit(statuses.refresh(admin).reply()));
             case MOUNTS -> new MountPage(admin).read(statuses.fromLeader(admin));

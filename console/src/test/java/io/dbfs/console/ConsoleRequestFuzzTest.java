@@ -78,7 +78,7 @@ public final class ConsoleRequestFuzzTest {
         }
 
         @Override
-        public String execute(PageOrder order) {
+        public String execute(PageAction order) {
             return "{}";
         }
 

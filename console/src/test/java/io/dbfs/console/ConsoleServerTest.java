@@ -150,7 +150,7 @@ final class ConsoleServerTest {
         assertEquals(List.of(), account.orders);
         assertEquals(200, send(login.onPage(post("/api/nodes", DRAIN))).statusCode());
         assertEquals(
-                List.of(new PageOrder(
+                List.of(new PageAction(
                         ConsolePage.NODES,
                         "drain",
                         new PageArguments(Map.of("action", "drain", "cluster", "first", "node", "disk1")))),

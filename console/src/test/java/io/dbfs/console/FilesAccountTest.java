@@ -83,7 +83,7 @@ final class FilesAccountTest {
     }
 
     private static JsonObject order(String action, String... arguments) {
-        return JsonParser.parseString(account.execute(new PageOrder(ConsolePage.FILES, action, arguments(arguments))))
+        return JsonParser.parseString(account.execute(new PageAction(ConsolePage.FILES, action, arguments(arguments))))
                 .getAsJsonObject();
     }
 
@@ -201,6 +201,6 @@ final class FilesAccountTest {
                         .getMessage());
         assertThrows(
                 ConsoleRefusal.class,
-                () -> account.execute(new PageOrder(ConsolePage.NODES, "drain", arguments("node", "a"))));
+                () -> account.execute(new PageAction(ConsolePage.NODES, "drain", arguments("node", "a"))));
     }
 }

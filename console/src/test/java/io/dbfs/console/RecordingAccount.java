@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** An account in memory: every page says its own name, followed by a filling. */
 final class RecordingAccount implements ConsoleAccount {
     volatile boolean revoked;
-    final List<PageOrder> orders = new CopyOnWriteArrayList<>();
+    final List<PageAction> orders = new CopyOnWriteArrayList<>();
     final AtomicInteger closes = new AtomicInteger();
     final AtomicInteger reads = new AtomicInteger();
     private final String filling;
@@ -49,7 +49,7 @@ final class RecordingAccount implements ConsoleAccount {
     }
 
     @Override
-    public String execute(PageOrder order) {
+    public String execute(PageAction order) {
         if (order.arguments().text("node").equals("last")) {
             throw new ConsoleRefusal(409, "the others cannot hold its chunks");
         }

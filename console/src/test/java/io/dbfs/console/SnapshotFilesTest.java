@@ -90,7 +90,7 @@ final class SnapshotFilesTest {
     @CanIgnoreReturnValue
     private static JsonObject execute(FilesAccount account, String action, Map<String, String> arguments) {
         return JsonParser.parseString(
-                        account.execute(new PageOrder(ConsolePage.FILES, action, new PageArguments(arguments))))
+                        account.execute(new PageAction(ConsolePage.FILES, action, new PageArguments(arguments))))
                 .getAsJsonObject();
     }
 

@@ -105,8 +105,8 @@ final class TokenLoginTest {
         return account.read(new PageQuery(page, new PageArguments(Map.of())));
     }
 
-    private static PageOrder order(String action, String node, int minutes) {
-        return new PageOrder(
+    private static PageAction order(String action, String node, int minutes) {
+        return new PageAction(
                 ConsolePage.NODES,
                 action,
                 new PageArguments(Map.of("cluster", "first", "node", node, "minutes", String.valueOf(minutes))));
@@ -118,7 +118,7 @@ final class TokenLoginTest {
         try (ConsoleAccount account = login.open(token)) {
             assertTrue(read(account, ConsolePage.STATUS).contains(supernode.address()));
             assertEquals("{\"clusters\":[],\"nodes\":[]}", read(account, ConsolePage.NODES));
-            PageOrder order = order("drain", "disk1", 0);
+            PageAction order = order("drain", "disk1", 0);
             assertEquals(
                     "cluster first has no node named disk1",
                     assertThrows(ConsoleRefusal.class, () -> account.execute(order))
@@ -164,8 +164,8 @@ final class TokenLoginTest {
         }
     }
 
-    private static PageOrder onSnapshots(String action, String argument, String value) {
-        return new PageOrder(ConsolePage.SNAPSHOTS, action, new PageArguments(Map.of(argument, value)));
+    private static PageAction onSnapshots(String action, String argument, String value) {
+        return new PageAction(ConsolePage.SNAPSHOTS, action, new PageArguments(Map.of(argument, value)));
     }
 
     @Test
@@ -250,7 +250,7 @@ final class TokenLoginTest {
     void aLinkLogsInOnceAndNeedsNoCertificate() {
         String link = link(false);
         try (ConsoleAccount account = login.open(link)) {
-            assertTrue(account.execute(new PageOrder(
+            assertTrue(account.execute(new PageAction(
                             ConsolePage.TOKENS,
                             "create",
                             new PageArguments(Map.of("roles", "mount", "uses", "1", "hours", "1"))))
@@ -277,7 +277,7 @@ final class TokenLoginTest {
         try (ConsoleAccount account = login.open(link)) {
             assertTrue(read(account, ConsolePage.STATUS).contains(supernode.address()));
             for (ConsolePage page : ConsolePage.values()) {
-                PageOrder order = new PageOrder(page, "create", new PageArguments(Map.of()));
+                PageAction order = new PageAction(page, "create", new PageArguments(Map.of()));
                 assertEquals(
                         Refused.FORBIDDEN,
                         assertThrows(ConsoleRefusal.class, () -> account.execute(order))

@@ -53,11 +53,11 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
         String id = VolumeIds.of(request.getName());
         calls.answer(caller, "volume " + id, () -> {
             String unused = CsiCalls.required("name", request.getName());
-            VolumeWishes.requireSupported(request.getVolumeCapabilitiesList());
-            VolumeWishes.requireSupported(request.getParametersMap());
-            VolumeWishes.requirePossible(request.getCapacityRange());
+            VolumeCapabilities.requireSupported(request.getVolumeCapabilitiesList());
+            VolumeCapabilities.requireSupported(request.getParametersMap());
+            VolumeCapabilities.requirePossible(request.getCapacityRange());
             if (request.hasVolumeContentSource()) {
-                VolumeWishes.requireComplete(request.getVolumeContentSource());
+                VolumeCapabilities.requireComplete(request.getVolumeContentSource());
             }
             return CreateVolumeReply.newBuilder()
                     .setVolume(
@@ -82,14 +82,14 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
     public void validateVolumeCapabilities(ValidateVolumeRequest request, StreamObserver<ValidateVolumeReply> caller) {
         calls.answer(caller, () -> {
             String id = CsiCalls.required("volume_id", request.getVolumeId());
-            VolumeWishes.requireComplete(request.getVolumeCapabilitiesList());
+            VolumeCapabilities.requireComplete(request.getVolumeCapabilitiesList());
             if (provisioner.get().volumes().find(id).isEmpty()) {
                 throw CsiCalls.refusal(Status.NOT_FOUND, "no volume " + id);
             }
             Optional<String> complaint = Stream.concat(
                             request.getVolumeCapabilitiesList().stream()
-                                    .flatMap(capability -> VolumeWishes.complaint(capability).stream()),
-                            VolumeWishes.complaint(request.getParametersMap()).stream())
+                                    .flatMap(capability -> VolumeCapabilities.complaint(capability).stream()),
+                            VolumeCapabilities.complaint(request.getParametersMap()).stream())
                     .findFirst();
             return complaint
                     .map(reason ->
@@ -132,7 +132,7 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
         calls.answer(caller, "snapshot " + id, () -> {
             String unused = CsiCalls.required("name", request.getName());
             String volume = CsiCalls.required("source_volume_id", request.getSourceVolumeId());
-            VolumeWishes.requireSupported(request.getParametersMap());
+            VolumeCapabilities.requireSupported(request.getParametersMap());
             return CreateVolumeSnapshotReply.newBuilder()
                     .setSnapshot(provisioner.get().snapshots().create(id, volume))
                     .build();
@@ -197,8 +197,8 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
         calls.answer(caller, () -> {
             boolean impossible = request.getVolumeCapabilitiesList().stream()
                             .anyMatch(capability ->
-                                    VolumeWishes.complaint(capability).isPresent())
-                    || VolumeWishes.complaint(request.getParametersMap()).isPresent();
+                                    VolumeCapabilities.complaint(capability).isPresent())
+                    || VolumeCapabilities.complaint(request.getParametersMap()).isPresent();
             return GetCapacityReply.newBuilder()
                     .setAvailableCapacity(
                             impossible ? 0 : provisioner.get().volumes().freeBytes())
@@ -245,9 +245,9 @@ final class CsiController extends ControllerGrpc.ControllerImplBase {
             if (range.getRequiredBytes() == 0 && range.getLimitBytes() == 0) {
                 throw CsiCalls.refusal(Status.INVALID_ARGUMENT, "capacity_range: missing");
             }
-            VolumeWishes.requirePossible(range);
+            VolumeCapabilities.requirePossible(range);
             if (request.hasVolumeCapability()) {
-                VolumeWishes.requireSupported(List.of(request.getVolumeCapability()));
+                VolumeCapabilities.requireSupported(List.of(request.getVolumeCapability()));
             }
             try {
                 return ExpandVolumeReply.newBuilder()

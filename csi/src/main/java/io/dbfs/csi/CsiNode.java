@@ -40,11 +40,11 @@ final class CsiNode extends NodeGrpc.NodeImplBase {
             if (!request.hasVolumeCapability()) {
                 throw CsiCalls.refusal(Status.INVALID_ARGUMENT, "volume_capability: missing");
             }
-            VolumeWishes.requireSupported(List.of(request.getVolumeCapability()));
+            VolumeCapabilities.requireSupported(List.of(request.getVolumeCapability()));
             volumes.publish(
                     volume,
                     target,
-                    VolumeWishes.mountOptions(request.getVolumeCapability(), request.getReadonly()),
+                    VolumeCapabilities.mountOptions(request.getVolumeCapability(), request.getReadonly()),
                     VolumeGroup.parse(request.getVolumeCapability().getMount().getVolumeMountGroup()));
             return NoFields.getDefaultInstance();
         });

@@ -70,14 +70,14 @@ final class Provisioner implements AutoCloseable {
             throw CsiCalls.refusal(Status.ABORTED, "the clone for volume " + id + " was cancelled; try again");
         }
         // For a clone, this only adds the export.
-        Volume volume = volumes.create(id, VolumeWishes.capacity(range, 0));
+        Volume volume = volumes.create(id, VolumeCapabilities.capacity(range, 0));
         requireMatch(volume, range, source);
         return volume;
     }
 
     private static void requireMatch(Volume volume, CapacityRange range, VolumeSource source) {
         String exists = "volume " + volume.getVolumeId() + " exists with another ";
-        if (!VolumeWishes.fits(range, volume.getCapacityBytes())) {
+        if (!VolumeCapabilities.fits(range, volume.getCapacityBytes())) {
             throw CsiCalls.refusal(Status.ALREADY_EXISTS, exists + "capacity: " + volume.getCapacityBytes() + " bytes");
         }
         if (!volume.getContentSource().equals(source)) {
@@ -90,8 +90,8 @@ final class Provisioner implements AutoCloseable {
         String original = source.getVolume().getVolumeId();
         long sourceBytes =
                 source.hasSnapshot() ? readySnapshot(snapshot).getSizeBytes() : volumes.capacityBytes(original);
-        long capacityBytes = VolumeWishes.capacity(range, sourceBytes);
-        if (!VolumeWishes.fits(range, capacityBytes)) {
+        long capacityBytes = VolumeCapabilities.capacity(range, sourceBytes);
+        if (!VolumeCapabilities.fits(range, capacityBytes)) {
             throw CsiCalls.refusal(
                     Status.OUT_OF_RANGE,
                     "limit_bytes: " + range.getLimitBytes() + " (expected: at least " + sourceBytes

@@ -107,8 +107,8 @@ final class VolumeDirectory {
         Directory volume = tree(id).orElseThrow(() -> CsiCalls.refusal(Status.NOT_FOUND, "no volume " + id));
         Optional<Volume> stored = record(id, volume);
         long before = Math.max(stored.map(Volume::getCapacityBytes).orElse(0L), quotas.limitBytes(volume));
-        long bytes = VolumeWishes.capacity(range, before);
-        if (!VolumeWishes.fits(range, bytes)) {
+        long bytes = VolumeCapabilities.capacity(range, before);
+        if (!VolumeCapabilities.fits(range, bytes)) {
             throw CsiCalls.refusal(
                     Status.OUT_OF_RANGE,
                     "limit_bytes: " + range.getLimitBytes() + " (expected: at least " + before

@@ -2,8 +2,8 @@ package io.dbfs.csi;
 
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.MountConfig;
-import io.dbfs.client.connection.CertificateKeeper;
 import io.dbfs.client.connection.CertificateRenewal;
+import io.dbfs.client.connection.CertificateRenewer;
 import io.dbfs.common.Version;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
@@ -27,7 +27,7 @@ final class VolumeSystem implements AutoCloseable {
     private final SystemContact system;
     private final String directory;
     private @Nullable DbfsFileSystem fileSystem;
-    private @Nullable CertificateKeeper certificate;
+    private @Nullable CertificateRenewer certificate;
     private @Nullable Provisioner provisioner;
     private @Nullable VolumeQuotas quotas;
     private Optional<VolumeExports> exports = Optional.empty();
@@ -70,7 +70,7 @@ final class VolumeSystem implements AutoCloseable {
             quotas = new VolumeQuotas(transport, connected.supernodes());
             if (security.isPresent()) {
                 SecurityDirectory host = new SecurityDirectory(security.get());
-                certificate = CertificateKeeper.start(host, Role.MOUNT, connected.supernodes(), transport.system());
+                certificate = CertificateRenewer.start(host, Role.MOUNT, connected.supernodes(), transport.system());
                 if (!transport.isLimited()) {
                     exports = Optional.of(new VolumeExports(transport, connected.supernodes(), directory));
                 }

@@ -3,8 +3,8 @@ package io.dbfs.daemon;
 import io.dbfs.client.DbfsFileSystem;
 import io.dbfs.client.SquashedFileSystem;
 import io.dbfs.client.connection.CertificateDiagnosis;
-import io.dbfs.client.connection.CertificateKeeper;
 import io.dbfs.client.connection.CertificateRenewal;
+import io.dbfs.client.connection.CertificateRenewer;
 import io.dbfs.client.model.Restarts;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
@@ -244,7 +244,7 @@ public final class MountService {
     private void keepCertificate(SupernodeAddresses supernodes, TransportSecurity security) throws IOException {
         if (plan.security().isPresent()) {
             SecurityDirectory host = new SecurityDirectory(plan.security().get());
-            lifetime.add("certificate", CertificateKeeper.start(host, Role.MOUNT, supernodes, security.system()));
+            lifetime.add("certificate", CertificateRenewer.start(host, Role.MOUNT, supernodes, security.system()));
         }
     }
 

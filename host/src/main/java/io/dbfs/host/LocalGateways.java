@@ -30,7 +30,8 @@ public final class LocalGateways {
      */
     public static List<String> select(Optional<List<String>> mounted, Duration timeout) {
         HostSettings host = HostSettings.current();
-        boolean isElsewhere = mounted.isPresent() && !host.supernodes().isEmpty() && !Running.isJoined(mounted.get());
+        boolean isElsewhere =
+                mounted.isPresent() && !host.supernodes().isEmpty() && !SystemFinder.isJoined(mounted.get());
         if (!host.gateways().isEmpty() && !isElsewhere) {
             return host.gateways();
         }

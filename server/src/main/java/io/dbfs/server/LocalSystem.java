@@ -1,7 +1,7 @@
 package io.dbfs.server;
 
+import io.dbfs.cluster.node.HostedServices;
 import io.dbfs.cluster.node.NodeConfig;
-import io.dbfs.cluster.node.NodeGuests;
 import io.dbfs.cluster.node.NodeServer;
 import io.dbfs.common.Caller;
 import io.dbfs.common.DataDirectory;
@@ -208,7 +208,7 @@ public final class LocalSystem implements AutoCloseable {
             int node = index;
             starts.add(() -> NodeServer.start(
                     nodeConfig(node),
-                    new NodeGuests(files.definitions(), files::running, files::useSupernodes, List::of),
+                    new HostedServices(files.definitions(), files::running, files::useSupernodes, List::of),
                     certificates.security(Role.NODE)));
         }
         starts.add(() -> SupernodeServer.start(

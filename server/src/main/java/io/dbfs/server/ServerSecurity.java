@@ -1,6 +1,6 @@
 package io.dbfs.server;
 
-import io.dbfs.client.connection.CertificateKeeper;
+import io.dbfs.client.connection.CertificateRenewer;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 final class ServerSecurity implements AutoCloseable {
     private final Optional<SecurityDirectory> directory;
     private final SystemIdentity system = new SystemIdentity();
-    private final List<CertificateKeeper> keepers = new ArrayList<>();
+    private final List<CertificateRenewer> keepers = new ArrayList<>();
 
     /** @param schema of the server's role */
     ServerSecurity(Schema schema, Path file) {
@@ -59,13 +59,13 @@ final class ServerSecurity implements AutoCloseable {
     void keep(Supplier<List<String>> supernodes, Role... roles) throws IOException {
         if (directory.isPresent()) {
             for (Role role : roles) {
-                keepers.add(CertificateKeeper.start(directory.get(), role, supernodes, system));
+                keepers.add(CertificateRenewer.start(directory.get(), role, supernodes, system));
             }
         }
     }
 
     @Override
     public void close() {
-        keepers.forEach(CertificateKeeper::close);
+        keepers.forEach(CertificateRenewer::close);
     }
 }

@@ -1,8 +1,8 @@
 package io.dbfs.server;
 
+import io.dbfs.cluster.node.HostedServices;
 import io.dbfs.cluster.node.NodeConfig;
 import io.dbfs.cluster.node.NodeDescription;
-import io.dbfs.cluster.node.NodeGuests;
 import io.dbfs.cluster.node.NodeServer;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.ServerAddress;
@@ -185,7 +185,7 @@ public final class Servers {
                 config.dataDirectory(),
                 () -> NodeServer.start(
                         config,
-                        new NodeGuests(
+                        new HostedServices(
                                 files.definitions(),
                                 files::running,
                                 files::useSupernodes,

@@ -22,7 +22,7 @@ final class GroupStatus {
     private final boolean joins;
     private final Membership membership;
     private final Departure departure;
-    private final OwnFigures own;
+    private final LocalHealthInputs own;
 
     /** @param joins whether this process waits to be added */
     GroupStatus(
@@ -31,7 +31,7 @@ final class GroupStatus {
             boolean joins,
             Membership membership,
             Departure departure,
-            OwnFigures own) {
+            LocalHealthInputs own) {
         this.group = group;
         this.self = self;
         this.joins = joins;

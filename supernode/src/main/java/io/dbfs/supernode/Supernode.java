@@ -26,7 +26,7 @@ import io.dbfs.supernode.group.MemberQuery;
 import io.dbfs.supernode.group.Membership;
 import io.dbfs.supernode.group.Promotion;
 import io.dbfs.supernode.group.SupernodeState;
-import io.dbfs.supernode.health.ActivityHistory;
+import io.dbfs.supernode.health.ActivityRecorder;
 import io.dbfs.supernode.health.HealthChecksService;
 import io.dbfs.supernode.health.HealthMonitor;
 import io.dbfs.supernode.health.SupernodePeers;
@@ -49,16 +49,16 @@ import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.registry.MirrorPairs;
 import io.dbfs.supernode.registry.RollbackGuard;
 import io.dbfs.supernode.registry.ServedHomes;
-import io.dbfs.supernode.registry.SystemIdKeeper;
+import io.dbfs.supernode.registry.SystemIdAssigner;
 import io.dbfs.supernode.registry.UpgradeFinalizer;
 import io.dbfs.supernode.session.MountProfiles;
 import io.dbfs.supernode.session.OrphanHolders;
-import io.dbfs.supernode.session.SessionKeeper;
 import io.dbfs.supernode.session.SessionLeases;
+import io.dbfs.supernode.session.SessionReaper;
 import io.dbfs.supernode.session.SessionsService;
-import io.dbfs.supernode.snapshot.SnapshotKeeper;
+import io.dbfs.supernode.snapshot.SnapshotCoordinator;
+import io.dbfs.support.invalidation.InvalidationService;
 import io.dbfs.support.invalidation.InvalidationSubscribers;
-import io.dbfs.support.invalidation.WatchService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.time.InstantSource;
@@ -91,13 +91,13 @@ final class Supernode implements AutoCloseable {
     private final ClusterRegistry registry;
     private final SessionLeases leases;
     private final MountProfiles profiles;
-    private final SessionKeeper keeper;
+    private final SessionReaper keeper;
     private final OrphanHolders orphans;
     private final ReleaseWorker releases;
     private final MissedDeletions missedDeletions;
     private final SessionOwners owners;
     private final InvalidationSubscribers subscribers;
-    private final WatchService watching;
+    private final InvalidationService watching;
     private final LeasesService directoryLeases;
     private final ChangeLogService changeLog;
     private final BackupService backup;
@@ -109,8 +109,8 @@ final class Supernode implements AutoCloseable {
     private final SystemStatus system;
     private final HealthMonitor health;
     private final SystemActivity activity;
-    private final ActivityHistory history;
-    private final SystemIdKeeper systemId;
+    private final ActivityRecorder history;
+    private final SystemIdAssigner systemId;
     private final RollbackGuard rollbacks;
     private final Usage usage;
     private final QuotaMonitor quotas;
@@ -130,8 +130,8 @@ final class Supernode implements AutoCloseable {
             ContentsDropper dropper,
             MemberQuery memberQuery,
             BiFunction<Supplier<List<String>>, Predicate<InodeId>, Usage> countUsage,
-            OwnFigures figures,
-            Patience patience,
+            LocalHealthInputs figures,
+            Timeouts patience,
             Caller rootOwner,
             TransportSecurity security,
             Consumer<String> failed,
@@ -140,7 +140,7 @@ final class Supernode implements AutoCloseable {
         this.group = group;
         this.disk = figures.disk();
         state = new SupernodeState(group, this::apiAddress, rootOwner);
-        systemId = new SystemIdKeeper(state, security.system(), UUID::randomUUID, failed);
+        systemId = new SystemIdAssigner(state, security.system(), UUID::randomUUID, failed);
         rollbacks = new RollbackGuard(state);
         membership = new Membership(state, group, () -> records(initial.get()), memberQuery, nanoTime);
         promotion = new Promotion(state, group, () -> otherRecords(self.get()), memberQuery);
@@ -162,14 +162,14 @@ final class Supernode implements AutoCloseable {
                 state, registry, leases, status::list, peers, quotas::summary, security, InstantSource.system());
         health = new HealthMonitor(system::snapshot);
         activity = new SystemActivity(system, leases);
-        history = new ActivityHistory(InstantSource.system());
-        keeper = new SessionKeeper(state, leases);
+        history = new ActivityRecorder(InstantSource.system());
+        keeper = new SessionReaper(state, leases);
         releases = new ReleaseWorker(state, registry, dropper);
         missedDeletions = new MissedDeletions(state, releases, dropper);
         owners = new SessionOwners(state);
         subscribers = new InvalidationSubscribers(nanoTime);
         directoryLeases = new LeasesService(state, registry, subscribers, disk::refusesGrowth, InstantSource.system());
-        watching = new WatchService(
+        watching = new InvalidationService(
                 subscribers,
                 session -> owners.require(session).thenCompose(own -> group.readBarrier()),
                 failure -> state.replies().refusal("watch", failure),
@@ -238,8 +238,8 @@ final class Supernode implements AutoCloseable {
         return system.directories();
     }
 
-    SnapshotKeeper snapshotKeeper(Channels channels) {
-        return new SnapshotKeeper(group, state, registry, channels, disk::isLow, TimeSource.SYSTEM);
+    SnapshotCoordinator snapshotKeeper(Channels channels) {
+        return new SnapshotCoordinator(group, state, registry, channels, disk::isLow, TimeSource.SYSTEM);
     }
 
     private boolean isEncrypted() {

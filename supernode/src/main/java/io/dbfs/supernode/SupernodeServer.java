@@ -23,7 +23,7 @@ import io.dbfs.rpc.Channels;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.rpc.RpcServer;
 import io.dbfs.rpc.wire.WireServer;
-import io.dbfs.search.IndexKeeper;
+import io.dbfs.search.IndexRunner;
 import io.dbfs.search.InodeIndexer;
 import io.dbfs.search.SearchService;
 import io.dbfs.search.SearchStorage;
@@ -34,7 +34,7 @@ import io.dbfs.supernode.group.GrpcMemberQuery;
 import io.dbfs.supernode.namespace.GrpcContentsDropper;
 import io.dbfs.supernode.quota.Usage;
 import io.dbfs.supernode.quota.UsageStorage;
-import io.dbfs.supernode.snapshot.SnapshotKeeper;
+import io.dbfs.supernode.snapshot.SnapshotCoordinator;
 import io.dbfs.supernode.snapshot.SnapshotsService;
 import io.dbfs.support.audit.AuditLog;
 import io.dbfs.support.audit.AuditTail;
@@ -132,7 +132,7 @@ public final class SupernodeServer implements AutoCloseable {
                     backups(config, wire.security()),
                     config.apiBind(),
                     wire,
-                    new Patience(config.sessionLease(), config.clusterDeadAfter()),
+                    new Timeouts(config.sessionLease(), config.clusterDeadAfter()),
                     config.rootOwner(),
                     () -> FSDirectory.open(directory.resolve(SEARCH_FOLDER)),
                     UsageStorage.in(directory.resolve(USAGE_FOLDER)),
@@ -297,7 +297,7 @@ public final class SupernodeServer implements AutoCloseable {
             Optional<BackupWorker> backups,
             String apiBind,
             WireServer wire,
-            Patience patience,
+            Timeouts patience,
             Caller rootOwner,
             SearchStorage.Place searchIndex,
             UsageStorage.Place usageIndex,
@@ -316,7 +316,8 @@ public final class SupernodeServer implements AutoCloseable {
                 new GrpcMemberQuery(channels),
                 (addresses, openOrphans) ->
                         resources.add(Usage.create(group, addresses, channels, usageIndex, openOrphans)),
-                new OwnFigures(new ProcessProbe(wire.security(), InstantSource.system()), disk, auditLog, backups),
+                new LocalHealthInputs(
+                        new ProcessProbe(wire.security(), InstantSource.system()), disk, auditLog, backups),
                 patience,
                 rootOwner,
                 wire.security(),
@@ -325,7 +326,7 @@ public final class SupernodeServer implements AutoCloseable {
                 new SplittableRandom());
         SecurityParts certification =
                 new SecurityParts(supernode, authority, wire.security(), auditLog, InstantSource.system());
-        IndexKeeper<InodeIndexer> index = resources.add(new IndexKeeper<>(
+        IndexRunner<InodeIndexer> index = resources.add(new IndexRunner<>(
                 "search",
                 group,
                 supernode::addresses,
@@ -345,7 +346,7 @@ public final class SupernodeServer implements AutoCloseable {
                 resources.add(new WebConsoleService(supernode.state(), links, authority.map(AuditTail::new)));
         services.add(ServerInterceptors.intercept(audit.record(console.bindService(), "names"), console));
         services.add(search.bindService());
-        SnapshotKeeper snapshots = resources.add(supernode.snapshotKeeper(channels));
+        SnapshotCoordinator snapshots = resources.add(supernode.snapshotKeeper(channels));
         services.add(audit.record(new SnapshotsService(supernode.state(), snapshots).bindService(), "names"));
         services.addAll(certification.services(audit));
         RpcServer server = resources.add(RpcServer.start(apiBind, services, List.of(), wire, audit, Runnable::run));

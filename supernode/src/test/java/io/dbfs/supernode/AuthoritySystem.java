@@ -26,8 +26,8 @@ import io.dbfs.supernode.namespace.NamesService;
 import io.dbfs.supernode.registry.ClusterRegistry;
 import io.dbfs.supernode.session.MountProfiles;
 import io.dbfs.supernode.session.OrphanHolders;
-import io.dbfs.supernode.session.SessionKeeper;
 import io.dbfs.supernode.session.SessionLeases;
+import io.dbfs.supernode.session.SessionReaper;
 import io.dbfs.supernode.session.SessionsService;
 import io.dbfs.support.audit.AuditLog;
 import io.dbfs.support.invalidation.InvalidationSubscribers;
@@ -91,7 +91,7 @@ final class AuthoritySystem implements AutoCloseable {
         sessions = new SessionsService(
                 state,
                 leases,
-                new SessionKeeper(state, leases),
+                new SessionReaper(state, leases),
                 orphans,
                 new SessionOwners(state),
                 new MountProfiles(System::nanoTime));

@@ -67,7 +67,7 @@ public final class MemorySupernode {
                     Optional.empty(),
                     apiBind,
                     wire,
-                    new Patience(SupernodeConfig.DEFAULT_SESSION_LEASE, Optional.empty()),
+                    new Timeouts(SupernodeConfig.DEFAULT_SESSION_LEASE, Optional.empty()),
                     Caller.ROOT,
                     ByteBuffersDirectory::new,
                     MemoryKvStore::new,

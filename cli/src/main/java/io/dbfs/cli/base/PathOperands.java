@@ -1,6 +1,6 @@
 package io.dbfs.cli.base;
 
-import io.dbfs.host.Running;
+import io.dbfs.host.SystemFinder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -32,6 +32,6 @@ public final class PathOperands {
         if (command.userObject() instanceof Source source) {
             paths.addAll(source.pathOperands());
         }
-        return Running.supernodesOfPaths(paths);
+        return SystemFinder.supernodesOfPaths(paths);
     }
 }

@@ -3,7 +3,7 @@ package io.dbfs.cli.base;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.connection.Addresses;
 import io.dbfs.host.HostCertificate;
-import io.dbfs.host.Running;
+import io.dbfs.host.SystemFinder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,11 +59,11 @@ public abstract class SystemChoice implements AutoCloseable {
         }
         Path directory = directory();
         if (directory != null) {
-            return Running.supernodes(directory);
+            return SystemFinder.supernodes(directory);
         }
         return PathOperands.supernodes(command)
-                .filter(mounted -> !Running.isJoined(mounted))
-                .orElseGet(() -> Running.supernodes(null));
+                .filter(mounted -> !SystemFinder.isJoined(mounted))
+                .orElseGet(() -> SystemFinder.supernodes(null));
     }
 
     /** Returns how long to wait for a leader's answer. */

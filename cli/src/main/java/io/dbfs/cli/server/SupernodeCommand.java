@@ -11,7 +11,7 @@ import io.dbfs.cli.base.SystemOptions;
 import io.dbfs.host.HostCertificate;
 import io.dbfs.proto.PromoteSupernodeReply;
 import io.dbfs.proto.SupernodeStatus;
-import io.dbfs.server.ConsoledSupernode;
+import io.dbfs.server.SupernodeWithConsole;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +37,7 @@ public final class SupernodeCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
-        server.serve(ConsoledSupernode::start, verbose(), spec().commandLine());
+        server.serve(SupernodeWithConsole::start, verbose(), spec().commandLine());
     }
 
     @Command(

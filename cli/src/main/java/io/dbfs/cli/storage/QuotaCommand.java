@@ -17,7 +17,7 @@ import io.dbfs.common.CommandFailure;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.host.LocalPaths;
-import io.dbfs.host.Running;
+import io.dbfs.host.SystemFinder;
 import io.dbfs.host.SystemPath;
 import io.dbfs.host.UserIds;
 import io.dbfs.proto.QuotaSubject;
@@ -80,13 +80,14 @@ public final class QuotaCommand extends BaseCommand {
                 return null;
             }
             Path local = LocalPaths.of(path).normalize();
-            return user != null || group != null || Running.isInMount(local) ? local : null;
+            return user != null || group != null || SystemFinder.isInMount(local) ? local : null;
         }
 
         QuotaSubject find() throws IOException {
             if (path != null && user == null && group == null) {
                 return admin().quotas().directory(SystemPath.fromRoot(path));
-            } else if (path != null && !Running.isInMount(LocalPaths.of(path).normalize())) {
+            } else if (path != null
+                    && !SystemFinder.isInMount(LocalPaths.of(path).normalize())) {
                 throw CommandFailure.usage(path + ": not a mount point of this user; the quota of a user or group"
                         + " applies to the whole filesystem, so omit the directory");
             } else if (user != null && group == null) {

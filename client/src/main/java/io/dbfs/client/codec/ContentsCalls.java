@@ -94,12 +94,12 @@ public final class ContentsCalls {
     }
 
     /** As {@link #stat}, with the extents of files that have few, up to this many inline bytes in all. */
-    public static RemoteCall<FilesSnapshot> statWithMaps(List<InodeId> inodes, int inlineBytesMax, long watchedBy) {
+    public static RemoteCall<FileSummaries> statWithMaps(List<InodeId> inodes, int inlineBytesMax, long watchedBy) {
         StatRequest.Builder request =
                 StatRequest.newBuilder().setWatchedBy(watchedBy).setInlineLimit(inlineBytesMax);
         inodes.forEach(inode -> request.addInodes(inode.value()));
         return RemoteCall.of(ContentsGrpc.getStatMethod(), request.build())
-                .map(reply -> new FilesSnapshot(
+                .map(reply -> new FileSummaries(
                         reply.getFilesList().stream().map(InodeCodec::contents).toList(),
                         reply.getMapsList().stream().map(ExtentCodec::extents).toList()));
     }

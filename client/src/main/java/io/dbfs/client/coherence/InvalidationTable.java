@@ -2,7 +2,7 @@ package io.dbfs.client.coherence;
 
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.support.invalidation.WatchTimes;
+import io.dbfs.support.invalidation.CacheLeaseTimes;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
@@ -18,8 +18,8 @@ public final class InvalidationTable {
     public static final int SLOTS = 1 << 16;
 
     private static final int DIRECTORY_SLOTS = 1 << 12;
-    private static final long LEASE_NANOS = WatchTimes.LEASE.toNanos();
-    private static final long KERNEL_LEASE_NANOS = WatchTimes.KERNEL_LEASE.toNanos();
+    private static final long LEASE_NANOS = CacheLeaseTimes.LEASE.toNanos();
+    private static final long KERNEL_LEASE_NANOS = CacheLeaseTimes.KERNEL_LEASE.toNanos();
     /** Fibonacci hashing, which spreads sequential ids. */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 

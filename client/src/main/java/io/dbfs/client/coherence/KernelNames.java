@@ -2,7 +2,7 @@ package io.dbfs.client.coherence;
 
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.support.invalidation.WatchTimes;
+import io.dbfs.support.invalidation.CacheLeaseTimes;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -66,13 +66,13 @@ final class KernelNames {
     long leftNanos(InodeId directory) {
         long left = cachedUntil.get(slot(directory)) - now();
         // The server does not wait longer for this mount.
-        return Math.max(0, Math.min(left, WatchTimes.LEASE_AT_LEADER.toNanos()));
+        return Math.max(0, Math.min(left, CacheLeaseTimes.LEASE_AT_LEADER.toNanos()));
     }
 
     /** Records a rename by this mount: the kernel's cache entry moves along with its remaining time. */
     void moves(InodeId from, Name name, InodeId to) {
         cachedUntil.accumulateAndGet(slot(to), cachedUntil.get(slot(from)), Math::max);
-        movedUntil.set(InvalidationTable.entryKey(from, name), now() + WatchTimes.LEASE_AT_LEADER.toNanos());
+        movedUntil.set(InvalidationTable.entryKey(from, name), now() + CacheLeaseTimes.LEASE_AT_LEADER.toNanos());
     }
 
     /** Whether this name was renamed recently, so that the kernel may have its cached entry under another name. */

@@ -26,7 +26,7 @@ public final class Connection implements AutoCloseable {
     private final Session session;
     private final SupernodeAddresses addresses;
     private final NamesClient names;
-    private final Watches watches;
+    private final InvalidationSubscriptions watches;
     private final String host;
     private final OperationRecords operations;
     private final FileCapabilities capabilities;
@@ -56,7 +56,7 @@ public final class Connection implements AutoCloseable {
                 new ProcessProbe(channels.security(), InstantSource.system()),
                 store);
         this.operations = new OperationRecords(store);
-        this.watches = new Watches(supernode, session::id, leaseClock);
+        this.watches = new InvalidationSubscriptions(supernode, session::id, leaseClock);
         this.names = new GrpcNamesClient(
                 supernode, stamps(OperationRecords.SUPERNODE, watches.names()), watches.names()::watcher, capabilities);
     }
@@ -122,7 +122,7 @@ public final class Connection implements AutoCloseable {
     }
 
     /** The invalidation streams. */
-    public Watches watches() {
+    public InvalidationSubscriptions watches() {
         return watches;
     }
 

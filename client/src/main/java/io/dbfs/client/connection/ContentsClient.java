@@ -1,6 +1,6 @@
 package io.dbfs.client.connection;
 
-import io.dbfs.client.codec.FilesSnapshot;
+import io.dbfs.client.codec.FileSummaries;
 import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.ContentsCommand;
@@ -61,8 +61,8 @@ public interface ContentsClient {
     List<ContentsAttributes> stat(List<InodeId> inodes);
 
     /** For reading ahead: as {@link #stat}, with the extents of files that have few, up to this many inline bytes in all. May leave out any. */
-    default FilesSnapshot statWithMaps(List<InodeId> inodes, int inlineBytesMax) {
-        return new FilesSnapshot(stat(inodes), List.of());
+    default FileSummaries statWithMaps(List<InodeId> inodes, int inlineBytesMax) {
+        return new FileSummaries(stat(inodes), List.of());
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.dbfs.client.connection;
 
 import io.dbfs.client.codec.ContentsCalls;
-import io.dbfs.client.codec.FilesSnapshot;
+import io.dbfs.client.codec.FileSummaries;
 import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.ContentsCommand;
@@ -143,12 +143,12 @@ final class GrpcContentsClient implements ContentsClient {
     }
 
     @Override
-    public FilesSnapshot statWithMaps(List<InodeId> inodes, int inlineBytesMax) {
+    public FileSummaries statWithMaps(List<InodeId> inodes, int inlineBytesMax) {
         return capabilities.with(
                 () -> inodes,
                 rights -> rights.isEmpty()
                         ? cluster.call(ContentsCalls.statWithMaps(inodes, inlineBytesMax, watcher.getAsLong()))
-                        : new FilesSnapshot(stat(inodes, rights), List.of()));
+                        : new FileSummaries(stat(inodes, rights), List.of()));
     }
 
     /** A file that was deleted meanwhile is in no export, and is none of the cluster's any more. */

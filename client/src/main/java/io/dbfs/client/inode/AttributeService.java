@@ -1,6 +1,6 @@
 package io.dbfs.client.inode;
 
-import io.dbfs.client.codec.FilesSnapshot;
+import io.dbfs.client.codec.FileSummaries;
 import io.dbfs.client.coherence.LinkRemovals;
 import io.dbfs.client.connection.Clusters;
 import io.dbfs.client.connection.ContentsClient;
@@ -385,7 +385,7 @@ public final class AttributeService {
     /** Caches attributes, extents and inline contents of at most 1000 files with one request; false if no extents came. */
     public boolean readAhead(ClusterId home, List<InodeId> inodes) {
         long stamp = cache.stamp(home);
-        FilesSnapshot files = clusters.of(home).statWithMaps(inodes, INLINE_AHEAD_BYTES);
+        FileSummaries files = clusters.of(home).statWithMaps(inodes, INLINE_AHEAD_BYTES);
         files.attributes().forEach(file -> update(file, stamp));
         files.maps().forEach(file -> maps.put(file.attributes().inode(), file));
         return !files.maps().isEmpty();

@@ -1,6 +1,6 @@
 package io.dbfs.client.lease;
 
-import io.dbfs.client.codec.FilesSnapshot;
+import io.dbfs.client.codec.FileSummaries;
 import io.dbfs.client.connection.ContentsClient;
 import io.dbfs.client.connection.LocksClient;
 import io.dbfs.client.model.ChunkPlacement;
@@ -105,7 +105,7 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
     }
 
     @Override
-    public FilesSnapshot statWithMaps(List<InodeId> inodes, int inlineBytesMax) {
+    public FileSummaries statWithMaps(List<InodeId> inodes, int inlineBytesMax) {
         List<FileExtents> deferred = inodes.stream()
                 .flatMap(inode -> files.deferred(inode).stream())
                 .map(FirstContents::extents)
@@ -114,7 +114,7 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
         // Reading ahead is not worth a commit.
         return deferred.isEmpty()
                 ? cluster.statWithMaps(inodes, inlineBytesMax)
-                : new FilesSnapshot(
+                : new FileSummaries(
                         deferred.stream().map(FileExtents::attributes).toList(), deferred);
     }
 

@@ -50,7 +50,7 @@ final class ClusterLocks {
     private final Executor workers;
     private final LockLedger ledger;
     private final LockRenewals renewals;
-    private final LockKeeper keeper;
+    private final LockRenewer keeper;
     private final LockRecords records;
     private final SlowLockWaits slowWaits;
     private final DeferredReleases deferred;
@@ -76,7 +76,7 @@ final class ClusterLocks {
         this.workers = workers;
         this.ledger = new LockLedger(holder, workers, this::keep, records);
         this.renewals = new LockRenewals(ledger, client, deferred, this::failWaits, settle, nanoTime, workers);
-        this.keeper = new LockKeeper(renewals, threads);
+        this.keeper = new LockRenewer(renewals, threads);
         this.slowWaits = new SlowLockWaits(ledger, client, nanoTime, workers);
     }
 

@@ -1,7 +1,7 @@
 package io.dbfs.client.lock;
 
 import io.dbfs.client.connection.LocksClient;
-import io.dbfs.client.lock.LockKeeper.Round;
+import io.dbfs.client.lock.LockRenewer.Round;
 import io.dbfs.client.model.LockNews;
 import io.dbfs.client.model.LockRenewal;
 import io.dbfs.common.Errno;
@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The rounds of a {@link LockKeeper}: renews a cluster's lease and handles the grants and inquiries it returns. */
-final class LockRenewals implements LockKeeper.Work {
+/** The rounds of a {@link LockRenewer}: renews a cluster's lease and handles the grants and inquiries it returns. */
+final class LockRenewals implements LockRenewer.Work {
     private static final Logger LOG = LoggerFactory.getLogger(LockRenewals.class);
 
     private static final Duration KEEP_PATIENCE = Duration.ofSeconds(4);

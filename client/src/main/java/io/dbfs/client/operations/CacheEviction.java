@@ -3,8 +3,8 @@ package io.dbfs.client.operations;
 import io.dbfs.client.coherence.KernelNotices;
 import io.dbfs.client.coherence.KernelPages;
 import io.dbfs.client.coherence.Span;
+import io.dbfs.client.connection.InvalidationSubscriptions;
 import io.dbfs.client.connection.NamesClient;
-import io.dbfs.client.connection.Watches;
 import io.dbfs.client.contents.BlockCache;
 import io.dbfs.client.inode.AttributeService;
 import io.dbfs.common.InodeId;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /** Empties a mount's caches, so that the next operations ask the servers. Unwritten data is not affected. Thread-safe; blocks. */
 public record CacheEviction(
         NamesClient names,
-        Watches watches,
+        InvalidationSubscriptions watches,
         AttributeService stats,
         BlockCache blocks,
         KernelPages kernelPages,

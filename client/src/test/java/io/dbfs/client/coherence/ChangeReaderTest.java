@@ -8,7 +8,7 @@ import io.dbfs.client.model.EntryName;
 import io.dbfs.client.model.Invalidations;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.support.invalidation.WatchTimes;
+import io.dbfs.support.invalidation.CacheLeaseTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -80,12 +80,12 @@ final class ChangeReaderTest {
     @Test
     void aLeaseCountsFromWhenThePingWasSent() {
         long ping = reader.ping();
-        nowNanos += WatchTimes.LEASE.toNanos() - 1;
+        nowNanos += CacheLeaseTimes.LEASE.toNanos() - 1;
         apply(everything(ping));
         assertTrue(coverage.isAlive());
         assertEquals(1, coverage.leaseNanos());
         assertEquals(
-                WatchTimes.KERNEL_LEASE.minus(WatchTimes.LEASE).toNanos() + 1,
+                CacheLeaseTimes.KERNEL_LEASE.minus(CacheLeaseTimes.LEASE).toNanos() + 1,
                 coverage.kernelNanos(),
                 "the kernel has until a second after the ping");
         nowNanos++;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
-import io.dbfs.support.invalidation.WatchTimes;
+import io.dbfs.support.invalidation.CacheLeaseTimes;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ final class KernelNamesTest {
         assertEquals(names.leftNanos(ONE), names.leftNanos(OTHER));
         assertTrue(names.hasMoved(ONE, NAME));
         assertFalse(names.hasMoved(OTHER, NAME));
-        clock.addAndGet(WatchTimes.LEASE_AT_LEADER.toNanos());
+        clock.addAndGet(CacheLeaseTimes.LEASE_AT_LEADER.toNanos());
         assertFalse(names.hasMoved(ONE, NAME));
     }
 

@@ -3,7 +3,7 @@ package io.dbfs.cluster.leader;
 import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.member.Candidate;
 import io.dbfs.cluster.member.LeaderSettings;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.ReplicaLimits;
@@ -27,7 +27,7 @@ public final class Allocator {
     private static final int RETRY_MILLIS = 300;
 
     private final ReservedIds ids;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final ChainPolicy policy;
     private final LeaderSettings settings;
     private final Supplier<ContentsRecord> cluster;
@@ -42,7 +42,7 @@ public final class Allocator {
      */
     public Allocator(
             ReservedIds ids,
-            NodeWatch nodes,
+            NodeMonitor nodes,
             ChainPolicy policy,
             LeaderSettings settings,
             Supplier<ContentsRecord> cluster,

@@ -3,7 +3,7 @@ package io.dbfs.cluster.leader;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.LeaderCommands;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.member.ReturnedNodes;
 import io.dbfs.cluster.task.ChunkAudit;
 import io.dbfs.cluster.task.NodeWork;
@@ -37,7 +37,7 @@ final class ChunkAudits {
     private static final long LAST_CHUNK = -1;
 
     private final ContentsGroup group;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final ReturnedNodes returned;
     private final NodeWork work;
     private final ChunkIds ids;
@@ -51,7 +51,7 @@ final class ChunkAudits {
     /** The nodes that have finished an audit in this term. */
     private final Map<Integer, Stage> stages = new ConcurrentHashMap<>();
 
-    ChunkAudits(ContentsGroup group, NodeWatch nodes, ReturnedNodes returned, NodeWork work, ChunkIds ids) {
+    ChunkAudits(ContentsGroup group, NodeMonitor nodes, ReturnedNodes returned, NodeWork work, ChunkIds ids) {
         this.group = group;
         this.nodes = nodes;
         this.returned = returned;

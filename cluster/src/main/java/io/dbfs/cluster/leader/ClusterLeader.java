@@ -6,8 +6,8 @@ import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.cluster.member.LeaderSettings;
 import io.dbfs.cluster.member.Maintenance;
-import io.dbfs.cluster.member.NodeKeeper;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeLifecycle;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.member.ReturnedNodes;
 import io.dbfs.cluster.member.VoterPolicy;
 import io.dbfs.cluster.task.CompactPlanner;
@@ -16,7 +16,7 @@ import io.dbfs.cluster.task.LostChunks;
 import io.dbfs.cluster.task.NodeWork;
 import io.dbfs.cluster.task.SettlePolicy;
 import io.dbfs.cluster.task.SpaceReclaimer;
-import io.dbfs.cluster.task.SpreadKeeper;
+import io.dbfs.cluster.task.SpreadUpdater;
 import io.dbfs.cluster.task.VerifyQueue;
 import io.dbfs.cluster.task.WorkBackoff;
 import io.dbfs.common.ChunkId;
@@ -34,8 +34,8 @@ import io.dbfs.raft.HistorySweeper;
 import io.dbfs.raft.Replies;
 import io.dbfs.raft.backup.BackupService;
 import io.dbfs.raft.backup.ReleasePause;
+import io.dbfs.support.invalidation.InvalidationService;
 import io.dbfs.support.invalidation.InvalidationSubscribers;
-import io.dbfs.support.invalidation.WatchService;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,7 @@ public final class ClusterLeader implements AutoCloseable {
     private final LongSupplier nanoClock;
     private final Supplier<UUID> uuids;
     private final Supplier<String> systemId;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final LostChunks lostChunks = new LostChunks(this::isDead);
     private final ReservedIds ids;
     private final AbandonedChunkWatermark watermark;
@@ -80,9 +80,9 @@ public final class ClusterLeader implements AutoCloseable {
     private final ChunkAudits audits;
     private final Packer packer;
     private volatile boolean closed;
-    private final NodeKeeper keeper;
+    private final NodeLifecycle keeper;
     private final Maintenance maintenance;
-    private final SpreadKeeper spread;
+    private final SpreadUpdater spread;
     private final ReplicaChanges replicaChanges;
     private final ContentsService contentsService;
     private final MirrorSourceService mirrorSource;
@@ -91,7 +91,7 @@ public final class ClusterLeader implements AutoCloseable {
     private final RetainedService retained;
     private final MembersService membersService;
     private final InvalidationSubscribers subscribers;
-    private final WatchService watching;
+    private final InvalidationService watching;
     private final ChangeLogService changeLog;
     private final BackupService backup;
     private final HistoryService history;
@@ -126,7 +126,7 @@ public final class ClusterLeader implements AutoCloseable {
         this.settings = settings;
         nanoClock = time.monotonic();
         this.uuids = uuids;
-        nodes = new NodeWatch(nanoClock, settings.suspectAfter(), settings.deadAfter(), settings.restartTimeout());
+        nodes = new NodeMonitor(nanoClock, settings.suspectAfter(), settings.deadAfter(), settings.restartTimeout());
         ChunkIds chunkIds = new ChunkIds(group);
         ids = chunkIds.reserved();
         watermark = new AbandonedChunkWatermark(settings.voidAfter());
@@ -138,9 +138,9 @@ public final class ClusterLeader implements AutoCloseable {
         work = new NodeWork(copies, compactions, verify, backoff, nanoClock, settings.checkChunksEvery());
         ReturnedNodes returned = new ReturnedNodes();
         audits = new ChunkAudits(group, nodes, returned, work, chunkIds);
-        keeper = new NodeKeeper(group, nodes, returned);
+        keeper = new NodeLifecycle(group, nodes, returned);
         maintenance = new Maintenance(nodes, time.wallClock(), this::propose);
-        spread = new SpreadKeeper(group, nodes, this::propose);
+        spread = new SpreadUpdater(group, nodes, this::propose);
         replicaChanges = new ReplicaChanges(group, nodes, ids, audits::hasReported);
         Replies replies = locator.replies();
         Allocator allocator = new Allocator(
@@ -155,7 +155,7 @@ public final class ClusterLeader implements AutoCloseable {
         PackWriter packWriter = new PackWriter(group, allocator::allocate, packs, packPorts.io());
         packer = new Packer(group, nodes, settling, packWriter, settings.chunkSizeBytes(), () -> mayPack(packPorts));
         subscribers = new InvalidationSubscribers(nanoClock);
-        watching = new WatchService(
+        watching = new InvalidationService(
                 subscribers,
                 session -> group.confirmServing(),
                 failure -> replies.refusal("watch", failure),

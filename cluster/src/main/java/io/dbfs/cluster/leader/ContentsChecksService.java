@@ -2,7 +2,7 @@ package io.dbfs.cluster.leader;
 
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.member.ContentsGroup;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.task.LostChunks;
 import io.dbfs.cluster.task.NodeWork;
 import io.dbfs.cluster.task.SettlePolicy;
@@ -25,7 +25,7 @@ public final class ContentsChecksService extends ContentsChecksGrpc.ContentsChec
 
     private final ContentsGroup group;
     private final Replies replies;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final NodeWork work;
     private final SettlePolicy settling;
     private final LostChunks lost;
@@ -33,7 +33,7 @@ public final class ContentsChecksService extends ContentsChecksGrpc.ContentsChec
     public ContentsChecksService(
             ContentsGroup group,
             Replies replies,
-            NodeWatch nodes,
+            NodeMonitor nodes,
             NodeWork work,
             SettlePolicy settling,
             LostChunks lost) {

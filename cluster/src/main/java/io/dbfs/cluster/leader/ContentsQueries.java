@@ -3,7 +3,7 @@ package io.dbfs.cluster.leader;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.ReplicaCounts;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.task.LossAssessment;
 import io.dbfs.cluster.task.WholeReplicas;
 import io.dbfs.common.ChunkId;
@@ -40,9 +40,9 @@ final class ContentsQueries {
     /** A file with more extents needs a request when it is opened. */
     private static final int SMALL_MAP_EXTENTS = 4;
 
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
 
-    ContentsQueries(NodeWatch nodes) {
+    ContentsQueries(NodeMonitor nodes) {
         this.nodes = nodes;
     }
 
@@ -197,7 +197,7 @@ final class ContentsQueries {
             return last.getOffset() + Integer.toUnsignedLong(last.getLength());
         }
 
-        List<NodeAddress> nodes(NodeWatch watch) {
+        List<NodeAddress> nodes(NodeMonitor watch) {
             Set<Integer> ids = new TreeSet<>();
             chunks.values().forEach(chunk -> ids.addAll(chunk.getReplicasList()));
             return watch.addresses(ids);

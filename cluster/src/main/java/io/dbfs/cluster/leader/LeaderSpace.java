@@ -1,6 +1,6 @@
 package io.dbfs.cluster.leader;
 
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.NodeRecord;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 final class LeaderSpace {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSpace.class);
 
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final Supplier<List<Member>> members;
     private final BooleanSupplier hasLocalRoom;
     private final Consumer<String> stepDown;
@@ -28,7 +28,10 @@ final class LeaderSpace {
 
     /** {@code stepDown} gets the Raft address of the successor. */
     LeaderSpace(
-            NodeWatch nodes, Supplier<List<Member>> members, BooleanSupplier hasLocalRoom, Consumer<String> stepDown) {
+            NodeMonitor nodes,
+            Supplier<List<Member>> members,
+            BooleanSupplier hasLocalRoom,
+            Consumer<String> stepDown) {
         this.nodes = nodes;
         this.members = members;
         this.hasLocalRoom = hasLocalRoom;

@@ -3,7 +3,7 @@ package io.dbfs.cluster.leader;
 import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.cluster.member.Maintenance;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.member.ReturnedNodes;
 import io.dbfs.cluster.task.NodeWork;
 import io.dbfs.common.Errno;
@@ -61,7 +61,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
     private final ContentsGroup group;
     private final ClusterLeader leader;
     private final Replies replies;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final ReturnedNodes returned;
     private final NodeWork work;
     private final ChunkAudits audits;
@@ -71,7 +71,7 @@ final class MembersService extends MembersGrpc.MembersImplBase {
             ContentsGroup group,
             ClusterLeader leader,
             Replies replies,
-            NodeWatch nodes,
+            NodeMonitor nodes,
             ReturnedNodes returned,
             NodeWork work,
             Maintenance maintenance,

@@ -3,7 +3,7 @@ package io.dbfs.cluster.leader;
 import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.member.ContentsGroup;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -29,7 +29,7 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
     private final Replies replies;
     private final ContentsQueries queries;
     private final PackedReplies packed;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final CopiedChanges copied;
     private final HeldVersion held;
 
@@ -38,7 +38,7 @@ final class MirrorSourceService extends MirrorSourceGrpc.MirrorSourceImplBase {
             Replies replies,
             ContentsQueries queries,
             PackedReplies packed,
-            NodeWatch nodes,
+            NodeMonitor nodes,
             CopiedChanges copied,
             HeldVersion held) {
         this.held = held;

@@ -5,7 +5,7 @@ import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.cluster.member.Maintenance;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.member.RemovalPolicy;
 import io.dbfs.cluster.member.VoterPolicy;
 import io.dbfs.common.Errno;
@@ -37,10 +37,10 @@ final class NodeAdmission {
 
     private final ContentsGroup group;
     private final ClusterLeader leader;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final Maintenance maintenance;
 
-    NodeAdmission(ContentsGroup group, ClusterLeader leader, NodeWatch nodes, Maintenance maintenance) {
+    NodeAdmission(ContentsGroup group, ClusterLeader leader, NodeMonitor nodes, Maintenance maintenance) {
         this.maintenance = maintenance;
         this.group = group;
         this.leader = leader;

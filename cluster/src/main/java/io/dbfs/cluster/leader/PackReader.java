@@ -2,7 +2,7 @@ package io.dbfs.cluster.leader;
 
 import com.google.protobuf.ByteString;
 import io.dbfs.cluster.chunk.ReplicaIo;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -35,11 +35,11 @@ public final class PackReader {
     private static final int REQUEST_BYTES_MAX = 1 << 20;
 
     private final ReplicaIo io;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final ObjIntConsumer<ChunkId> suspect;
 
     /** @param suspect is told of a pack and a node whose replica is damaged or missing */
-    public PackReader(ReplicaIo io, NodeWatch nodes, ObjIntConsumer<ChunkId> suspect) {
+    public PackReader(ReplicaIo io, NodeMonitor nodes, ObjIntConsumer<ChunkId> suspect) {
         this.io = io;
         this.nodes = nodes;
         this.suspect = suspect;

@@ -5,7 +5,7 @@ import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.ReplicaCounts;
 import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.LeaderCommands;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.task.SettlePolicy;
 import io.dbfs.cluster.task.WholeReplicas;
 import io.dbfs.common.ChunkId;
@@ -49,7 +49,7 @@ public final class Packer {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     private final ContentsGroup group;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final SettlePolicy settling;
     private final PackWriter writer;
     private final int packBytes;
@@ -62,7 +62,7 @@ public final class Packer {
     /** @param isActive whether this process leads; it may block to throttle the work */
     public Packer(
             ContentsGroup group,
-            NodeWatch nodes,
+            NodeMonitor nodes,
             SettlePolicy settling,
             PackWriter writer,
             int chunkSizeBytes,

@@ -5,7 +5,7 @@ import io.dbfs.cluster.contents.state.DomainCount;
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.contents.state.Reclassification;
 import io.dbfs.cluster.member.ContentsGroup;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.ReplicaLimits;
@@ -33,12 +33,12 @@ final class ReplicaChanges {
     private static final int STEPS_PER_TICK = 5;
 
     private final ContentsGroup group;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final ReservedIds ids;
     private final IntPredicate isAudited;
     private final AtomicBoolean advancing = new AtomicBoolean();
 
-    ReplicaChanges(ContentsGroup group, NodeWatch nodes, ReservedIds ids, IntPredicate isAudited) {
+    ReplicaChanges(ContentsGroup group, NodeMonitor nodes, ReservedIds ids, IntPredicate isAudited) {
         this.group = group;
         this.nodes = nodes;
         this.ids = ids;

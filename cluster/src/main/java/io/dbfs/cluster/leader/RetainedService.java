@@ -5,7 +5,7 @@ import io.dbfs.cluster.contents.state.ContentsLimits;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.ExtentMap;
 import io.dbfs.cluster.member.ContentsGroup;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
@@ -38,10 +38,10 @@ final class RetainedService extends RetainedGrpc.RetainedImplBase {
 
     private final ContentsGroup group;
     private final Replies replies;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final PackPorts ports;
 
-    RetainedService(ContentsGroup group, Replies replies, NodeWatch nodes, PackPorts ports) {
+    RetainedService(ContentsGroup group, Replies replies, NodeMonitor nodes, PackPorts ports) {
         this.group = group;
         this.replies = replies;
         this.nodes = nodes;

@@ -15,11 +15,11 @@ import java.util.function.Consumer;
 public final class Maintenance {
     static final Duration LONGEST = Duration.ofDays(30);
 
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final InstantSource clock;
     private final Consumer<ContentsCommand> proposals;
 
-    public Maintenance(NodeWatch nodes, InstantSource clock, Consumer<ContentsCommand> proposals) {
+    public Maintenance(NodeMonitor nodes, InstantSource clock, Consumer<ContentsCommand> proposals) {
         this.nodes = nodes;
         this.clock = clock;
         this.proposals = proposals;

@@ -18,7 +18,7 @@ final class CopyTasks {
 
     private final ChunkCopier copier;
     private final BackgroundParts background;
-    private final BeatReport report;
+    private final HeartbeatReport report;
     private final Executor threads;
     private final Runnable whenDone;
     private final AtomicInteger copying = new AtomicInteger();
@@ -27,7 +27,12 @@ final class CopyTasks {
      * @param threads at least {@link #PARALLEL_MAX}, for nothing else: moves wait for bandwidth
      * @param whenDone called after each copy, to ask for more work
      */
-    CopyTasks(ChunkCopier copier, BackgroundParts background, BeatReport report, Executor threads, Runnable whenDone) {
+    CopyTasks(
+            ChunkCopier copier,
+            BackgroundParts background,
+            HeartbeatReport report,
+            Executor threads,
+            Runnable whenDone) {
         this.copier = copier;
         this.background = background;
         this.report = report;

@@ -35,5 +35,5 @@ record NodeParts(
         SupernodeAddresses supernodes,
         BackgroundParts background,
         AuditedCalls audit,
-        NodeGuests guests,
+        HostedServices guests,
         Consumer<String> failed) {}

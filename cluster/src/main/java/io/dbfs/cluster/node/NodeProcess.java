@@ -71,7 +71,7 @@ final class NodeProcess implements AutoCloseable {
     private final ChunkService chunkService;
     private final RpcServer server;
     private final ServerAddress address;
-    private final BeatReport report;
+    private final HeartbeatReport report;
     private final StorageNode node;
     private final Reporter reporter;
     private final Acceptance acceptance;
@@ -97,7 +97,7 @@ final class NodeProcess implements AutoCloseable {
         Optional<LeaderAddresses> leaders = group.map(present ->
                 new LeaderAddresses(present, this::ownAddress, parts.self().founders()));
         leader = group.flatMap(present -> leaders.map(known -> leader(present, known)));
-        report = new BeatReport();
+        report = new HeartbeatReport();
         server = serve(new CapabilityGuard(limited, (file, chunk) -> refers(group, file, chunk)));
         address = actualAddress();
         SupernodeRequests supernodes = new SupernodeRequests(channels, parts.supernodes());

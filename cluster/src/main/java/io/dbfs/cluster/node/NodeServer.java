@@ -68,7 +68,7 @@ public final class NodeServer implements AutoCloseable {
 
     /** Starts a node without further services. */
     public static NodeServer start(NodeConfig config) throws IOException {
-        return start(config, NodeGuests.NONE, TransportSecurity.off());
+        return start(config, HostedServices.NONE, TransportSecurity.off());
     }
 
     /**
@@ -80,7 +80,7 @@ public final class NodeServer implements AutoCloseable {
      *     one line for the user
      * @throws IOException if the disk fails or an address cannot be bound
      */
-    public static NodeServer start(NodeConfig config, NodeGuests guests, TransportSecurity security)
+    public static NodeServer start(NodeConfig config, HostedServices guests, TransportSecurity security)
             throws IOException {
         DataDirectory directory =
                 DataDirectory.open(config.dataDirectory(), "node", config.self().cluster());
@@ -96,7 +96,7 @@ public final class NodeServer implements AutoCloseable {
 
     private static NodeServer start(
             NodeConfig config,
-            NodeGuests guests,
+            HostedServices guests,
             TransportSecurity security,
             DataDirectory directory,
             JRaftGroups groups)

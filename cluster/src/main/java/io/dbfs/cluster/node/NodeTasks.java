@@ -34,7 +34,7 @@ final class NodeTasks {
     private final Compactor compactor;
     private final GroupCalls leader;
     private final NodeIdentity identity;
-    private final BeatReport report;
+    private final HeartbeatReport report;
     private final Executor threads;
     private final Runnable whenDone;
     private final AtomicBoolean dropping = new AtomicBoolean();
@@ -55,7 +55,7 @@ final class NodeTasks {
             CopyTasks copies,
             Compactor compactor,
             GroupCalls leader,
-            BeatReport report,
+            HeartbeatReport report,
             Executor threads,
             Runnable whenDone) {
         this.store = parts.store();

@@ -49,7 +49,7 @@ final class StorageNode {
     private final ChunkStore store;
     private final HostStatistics statistics;
     private final GroupCalls leader;
-    private final BeatReport report;
+    private final HeartbeatReport report;
     private final NodeTasks tasks;
     private final TaskReport visible;
     private final Acceptance acceptance;
@@ -71,7 +71,7 @@ final class StorageNode {
             NodeParts parts,
             JoinRequest self,
             GroupCalls leader,
-            BeatReport report,
+            HeartbeatReport report,
             NodeTasks tasks,
             TaskReport visible,
             Acceptance acceptance) {

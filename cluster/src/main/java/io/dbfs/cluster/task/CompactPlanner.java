@@ -2,7 +2,7 @@ package io.dbfs.cluster.task;
 
 import io.dbfs.cluster.contents.state.ContentsTables.RankedChunk;
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.ChunkRecord;
@@ -28,7 +28,7 @@ public final class CompactPlanner {
     /** A file is assigned again when its node has not reported for so long that it works on it. */
     private static final long TASK_NANOS = Duration.ofSeconds(15).toNanos();
 
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final WorkBackoff backoff;
     private final SettlePolicy settling;
     private final LongSupplier nanoClock;
@@ -38,7 +38,7 @@ public final class CompactPlanner {
     /** Where the pass over the wasteful chunks continues. Chunks that are still changing must not hide the others. */
     private RankedChunk cursor = RankedChunk.FIRST;
 
-    public CompactPlanner(NodeWatch nodes, WorkBackoff backoff, SettlePolicy settling, LongSupplier nanoClock) {
+    public CompactPlanner(NodeMonitor nodes, WorkBackoff backoff, SettlePolicy settling, LongSupplier nanoClock) {
         this.settling = settling;
         this.nodes = nodes;
         this.backoff = backoff;

@@ -5,7 +5,7 @@ import io.dbfs.cluster.contents.state.DomainCount;
 import io.dbfs.cluster.contents.state.FailureDomain;
 import io.dbfs.cluster.member.Candidate;
 import io.dbfs.cluster.member.FillLevels;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.ChunkId;
 import io.dbfs.proto.ChunkInfo;
 import io.dbfs.proto.ChunkRecord;
@@ -36,7 +36,7 @@ public final class CopyPlanner {
     /** Workers of a node that moves leave idle, for repairs. */
     private static final int WORKERS_RESERVED = 2;
 
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final LongSupplier nanoClock;
     private final WorkBackoff backoff;
     private final RepairScan waiting = new RepairScan();
@@ -56,7 +56,7 @@ public final class CopyPlanner {
      */
     private record Copying(long deadlineNanos, int to, int from) {}
 
-    public CopyPlanner(NodeWatch nodes, WorkBackoff backoff, LongSupplier nanoClock) {
+    public CopyPlanner(NodeMonitor nodes, WorkBackoff backoff, LongSupplier nanoClock) {
         this.nodes = nodes;
         this.backoff = backoff;
         this.nanoClock = nanoClock;

@@ -1,7 +1,7 @@
 package io.dbfs.cluster.task;
 
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.ChunkRecord;
@@ -166,7 +166,7 @@ public final class NodeWork {
     }
 
     /** What is being done and what waits, on all nodes. */
-    public ListTasksReply tasks(ContentsView view, NodeWatch nodes, LostChunks lost) {
+    public ListTasksReply tasks(ContentsView view, NodeMonitor nodes, LostChunks lost) {
         return new TaskList(view, nodes, lost).of(copies.rebalances());
     }
 

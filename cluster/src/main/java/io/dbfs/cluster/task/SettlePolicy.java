@@ -1,7 +1,7 @@
 package io.dbfs.cluster.task;
 
 import io.dbfs.cluster.contents.state.ContentsLimits;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.config.BackgroundTimer;
 import io.dbfs.proto.ChunkRecord;
 import java.time.Duration;
@@ -27,12 +27,12 @@ public final class SettlePolicy {
 
     private static final Instant NEVER = Instant.ofEpochSecond(Integer.MIN_VALUE);
 
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final InstantSource clock;
     private final AtomicLong requests = new AtomicLong();
     private volatile Instant requested = NEVER;
 
-    public SettlePolicy(NodeWatch nodes, InstantSource clock) {
+    public SettlePolicy(NodeMonitor nodes, InstantSource clock) {
         this.nodes = nodes;
         this.clock = clock;
     }

@@ -2,7 +2,7 @@ package io.dbfs.cluster.task;
 
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.member.ContentsGroup;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.proto.Health;
 import io.dbfs.proto.NodeRecord;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +19,7 @@ public final class SpaceReclaimer {
     private static final long AUDIT_TAKES_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final ContentsGroup group;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final NodeWork work;
     private final SettlePolicy settling;
     private final LongSupplier nanoClock;
@@ -27,7 +27,7 @@ public final class SpaceReclaimer {
     private long auditedNanos;
 
     public SpaceReclaimer(
-            ContentsGroup group, NodeWatch nodes, NodeWork work, SettlePolicy settling, LongSupplier nanoClock) {
+            ContentsGroup group, NodeMonitor nodes, NodeWork work, SettlePolicy settling, LongSupplier nanoClock) {
         this.settling = settling;
         this.group = group;
         this.nodes = nodes;

@@ -4,7 +4,7 @@ import io.dbfs.cluster.contents.state.ContentsTables.RankedChunk;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.contents.state.Reclassification;
 import io.dbfs.cluster.contents.state.ReplicaCounts;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.InodeId;
 import io.dbfs.proto.ChunkRecord;
@@ -30,11 +30,11 @@ final class TaskList {
     private static final int COMPACTIONS_MAX = 1000;
 
     private final ContentsView view;
-    private final NodeWatch nodes;
+    private final NodeMonitor nodes;
     private final LostChunks lost;
     private final ListTasksReply.Builder reply = ListTasksReply.newBuilder();
 
-    TaskList(ContentsView view, NodeWatch nodes, LostChunks lost) {
+    TaskList(ContentsView view, NodeMonitor nodes, LostChunks lost) {
         this.view = view;
         this.nodes = nodes;
         this.lost = lost;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.member.LeaderSettings;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.machine.ReservedIds;
@@ -39,8 +39,8 @@ class AllocatorTest {
     private long nextId = 1;
     private boolean garbage;
 
-    private final NodeWatch nodes =
-            new NodeWatch(() -> nanos, Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofMinutes(10));
+    private final NodeMonitor nodes =
+            new NodeMonitor(() -> nanos, Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofMinutes(10));
     private final Allocator allocator = new Allocator(
             new ReservedIds(4096, count -> {
                 nextId += count;

@@ -9,7 +9,7 @@ import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.cluster.member.LeaderSettings;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.member.ReturnedNodes;
 import io.dbfs.cluster.task.CompactPlanner;
 import io.dbfs.cluster.task.CopyPlanner;
@@ -40,8 +40,8 @@ final class ChunkAuditsTest {
     private static final long CHUNK = 1;
 
     private final MemoryKvStore store = new MemoryKvStore();
-    private final NodeWatch nodes =
-            new NodeWatch(() -> 0, Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofMinutes(10));
+    private final NodeMonitor nodes =
+            new NodeMonitor(() -> 0, Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofMinutes(10));
     private ContentsGroup group = open(FeatureLevel.RELEASE_0_3);
 
     private ContentsGroup open(int level) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.contents.Machine;
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.machine.ReplicatedGroup.Member;
 import io.dbfs.proto.HeartbeatRequest;
 import java.time.Duration;
@@ -21,7 +21,7 @@ final class LeaderSpaceTest {
     private static final List<Member> VOTERS =
             Stream.of(1, 2, 3).map(node -> Member.voter("node-" + node + ":2")).toList();
 
-    private final NodeWatch nodes = new NodeWatch(() -> 0, NEVER, NEVER, NEVER);
+    private final NodeMonitor nodes = new NodeMonitor(() -> 0, NEVER, NEVER, NEVER);
     private final Set<String> successors = new HashSet<>();
     private final LeaderSpace full = new LeaderSpace(nodes, () -> VOTERS, () -> false, successors::add);
 

@@ -8,7 +8,7 @@ import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.member.ContentsGroup;
 import io.dbfs.cluster.member.LeaderCommands;
 import io.dbfs.cluster.member.LeaderSettings;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.task.SettlePolicy;
 import io.dbfs.common.ChunkId;
 import io.dbfs.common.Errno;
@@ -57,7 +57,7 @@ final class PackingCluster implements ReplicaIo, AutoCloseable {
 
     final Map<Long, ByteString> chunks = new HashMap<>();
     final ContentsGroup group;
-    final NodeWatch nodes = new NodeWatch(() -> 0, Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1));
+    final NodeMonitor nodes = new NodeMonitor(() -> 0, Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1));
     Consumer<Step> atStep = step -> {};
     List<Integer> chain = List.of(1, 2);
     int reads;

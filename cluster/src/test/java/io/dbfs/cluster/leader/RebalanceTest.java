@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.cluster.contents.Machine;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.member.LeaderCommands;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.task.CompactPlanner;
 import io.dbfs.cluster.task.CopyPlanner;
 import io.dbfs.cluster.task.NodeWork;
@@ -44,8 +44,8 @@ class RebalanceTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final Machine machine = new Machine();
-    private final NodeWatch nodes =
-            new NodeWatch(nanos::get, Duration.ofHours(100), Duration.ofHours(100), Duration.ofHours(100));
+    private final NodeMonitor nodes =
+            new NodeMonitor(nanos::get, Duration.ofHours(100), Duration.ofHours(100), Duration.ofHours(100));
     private final WorkBackoff backoff = new WorkBackoff(nanos::get);
     private final NodeWork work = new NodeWork(
             new CopyPlanner(nodes, backoff, nanos::get),

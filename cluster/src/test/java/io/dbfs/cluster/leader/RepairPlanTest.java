@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.cluster.contents.ContentsMachine;
 import io.dbfs.cluster.contents.state.ContentsView;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.task.CompactPlanner;
 import io.dbfs.cluster.task.CopyPlanner;
 import io.dbfs.cluster.task.NodeWork;
@@ -46,8 +46,8 @@ class RepairPlanTest {
     private final MemoryKvStore store = new MemoryKvStore();
     private final ContentsMachine machine = new ContentsMachine();
     private final LocalGroup group = new LocalGroup(machine, store, InstantSource.system());
-    private final NodeWatch nodes =
-            new NodeWatch(nanos::get, Duration.ofHours(100), Duration.ofHours(100), Duration.ofHours(100));
+    private final NodeMonitor nodes =
+            new NodeMonitor(nanos::get, Duration.ofHours(100), Duration.ofHours(100), Duration.ofHours(100));
     private final WorkBackoff backoff = new WorkBackoff(nanos::get);
     private final VerifyQueue verify = new VerifyQueue();
     private final NodeWork work = new NodeWork(

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.dbfs.cluster.contents.Machine;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.member.ContentsGroup;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.SetReplicasRequest;
 import java.time.Duration;
@@ -20,7 +20,7 @@ final class ReplicaChangesTest {
         Machine machine = new Machine();
         machine.raise(FeatureLevel.RELEASE_0_4);
         ContentsGroup group = machine.contentsGroup();
-        NodeWatch nodes = new NodeWatch(() -> 0, Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1));
+        NodeMonitor nodes = new NodeMonitor(() -> 0, Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1));
         nodes.begin(group.readNow(ContentsView::nodes));
         Set<Integer> audited = new HashSet<>(Set.of(2, 3, 4));
         ReplicaChanges changes = new ReplicaChanges(group, nodes, new ChunkIds(group).reserved(), audited::contains);

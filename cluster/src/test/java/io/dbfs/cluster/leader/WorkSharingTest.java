@@ -7,7 +7,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.cluster.contents.Machine;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.member.LeaderCommands;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.cluster.task.CompactPlanner;
 import io.dbfs.cluster.task.CopyPlanner;
 import io.dbfs.cluster.task.LostChunks;
@@ -47,8 +47,8 @@ class WorkSharingTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final Machine machine = new Machine(3);
-    private final NodeWatch nodes =
-            new NodeWatch(nanos::get, Duration.ofSeconds(3), Duration.ofHours(1), Duration.ofHours(1));
+    private final NodeMonitor nodes =
+            new NodeMonitor(nanos::get, Duration.ofSeconds(3), Duration.ofHours(1), Duration.ofHours(1));
     private final WorkBackoff backoff = new WorkBackoff(nanos::get);
     private final NodeWork work = new NodeWork(
             new CopyPlanner(nodes, backoff, nanos::get),

@@ -28,7 +28,7 @@ class CopyTasksTest {
     /** Of a clock that stands still: what waits once waits until the end. */
     private final BackgroundBandwidth bandwidth = new BackgroundBandwidth(1, () -> 0);
 
-    private final BeatReport report = new BeatReport();
+    private final HeartbeatReport report = new HeartbeatReport();
     private final CopyTasks tasks = new CopyTasks(
             new ChunkCopier(store, channels.wire(), Duration.ofSeconds(10)),
             new BackgroundParts(bandwidth, new RunningTasks(() -> 0), ScrubProgress.inMemory(), Duration.ofDays(1)),

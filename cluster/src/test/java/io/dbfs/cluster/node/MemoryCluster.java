@@ -181,7 +181,7 @@ public final class MemoryCluster implements AutoCloseable {
                 new SupernodeAddresses(supernodes),
                 BackgroundParts.of(BackgroundSettings.DEFAULTS, ScrubProgress.inMemory()),
                 new AuditedCalls(AuditLog.NONE),
-                NodeGuests.NONE,
+                HostedServices.NONE,
                 line -> {
                     throw new IllegalStateException(line);
                 }));

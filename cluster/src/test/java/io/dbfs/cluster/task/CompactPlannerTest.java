@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.dbfs.cluster.contents.Machine;
 import io.dbfs.cluster.contents.state.ContentsView;
 import io.dbfs.cluster.member.LeaderCommands;
-import io.dbfs.cluster.member.NodeWatch;
+import io.dbfs.cluster.member.NodeMonitor;
 import io.dbfs.machine.FeatureLevel;
 import io.dbfs.proto.ChunkSlice;
 import io.dbfs.proto.CommitOperation;
@@ -22,8 +22,8 @@ final class CompactPlannerTest {
     private static final int CHUNK_BYTES = 100 << 10;
 
     private final Machine machine = new Machine();
-    private final NodeWatch nodes =
-            new NodeWatch(() -> 0, Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1));
+    private final NodeMonitor nodes =
+            new NodeMonitor(() -> 0, Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1));
     private Instant now = Instant.EPOCH.plusSeconds(60);
     private final SettlePolicy settling = new SettlePolicy(nodes, () -> now);
 

@@ -27,7 +27,7 @@ public final class ChangeLogs implements AutoCloseable {
     static final int CLIENTS_MAX = 200;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    /** An estimate for one rename or removal in a {@link NameHistory}. */
+    /** An estimate for one rename or removal in a {@link LaterNameChanges}. */
     private static final int HISTORY_ENTRY_BYTES = 400;
 
     /** The histories of all watches together use at most a quarter of the heap. */

@@ -4,7 +4,7 @@ package io.dbfs.services.watch;
  * The limits of the caches of all watches on a gateway, which together use about a quarter of the heap.
  *
  * @param directories the names and permissions in {@link WatchedTree}
- * @param formerNames the files in {@link NameHistory}
+ * @param formerNames the files in {@link LaterNameChanges}
  * @param earlyWrites the writes in {@link FileChanges} that wait for the name of their file
  */
 record WatchCaches(SharedLimit directories, SharedLimit formerNames, SharedLimit earlyWrites) {

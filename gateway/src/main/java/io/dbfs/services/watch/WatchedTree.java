@@ -42,7 +42,7 @@ final class WatchedTree implements AutoCloseable {
     private final WatchTarget target;
     private final Permissions permissions;
     private final InodeId top;
-    private final NameHistory history;
+    private final LaterNameChanges history;
     private final SharedLimit.Share cacheShare;
 
     /** Renames are applied as the history reads them. Removed directories stay, because older logs lack their permissions. */
@@ -65,10 +65,11 @@ final class WatchedTree implements AutoCloseable {
         permissions = new Permissions(target.fileSystem());
         top = target.resolver().get();
         cacheShare = caches.directories().newShare();
-        history = new NameHistory(log, historyCapacity, caches.formerNames().newShare(), this::directoryChanged);
+        history =
+                new LaterNameChanges(log, historyCapacity, caches.formerNames().newShare(), this::directoryChanged);
     }
 
-    NameHistory history() {
+    LaterNameChanges history() {
         return history;
     }
 

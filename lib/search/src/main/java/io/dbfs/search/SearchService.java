@@ -15,7 +15,7 @@ import io.dbfs.proto.FindReply;
 import io.dbfs.proto.FindRequest;
 import io.dbfs.proto.SearchIndexGrpc;
 import io.dbfs.rpc.Channels;
-import io.dbfs.search.IndexKeeper.Opened;
+import io.dbfs.search.IndexRunner.Opened;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.concurrent.Executor;
@@ -37,13 +37,13 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private final ReplicatedGroup names;
-    private final IndexKeeper<InodeIndexer> keeper;
+    private final IndexRunner<InodeIndexer> keeper;
     private final Freshness freshness;
     private final ThreadPoolExecutor threads = pool(THREADS, "search");
     /** For searches that first wait for the index, and so would keep others waiting. */
     private final ThreadPoolExecutor waiting = pool(WAITING_THREADS, "search-fresh");
 
-    public SearchService(ReplicatedGroup names, IndexKeeper<InodeIndexer> keeper, Channels channels) {
+    public SearchService(ReplicatedGroup names, IndexRunner<InodeIndexer> keeper, Channels channels) {
         this.names = names;
         this.keeper = keeper;
         freshness = new Freshness(keeper.groups(), channels, keeper.time().monotonic());

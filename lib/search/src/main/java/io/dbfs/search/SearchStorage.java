@@ -5,7 +5,7 @@ import java.io.IOException;
 import org.apache.lucene.store.Directory;
 
 /** The place of the search index. */
-public record SearchStorage(ReplicatedGroup names, Place place) implements IndexKeeper.Storage<InodeIndexer> {
+public record SearchStorage(ReplicatedGroup names, Place place) implements IndexRunner.Storage<InodeIndexer> {
     /** Opens a Lucene directory, which the caller closes. */
     @FunctionalInterface
     public interface Place {

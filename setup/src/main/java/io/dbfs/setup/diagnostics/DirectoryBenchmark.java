@@ -55,7 +55,7 @@ public record DirectoryBenchmark(int blocks, int files, int rounds) {
     private Map<String, Double> measure(Path parent) throws IOException {
         Path own = Files.createTempDirectory(parent, ".dbfs-bench");
         try {
-            return new BenchFigures(own, blocks, files, new SplittableRandom(1), System::nanoTime).measure();
+            return new BenchWorkloads(own, blocks, files, new SplittableRandom(1), System::nanoTime).measure();
         } finally {
             FileTrees.delete(own);
         }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 final class ClusterRules {
     private ClusterRules() {}
 
-    static void check(HealthSnapshot system, Consumer<Finding> found) {
+    static void check(HealthInputs system, Consumer<Finding> found) {
         for (ClusterStatus cluster : system.status().getClustersList()) {
             String subject = "cluster " + cluster.getName();
             chunks(cluster.getFigures(), subject, found);

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 final class EncryptionRules {
     private EncryptionRules() {}
 
-    static void check(HealthSnapshot system, Consumer<Finding> found) {
+    static void check(HealthInputs system, Consumer<Finding> found) {
         EncryptionStatus encryption = system.status().getEncryption();
         if (encryption.getRecoveryKey().isEmpty()) {
             return;

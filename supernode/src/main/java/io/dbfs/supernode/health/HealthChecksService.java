@@ -43,7 +43,7 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
     private final SupernodeState state;
     private final SystemStatus status;
     private final SystemActivity activity;
-    private final ActivityHistory history;
+    private final ActivityRecorder history;
     private final MountProfiles profiles;
     private final HealthMonitor monitor;
     private final InstantSource clock;
@@ -52,7 +52,7 @@ public final class HealthChecksService extends HealthChecksGrpc.HealthChecksImpl
             SupernodeState state,
             SystemStatus status,
             SystemActivity activity,
-            ActivityHistory history,
+            ActivityRecorder history,
             MountProfiles profiles,
             HealthMonitor monitor,
             InstantSource clock) {

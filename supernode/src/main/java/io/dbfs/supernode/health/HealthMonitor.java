@@ -22,7 +22,7 @@ public final class HealthMonitor {
             .thenComparing(HealthFinding::getCode)
             .thenComparing(HealthFinding::getSubject);
 
-    private final Supplier<Optional<HealthSnapshot>> system;
+    private final Supplier<Optional<HealthInputs>> system;
     private final List<HealthRule> rules;
 
     @GuardedBy("this")
@@ -36,11 +36,11 @@ public final class HealthMonitor {
     private record Key(HealthCode code, String subject) {}
 
     /** @param system takes a snapshot; empty while this process does not lead, or does not know the system yet */
-    public HealthMonitor(Supplier<Optional<HealthSnapshot>> system) {
+    public HealthMonitor(Supplier<Optional<HealthInputs>> system) {
         this(system, HealthRules.ALL);
     }
 
-    HealthMonitor(Supplier<Optional<HealthSnapshot>> system, List<HealthRule> rules) {
+    HealthMonitor(Supplier<Optional<HealthInputs>> system, List<HealthRule> rules) {
         this.system = system;
         this.rules = rules;
     }
@@ -62,15 +62,15 @@ public final class HealthMonitor {
 
     /** Checks everything again; called once a second, and after a change of the mutes. */
     public synchronized void check() {
-        Optional<HealthSnapshot> now = system.get();
-        checked = now.map(HealthSnapshot::status);
+        Optional<HealthInputs> now = system.get();
+        checked = now.map(HealthInputs::status);
         if (now.isEmpty()) {
             events.interrupt();
             since = Map.of();
             findings = List.of();
             return;
         }
-        HealthSnapshot snapshot = now.get();
+        HealthInputs snapshot = now.get();
         Map<Key, Instant> before = since;
         Map<Key, Instant> present = new HashMap<>();
         List<HealthFinding> reported = new ArrayList<>();
@@ -90,7 +90,7 @@ public final class HealthMonitor {
         events.add(snapshot.now(), snapshot.status(), findings);
     }
 
-    private static HealthFinding describe(Finding finding, Instant began, HealthSnapshot snapshot) {
+    private static HealthFinding describe(Finding finding, Instant began, HealthInputs snapshot) {
         HealthCode code = finding.code();
         return HealthFinding.newBuilder()
                 .setCode(code.name())
@@ -104,7 +104,7 @@ public final class HealthMonitor {
     }
 
     /** 0: it is not muted. */
-    private static long mutedUntil(Finding finding, HealthSnapshot snapshot) {
+    private static long mutedUntil(Finding finding, HealthInputs snapshot) {
         long now = snapshot.now().toEpochMilli();
         return snapshot.mutes().stream()
                 .filter(mute -> mute.getUntilMillis() > now && covers(mute, finding))

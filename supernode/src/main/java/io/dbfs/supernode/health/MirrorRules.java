@@ -15,7 +15,7 @@ final class MirrorRules {
 
     private MirrorRules() {}
 
-    static void check(HealthSnapshot system, Consumer<Finding> found) {
+    static void check(HealthInputs system, Consumer<Finding> found) {
         for (ClusterStatus cluster : system.status().getClustersList()) {
             ClusterFigures figures = cluster.getFigures();
             if (figures.getRetainedFiles() > 0) {

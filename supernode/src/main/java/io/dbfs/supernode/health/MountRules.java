@@ -23,7 +23,7 @@ final class MountRules {
 
     private MountRules() {}
 
-    static void check(HealthSnapshot system, Consumer<Finding> found) {
+    static void check(HealthInputs system, Consumer<Finding> found) {
         for (MountStatus mount : system.status().getMountsList()) {
             if (mount.getSilentMillis() > SILENT_MAX.toMillis()) {
                 found.accept(new Finding(
@@ -61,7 +61,7 @@ final class MountRules {
                         "contains files of user " + Integer.toUnsignedString(directory.getOwner()))));
     }
 
-    private static void missingMounts(HealthSnapshot system, Consumer<Finding> found) {
+    private static void missingMounts(HealthInputs system, Consumer<Finding> found) {
         Set<String> connected = system.status().getMountsList().stream()
                 .map(ProcessRules::subject)
                 .collect(Collectors.toSet());
@@ -78,7 +78,7 @@ final class MountRules {
         return WaitTarget.of(operation).isLock();
     }
 
-    private static void slowNodes(HealthSnapshot system, Consumer<Finding> found) {
+    private static void slowNodes(HealthInputs system, Consumer<Finding> found) {
         List<WaitTarget> slow = system.slow().stream()
                 .flatMap(mount -> mount.getOperationsList().stream())
                 .filter(operation -> operation.getWaitingMillis() > SLOW_MIN.toMillis())

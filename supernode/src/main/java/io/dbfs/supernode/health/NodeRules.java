@@ -23,7 +23,7 @@ final class NodeRules {
 
     private NodeRules() {}
 
-    static void check(HealthSnapshot system, Consumer<Finding> found) {
+    static void check(HealthInputs system, Consumer<Finding> found) {
         system.status()
                 .getClustersList()
                 .forEach(cluster -> cluster.getNodesList()
@@ -31,7 +31,7 @@ final class NodeRules {
         notJoined(system, found);
     }
 
-    private static void notJoined(HealthSnapshot system, Consumer<Finding> found) {
+    private static void notJoined(HealthInputs system, Consumer<Finding> found) {
         List<NodeStatus> nodes = system.status().getClustersList().stream()
                 .flatMap(cluster -> cluster.getNodesList().stream())
                 .toList();

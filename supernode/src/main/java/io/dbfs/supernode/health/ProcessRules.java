@@ -20,7 +20,7 @@ final class ProcessRules {
 
     private ProcessRules() {}
 
-    static void check(HealthSnapshot system, Consumer<Finding> found) {
+    static void check(HealthInputs system, Consumer<Finding> found) {
         system.status()
                 .getClustersList()
                 .forEach(cluster -> cluster.getNodesList().stream()

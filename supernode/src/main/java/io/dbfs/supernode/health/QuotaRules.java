@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 final class QuotaRules {
     private QuotaRules() {}
 
-    static void check(HealthSnapshot system, Consumer<Finding> found) {
+    static void check(HealthInputs system, Consumer<Finding> found) {
         QuotaSummary quotas = system.status().getQuotas();
         QuotaSettings settings = quotas.getSettings();
         if (settings.getDirectories() + settings.getUsers() + settings.getGroups() == 0) {

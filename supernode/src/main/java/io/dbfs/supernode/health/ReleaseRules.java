@@ -16,7 +16,7 @@ final class ReleaseRules {
 
     private ReleaseRules() {}
 
-    static void check(HealthSnapshot system, Consumer<Finding> found) {
+    static void check(HealthInputs system, Consumer<Finding> found) {
         GetStatusReply status = system.status();
         Set<String> versions = new TreeSet<>();
         status.getSupernodesList().stream().map(SupernodeStatus::getVersion).forEach(versions::add);

@@ -18,7 +18,7 @@ final class SnapshotRules {
 
     private SnapshotRules() {}
 
-    static void check(HealthSnapshot system, Consumer<Finding> found) {
+    static void check(HealthInputs system, Consumer<Finding> found) {
         SnapshotSummary summary = system.status().getSnapshots();
         Instant last = Instant.EPOCH.plusNanos(summary.getScheduledNanos());
         boolean due = summary.getScheduleList().stream()
@@ -35,7 +35,7 @@ final class SnapshotRules {
         }
     }
 
-    private static String since(Instant time, HealthSnapshot system) {
+    private static String since(Instant time, HealthInputs system) {
         return Quantities.describeTime(Duration.ofSeconds(
                 Math.max(0, Duration.between(time, system.now()).toSeconds())));
     }

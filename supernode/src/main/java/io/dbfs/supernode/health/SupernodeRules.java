@@ -20,7 +20,7 @@ final class SupernodeRules {
 
     private SupernodeRules() {}
 
-    static void check(HealthSnapshot system, Consumer<Finding> found) {
+    static void check(HealthInputs system, Consumer<Finding> found) {
         List<SupernodeStatus> supernodes = system.status().getSupernodesList();
         if (supernodes.size() < PROCESSES_MIN && !system.isLocal()) {
             found.accept(new Finding(

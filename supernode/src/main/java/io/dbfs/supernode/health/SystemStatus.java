@@ -63,7 +63,7 @@ public final class SystemStatus {
     }
 
     /** For the health checks; empty unless this process leads and all nodes have reported to it. */
-    public Optional<HealthSnapshot> snapshot() {
+    public Optional<HealthInputs> snapshot() {
         if (!state.leads()) {
             return Optional.empty();
         }
@@ -71,7 +71,7 @@ public final class SystemStatus {
             GetStatusReply status = describe(names);
             return status.getPartial()
                     ? Optional.empty()
-                    : Optional.of(new HealthSnapshot(
+                    : Optional.of(new HealthInputs(
                             withPeers(status),
                             clock.instant(),
                             slowOperations(names),

@@ -54,7 +54,7 @@ final class UnrenewedCertificates {
         });
     }
 
-    static void check(HealthSnapshot system, Consumer<Finding> found) {
+    static void check(HealthInputs system, Consumer<Finding> found) {
         for (CertificateRecord certificate : system.unrenewed()) {
             found.accept(new Finding(
                     HealthCode.CERTIFICATE_NOT_RENEWED,

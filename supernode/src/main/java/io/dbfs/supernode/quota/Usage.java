@@ -17,7 +17,7 @@ import io.dbfs.rpc.Channels;
 import io.dbfs.search.Freshness;
 import io.dbfs.search.Freshness.Progress;
 import io.dbfs.search.IndexFeed;
-import io.dbfs.search.IndexKeeper;
+import io.dbfs.search.IndexRunner;
 import io.dbfs.search.UsageIndex;
 import io.dbfs.search.UsageReader;
 import java.io.IOException;
@@ -42,7 +42,7 @@ public final class Usage implements AutoCloseable {
     /** How long one request waits for the index. The client then asks again. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    private final IndexKeeper<UsageIndex> keeper;
+    private final IndexRunner<UsageIndex> keeper;
     private final Freshness freshness;
     private final ThreadPoolExecutor waiting = new ThreadPoolExecutor(
             WAITING_THREADS,
@@ -70,7 +70,7 @@ public final class Usage implements AutoCloseable {
             }
         };
         return new Usage(
-                new IndexKeeper<>(
+                new IndexRunner<>(
                         "usage",
                         names,
                         supernodes,
@@ -81,13 +81,13 @@ public final class Usage implements AutoCloseable {
                 channels);
     }
 
-    private Usage(IndexKeeper<UsageIndex> keeper, Channels channels) {
+    private Usage(IndexRunner<UsageIndex> keeper, Channels channels) {
         this.keeper = keeper;
         this.freshness = new Freshness(keeper.groups(), channels, keeper.time().monotonic());
         waiting.allowCoreThreadTimeOut(true);
     }
 
-    private Optional<IndexKeeper.Opened<UsageIndex>> complete() {
+    private Optional<IndexRunner.Opened<UsageIndex>> complete() {
         return keeper.opened().filter(index -> index.feed().isComplete());
     }
 
@@ -98,7 +98,7 @@ public final class Usage implements AutoCloseable {
 
     /** Answers a question. Its argument is empty while the usage is being counted. */
     <R> R read(Function<Optional<UsageReader>, R> question) {
-        Optional<IndexKeeper.Opened<UsageIndex>> opened = complete();
+        Optional<IndexRunner.Opened<UsageIndex>> opened = complete();
         if (opened.isEmpty()) {
             return question.apply(Optional.empty());
         }
@@ -129,7 +129,7 @@ public final class Usage implements AutoCloseable {
 
     /** @param withoutIndex the result if the index is incomplete, or is closed meanwhile */
     private <R> CompletableFuture<R> await(Wait<R> wait, R withoutIndex) {
-        Optional<IndexKeeper.Opened<UsageIndex>> opened = complete();
+        Optional<IndexRunner.Opened<UsageIndex>> opened = complete();
         if (opened.isEmpty()) {
             return CompletableFuture.completedFuture(withoutIndex);
         }
@@ -143,7 +143,7 @@ public final class Usage implements AutoCloseable {
         }
     }
 
-    private <R> Optional<R> run(Wait<R> wait, IndexKeeper.Opened<UsageIndex> opened, long deadlineNanos) {
+    private <R> Optional<R> run(Wait<R> wait, IndexRunner.Opened<UsageIndex> opened, long deadlineNanos) {
         try {
             return Optional.of(wait.until(opened.feed(), deadlineNanos));
         } catch (InterruptedException stopping) {

@@ -7,7 +7,7 @@ import io.dbfs.machine.ReplicatedGroup;
 import io.dbfs.raft.rocksdb.RocksKvStore;
 import io.dbfs.raft.rocksdb.RocksOptions;
 import io.dbfs.search.ClusterContents;
-import io.dbfs.search.IndexKeeper;
+import io.dbfs.search.IndexRunner;
 import io.dbfs.search.UsageIndex;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /** The place of the usage index. */
 public record UsageStorage(ReplicatedGroup names, Place place, Predicate<InodeId> openOrphans)
-        implements IndexKeeper.Storage<UsageIndex> {
+        implements IndexRunner.Storage<UsageIndex> {
     private static final RocksOptions LIMITS = new RocksOptions(8 << 20, 2 << 20, 128);
     private static final Logger LOG = LoggerFactory.getLogger(UsageStorage.class);
 

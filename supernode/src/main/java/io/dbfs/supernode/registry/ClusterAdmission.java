@@ -20,11 +20,11 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class ClusterAdmission {
     private final SupernodeState state;
-    private final SystemIdKeeper ids;
+    private final SystemIdAssigner ids;
     private final RollbackGuard rollbacks;
     private final ForeignPeers foreignPeers;
 
-    public ClusterAdmission(SupernodeState state, SystemIdKeeper ids, RollbackGuard rollbacks) {
+    public ClusterAdmission(SupernodeState state, SystemIdAssigner ids, RollbackGuard rollbacks) {
         this.state = state;
         this.ids = ids;
         this.rollbacks = rollbacks;

@@ -36,7 +36,7 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
 
     private final SupernodeState state;
     private final SessionLeases leases;
-    private final SessionKeeper keeper;
+    private final SessionReaper keeper;
     private final OrphanHolders orphans;
     private final SessionOwners owners;
     private final MountProfiles profiles;
@@ -44,7 +44,7 @@ public final class SessionsService extends SessionsGrpc.SessionsImplBase {
     public SessionsService(
             SupernodeState state,
             SessionLeases leases,
-            SessionKeeper keeper,
+            SessionReaper keeper,
             OrphanHolders orphans,
             SessionOwners owners,
             MountProfiles profiles) {

@@ -42,9 +42,9 @@ public final class SnapshotsService extends SnapshotsGrpc.SnapshotsImplBase {
     private static final int TEMPORARY_MAX = 200;
 
     private final SupernodeState state;
-    private final SnapshotKeeper keeper;
+    private final SnapshotCoordinator keeper;
 
-    public SnapshotsService(SupernodeState state, SnapshotKeeper keeper) {
+    public SnapshotsService(SupernodeState state, SnapshotCoordinator keeper) {
         this.state = state;
         this.keeper = keeper;
     }

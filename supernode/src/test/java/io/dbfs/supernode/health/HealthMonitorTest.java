@@ -22,7 +22,7 @@ class HealthMonitorTest {
 
     private final HealthMonitor monitor = new HealthMonitor(
             () -> leads
-                    ? Optional.of(new HealthSnapshot(
+                    ? Optional.of(new HealthInputs(
                             GetStatusReply.getDefaultInstance(),
                             now,
                             List.of(),

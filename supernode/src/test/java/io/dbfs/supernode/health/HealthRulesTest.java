@@ -103,7 +103,7 @@ class HealthRulesTest {
     }
 
     private Set<HealthCode> find() {
-        HealthSnapshot system = new HealthSnapshot(
+        HealthInputs system = new HealthInputs(
                 status.build(),
                 NOW,
                 List.of(SlowMount.newBuilder()

@@ -44,7 +44,7 @@ final class ClusterAdmissionTest {
                 Caller.ROOT);
         final SystemIdentity identity = new SystemIdentity();
         final List<String> failures = new ArrayList<>();
-        final SystemIdKeeper ids = new SystemIdKeeper(state, identity, UUID::randomUUID, failures::add);
+        final SystemIdAssigner ids = new SystemIdAssigner(state, identity, UUID::randomUUID, failures::add);
         final RollbackGuard rollbacks = new RollbackGuard(state);
         final ClusterAdmission admission = new ClusterAdmission(state, ids, rollbacks);
 

@@ -25,7 +25,7 @@ public record GroupConfig(
         Path directory,
         Duration electionTimeout,
         ReadMode reads,
-        SnapshotPolicy snapshots,
+        RaftSnapshotPolicy snapshots,
         TransportSecurity security) {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
@@ -45,7 +45,7 @@ public record GroupConfig(
                 directory,
                 ELECTION_TIMEOUT,
                 ReadMode.LEASE,
-                SnapshotPolicy.DEFAULT,
+                RaftSnapshotPolicy.DEFAULT,
                 TransportSecurity.off());
     }
 
@@ -61,7 +61,7 @@ public record GroupConfig(
     }
 
     /** The same with another snapshot policy. */
-    GroupConfig withSnapshots(SnapshotPolicy other) {
+    GroupConfig withSnapshots(RaftSnapshotPolicy other) {
         return new GroupConfig(
                 groupId, raftAddress, initialMembers, directory, electionTimeout, reads, other, security);
     }

@@ -69,7 +69,7 @@ final class JRaftGroup implements ReplicatedGroup {
 
     private final NodeImpl node;
     private final Replica replica;
-    private final ReplicaSnapshots snapshots;
+    private final RaftSnapshots snapshots;
     private final MemberChanges changes;
     private final DurableKvStore store;
     private final LeadershipPublisher leadership;
@@ -87,7 +87,7 @@ final class JRaftGroup implements ReplicatedGroup {
             GroupConfig config,
             NodeImpl node,
             Replica replica,
-            ReplicaSnapshots snapshots,
+            RaftSnapshots snapshots,
             DurableKvStore store,
             LeadershipPublisher leadership,
             InstantSource clock,

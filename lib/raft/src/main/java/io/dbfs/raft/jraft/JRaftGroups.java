@@ -200,7 +200,7 @@ public final class JRaftGroups implements AutoCloseable {
         DurableFiles.createDirectories(ReplicaFiles.snapshot(config.directory()));
         ProtectedNodeOptions options = nodeOptions(config, initialMembers);
         DirectSends.enable(config.groupId());
-        ReplicaSnapshots snapshots = new ReplicaSnapshots(name, spec, options, background, times);
+        RaftSnapshots snapshots = new RaftSnapshots(name, spec, options, background, times);
         StorageFactory storages = snapshots.storages();
         options.setServiceFactory(storages);
         Replica replica = new Replica(name, spec, store, leadership, background, snapshots, times, members -> {
@@ -241,7 +241,7 @@ public final class JRaftGroups implements AutoCloseable {
         options.setRaftMetaUri(ReplicaFiles.vote(config.directory()).toString());
         options.setSnapshotUri(ReplicaFiles.snapshot(config.directory()).toString());
         options.setElectionTimeoutMs((int) config.electionTimeout().toMillis());
-        // ReplicaSnapshots decides when to take one.
+        // RaftSnapshots decides when to take one.
         options.setSnapshotIntervalSecs(0);
         // The reply comes when the whole snapshot is copied. The receiver reports a stalled transfer, and TCP
         // keep-alive

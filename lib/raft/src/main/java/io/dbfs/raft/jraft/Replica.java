@@ -16,7 +16,7 @@ import io.dbfs.machine.StateMachine;
 import io.dbfs.machine.runtime.Applier;
 import io.dbfs.machine.runtime.LogEntry;
 import io.dbfs.raft.jraft.peer.Peers;
-import io.dbfs.raft.jraft.storage.SnapshotFiles;
+import io.dbfs.raft.jraft.storage.RaftSnapshotFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -36,7 +36,7 @@ final class Replica extends StateMachineAdapter {
     private final Applier applier;
     private final LeadershipPublisher leadership;
     private final Executor background;
-    private final ReplicaSnapshots snapshots;
+    private final RaftSnapshots snapshots;
     private final ApplyPace pace;
     private final ReplicaTimes times;
     private final IntConsumer featureLevelRaised;
@@ -54,7 +54,7 @@ final class Replica extends StateMachineAdapter {
             WriteBehindKvStore store,
             LeadershipPublisher leadership,
             Executor background,
-            ReplicaSnapshots snapshots,
+            RaftSnapshots snapshots,
             ReplicaTimes times,
             Consumer<List<Member>> membersChanged) {
         this.name = name;
@@ -116,7 +116,7 @@ final class Replica extends StateMachineAdapter {
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
         long began = times.now();
         try {
-            store.checkpoint(SnapshotFiles.checkpoint(writer.getPath()));
+            store.checkpoint(RaftSnapshotFiles.checkpoint(writer.getPath()));
             background.execute(() -> finishSnapshot(writer, done, began));
         } catch (IOException | RuntimeException e) {
             failSnapshot(done, e);
@@ -133,7 +133,7 @@ final class Replica extends StateMachineAdapter {
         }
         LOG.info("load snapshot {}: from index {} to {}", name, store.appliedIndex(), snapshotIndex);
         try {
-            store.restore(SnapshotFiles.checkpoint(reader.getPath()));
+            store.restore(RaftSnapshotFiles.checkpoint(reader.getPath()));
             applier.restored();
             featureLevelRaised.accept(applier.featureLevel());
             return true;

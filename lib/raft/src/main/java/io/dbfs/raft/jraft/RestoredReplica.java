@@ -12,7 +12,7 @@ import io.dbfs.proto.StateOrigin;
 import io.dbfs.proto.StateRecords;
 import io.dbfs.raft.DurableKvStore;
 import io.dbfs.raft.backup.BackupReader;
-import io.dbfs.raft.jraft.storage.FirstSnapshot;
+import io.dbfs.raft.jraft.storage.InitialRaftSnapshot;
 import io.dbfs.raft.jraft.storage.ReplicaFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ public final class RestoredReplica {
             long index = RestoredState.complete(
                     spec.machine(), store, origin.getIndex(), backup.header().getTimeNanos());
             new ReplicaFiles(config.directory(), spec.state(), InstantSource.system()).endRefill();
-            FirstSnapshot.write(config.directory(), meta(backup.header(), index), store);
+            InitialRaftSnapshot.write(config.directory(), meta(backup.header(), index), store);
         } finally {
             FileTrees.delete(loaded);
         }

@@ -42,7 +42,7 @@ final class CatchUpTest {
     private static final int ONE_COPY_BYTES_MAX = STATE_BYTES + (5 << 18);
 
     private static final Duration SHORT = Duration.ofMillis(300);
-    private static final SnapshotPolicy FREQUENT = new SnapshotPolicy(SHORT, 1L << 30, 1L << 30);
+    private static final RaftSnapshotPolicy FREQUENT = new RaftSnapshotPolicy(SHORT, 1L << 30, 1L << 30);
 
     @TempDir
     Path directory;
@@ -68,7 +68,7 @@ final class CatchUpTest {
 
     @Test
     void aTransferResumesAfterARestartOfTheMember() throws Exception {
-        startLeader(SnapshotPolicy.DEFAULT);
+        startLeader(RaftSnapshotPolicy.DEFAULT);
         addStalledLearner();
         assertEquals(ReplicaHealth.State.REFILLING, health().state());
         assertTrue(
@@ -114,7 +114,7 @@ final class CatchUpTest {
     @Test
     @Tag("slow")
     void theLogIsNotKeptBeyondItsBoundAndTheMemberStillCatchesUp() throws Exception {
-        startLeader(new SnapshotPolicy(SHORT, 1L << 30, 0));
+        startLeader(new RaftSnapshotPolicy(SHORT, 1L << 30, 0));
         addStalledLearner();
         long copied = snapshotIndex(leader);
 
@@ -142,7 +142,7 @@ final class CatchUpTest {
     @Test
     @Tag("slow")
     void aLargeLogCausesASnapshotBeforeTheIntervalHasPassed() throws Exception {
-        startLeader(new SnapshotPolicy(Duration.ofMinutes(2), 2L * STATE_BYTES, 1L << 30));
+        startLeader(new RaftSnapshotPolicy(Duration.ofMinutes(2), 2L * STATE_BYTES, 1L << 30));
         long before = snapshotIndex(leader);
 
         fill("more", 3 * STATE_BYTES);
@@ -153,7 +153,7 @@ final class CatchUpTest {
     @Test
     @Tag("slow")
     void aTransferResumesAfterALostConnection() throws Exception {
-        startLeader(SnapshotPolicy.DEFAULT);
+        startLeader(RaftSnapshotPolicy.DEFAULT);
         addStalledLearner();
 
         link.cut();
@@ -166,7 +166,7 @@ final class CatchUpTest {
     @Test
     @Tag("slow")
     void aReturningMemberReusesTheFilesThatItHas() throws Exception {
-        startLeader(SnapshotPolicy.DEFAULT);
+        startLeader(RaftSnapshotPolicy.DEFAULT);
         addLearner(member);
         replicas.awaitSameDigest();
         long copied = snapshotIndex(member);
@@ -185,7 +185,7 @@ final class CatchUpTest {
     @Test
     @Tag("slow")
     void aPartialFileThatWasDamagedIsCopiedAgain() throws Exception {
-        startLeader(SnapshotPolicy.DEFAULT);
+        startLeader(RaftSnapshotPolicy.DEFAULT);
         addStalledLearner();
         replicas.stop(member);
         for (String name : names(member, "snapshot/incoming")) {
@@ -206,8 +206,8 @@ final class CatchUpTest {
     @Test
     @Tag("slow")
     void aRemovedMemberDeletesItsPartialCopy() throws Exception {
-        startLeader(SnapshotPolicy.DEFAULT);
-        replicas.snapshots = new SnapshotPolicy(Duration.ofMillis(60), 1L << 30, 1L << 30);
+        startLeader(RaftSnapshotPolicy.DEFAULT);
+        replicas.snapshots = new RaftSnapshotPolicy(Duration.ofMillis(60), 1L << 30, 1L << 30);
         addStalledLearner();
         assertEquals(List.of("incoming"), names(member, "snapshot"));
 
@@ -220,7 +220,7 @@ final class CatchUpTest {
     @Test
     @Tag("slow")
     void aMemberWithoutSpaceSaysSoAndContinuesOnceItHasSome() throws Exception {
-        startLeader(SnapshotPolicy.DEFAULT);
+        startLeader(RaftSnapshotPolicy.DEFAULT);
         replicas.startEmpty(member);
         replicas.faults().fill(member);
 
@@ -234,7 +234,7 @@ final class CatchUpTest {
     @Test
     @Tag("slow")
     void aSnapshotOfAnEarlierReleaseIsCopiedWithoutChecksums() throws Exception {
-        startLeader(SnapshotPolicy.DEFAULT);
+        startLeader(RaftSnapshotPolicy.DEFAULT);
         // More than a log segment, so that the start of the log does not reappear after the restart.
         fill("more", STATE_BYTES);
         discardLog();
@@ -293,7 +293,7 @@ final class CatchUpTest {
     @Test
     @Tag("slow")
     void aNewVoterThatMissesHeartbeatsBecomesALearnerToo() throws Exception {
-        startLeader(SnapshotPolicy.DEFAULT);
+        startLeader(RaftSnapshotPolicy.DEFAULT);
 
         assertThrows(ExecutionException.class, () -> makeVoter(member));
 
@@ -303,7 +303,7 @@ final class CatchUpTest {
     }
 
     /** Starts a leader whose state a new member can get only from a snapshot. */
-    private void startLeader(SnapshotPolicy policy) throws Exception {
+    private void startLeader(RaftSnapshotPolicy policy) throws Exception {
         replicas.snapshots = policy;
         replicas.startAs(leader, List.of(new Member(leader, true)));
         fill("state", STATE_BYTES);

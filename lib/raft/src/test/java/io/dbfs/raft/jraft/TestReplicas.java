@@ -45,7 +45,7 @@ public final class TestReplicas implements AutoCloseable {
     volatile Duration suspended = Duration.ZERO;
 
     /** The policy of the replicas that start from now on. */
-    SnapshotPolicy snapshots = SnapshotPolicy.DEFAULT;
+    RaftSnapshotPolicy snapshots = RaftSnapshotPolicy.DEFAULT;
 
     /** The monotonic clock of the replicas. JRaft's timers do not use it. */
     volatile LongSupplier nanoTime = System::nanoTime;

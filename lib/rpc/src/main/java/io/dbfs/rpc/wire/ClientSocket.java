@@ -43,7 +43,7 @@ record ClientSocket(SocketChannel channel, WireTransport transport) implements W
             transport.release();
         } catch (IOException e) {
             // Pending data is lost with the connection, as expected.
-            WireWatch.LOG.debug("close of a connection: {}", e.toString());
+            DeadlineMonitor.LOG.debug("close of a connection: {}", e.toString());
         }
     }
 }

@@ -132,7 +132,7 @@ final class HostProbe {
                 }
             }
             if (!answered) {
-                WireWatch.LOG.warn("the host of {} did not respond within {} ms", peer, answerMillis);
+                DeadlineMonitor.LOG.warn("the host of {} did not respond within {} ms", peer, answerMillis);
             }
         }
 
@@ -144,7 +144,7 @@ final class HostProbe {
                 return false;
             } catch (IOException e) {
                 // A refusal is an answer; a local error says nothing about the host.
-                WireWatch.LOG.debug("probe of {}: {}", peer, e.toString());
+                DeadlineMonitor.LOG.debug("probe of {}: {}", peer, e.toString());
                 return true;
             }
         }

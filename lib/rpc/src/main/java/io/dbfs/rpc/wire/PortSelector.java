@@ -43,7 +43,7 @@ final class PortSelector implements ServedConnection.Owner, AutoCloseable {
     /** Connections that wait for a thread. Like the following fields used only by the selector's thread. */
     private final Deque<ServedConnection> waiting = new ArrayDeque<>();
 
-    private long checkedNanos = WireWatch.CLOCK.getAsLong();
+    private long checkedNanos = DeadlineMonitor.CLOCK.getAsLong();
     private long warnedNanos = checkedNanos - WARNING_PERIOD.toNanos();
 
     PortSelector(
@@ -57,7 +57,7 @@ final class PortSelector implements ServedConnection.Owner, AutoCloseable {
         this.port = port;
         this.limits = limits;
         this.security = security;
-        memory = new PortMemory(limits.memoryBytesMax(), connections, WireWatch.CLOCK);
+        memory = new PortMemory(limits.memoryBytesMax(), connections, DeadlineMonitor.CLOCK);
         listening.configureBlocking(false);
         selector = Selector.open();
         accepts = listening.register(selector, SelectionKey.OP_ACCEPT);
@@ -99,7 +99,7 @@ final class PortSelector implements ServedConnection.Owner, AutoCloseable {
                 closeOverdue();
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
                 // An error of one connection must not stop the selector.
-                WireWatch.LOG.warn("port {}", port, e);
+                DeadlineMonitor.LOG.warn("port {}", port, e);
             }
         }
         connections.forEach(ServedConnection::close);
@@ -107,7 +107,7 @@ final class PortSelector implements ServedConnection.Owner, AutoCloseable {
             listening.close();
             selector.close();
         } catch (IOException e) {
-            WireWatch.LOG.warn("close of port {}: {}", port, e.toString());
+            DeadlineMonitor.LOG.warn("close of port {}: {}", port, e.toString());
         }
         threads.close();
     }
@@ -166,10 +166,10 @@ final class PortSelector implements ServedConnection.Owner, AutoCloseable {
 
     /** Rate-limited: a peer must not be able to fill the log. */
     private void warn(String what) {
-        long now = WireWatch.CLOCK.getAsLong();
+        long now = DeadlineMonitor.CLOCK.getAsLong();
         if (now - warnedNanos >= WARNING_PERIOD.toNanos()) {
             warnedNanos = now;
-            WireWatch.LOG.warn("port {} {}", port, what);
+            DeadlineMonitor.LOG.warn("port {} {}", port, what);
         }
     }
 
@@ -179,7 +179,7 @@ final class PortSelector implements ServedConnection.Owner, AutoCloseable {
                 channel.close();
             }
         } catch (IOException e) {
-            WireWatch.LOG.debug("close: {}", e.toString());
+            DeadlineMonitor.LOG.debug("close: {}", e.toString());
         }
     }
 
@@ -220,7 +220,7 @@ final class PortSelector implements ServedConnection.Owner, AutoCloseable {
     }
 
     private void closeOverdue() {
-        long now = WireWatch.CLOCK.getAsLong();
+        long now = DeadlineMonitor.CLOCK.getAsLong();
         if (!overduePossible || now - checkedNanos < OVERDUE_PERIOD.toNanos()) {
             return;
         }

@@ -37,7 +37,7 @@ final class ServedConnection implements PortMemory.Peer {
     private final SelectionKey key;
     private final Owner owner;
     private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
-    private volatile long idleSinceNanos = WireWatch.CLOCK.getAsLong();
+    private volatile long idleSinceNanos = DeadlineMonitor.CLOCK.getAsLong();
     private volatile WireService.@Nullable Exchanges exchanges;
     private volatile @Nullable WireService service;
     private volatile @Nullable SocketWaiter lingering;
@@ -72,7 +72,7 @@ final class ServedConnection implements PortMemory.Peer {
             }
         } catch (CancelledKeyException e) {
             // Another thread has closed it.
-            WireWatch.LOG.trace("{} has ended", connection);
+            DeadlineMonitor.LOG.trace("{} has ended", connection);
         }
     }
 
@@ -104,9 +104,9 @@ final class ServedConnection implements PortMemory.Peer {
             connection.readThrough(waiter.buffer());
             idle = serveFrames(waiter, linger, services);
         } catch (IOException e) {
-            WireWatch.LOG.debug("{}: {}", connection, e.toString());
+            DeadlineMonitor.LOG.debug("{}: {}", connection, e.toString());
         } catch (RuntimeException | OutOfMemoryError e) {
-            WireWatch.LOG.warn("{} closed by an internal error", connection, e);
+            DeadlineMonitor.LOG.warn("{} closed by an internal error", connection, e);
         } finally {
             socket.waitWith(null);
             idle = detach(waiter) && idle;
@@ -176,13 +176,13 @@ final class ServedConnection implements PortMemory.Peer {
             waiter.detach();
             return true;
         } catch (IOException e) {
-            WireWatch.LOG.debug("{}: {}", connection, e.toString());
+            DeadlineMonitor.LOG.debug("{}: {}", connection, e.toString());
             return false;
         }
     }
 
     private void becomeIdle() {
-        idleSinceNanos = WireWatch.CLOCK.getAsLong();
+        idleSinceNanos = DeadlineMonitor.CLOCK.getAsLong();
         state.set(State.IDLE);
         if (socket.channel().isOpen()) {
             watch(SelectionKey.OP_READ, true);
@@ -249,7 +249,7 @@ final class ServedConnection implements PortMemory.Peer {
 
     @Override
     public void cut(String reason) {
-        WireWatch.LOG.debug("{} is disconnected: {}", connection, reason);
+        DeadlineMonitor.LOG.debug("{} is disconnected: {}", connection, reason);
         connection.close();
     }
 

@@ -77,7 +77,7 @@ final class ServedSocket implements WireSocket {
     public int read(ByteBuffer target) throws IOException {
         int count = transport.read(target);
         while (count == 0 && target.hasRemaining()) {
-            incoming.begin(WireWatch.CLOCK.getAsLong());
+            incoming.begin(DeadlineMonitor.CLOCK.getAsLong());
             await(SelectionKey.OP_READ, "sent nothing");
             count = transport.read(target);
         }
@@ -92,7 +92,7 @@ final class ServedSocket implements WireSocket {
 
     @Override
     public void awaitWritable() throws IOException {
-        outgoing.begin(WireWatch.CLOCK.getAsLong());
+        outgoing.begin(DeadlineMonitor.CLOCK.getAsLong());
         await(SelectionKey.OP_WRITE, "took nothing");
         outgoing.end();
     }
@@ -106,10 +106,10 @@ final class ServedSocket implements WireSocket {
         if (request != null) {
             request.awaitClient();
         }
-        long startNanos = WireWatch.CLOCK.getAsLong();
+        long startNanos = DeadlineMonitor.CLOCK.getAsLong();
         boolean ready = current.await(operation, silenceMax);
         // A wake-up that was meant for a lingering thread can arrive late. The caller then tries again.
-        boolean woken = WireWatch.CLOCK.getAsLong() - startNanos < silenceMax.toNanos()
+        boolean woken = DeadlineMonitor.CLOCK.getAsLong() - startNanos < silenceMax.toNanos()
                 && !Thread.currentThread().isInterrupted();
         if (!ready && !woken && channel.isOpen()) {
             throw new SocketTimeoutException("peer " + failure + " for " + silenceMax.toSeconds() + " s");
@@ -121,13 +121,13 @@ final class ServedSocket implements WireSocket {
 
     @Override
     public void reserve(int bytes) throws IOException {
-        long now = WireWatch.CLOCK.getAsLong();
+        long now = DeadlineMonitor.CLOCK.getAsLong();
         incoming.begin(now);
         incoming.pause(now);
         try {
             memory.take(bytes, channel::isOpen);
         } finally {
-            incoming.resume(WireWatch.CLOCK.getAsLong());
+            incoming.resume(DeadlineMonitor.CLOCK.getAsLong());
         }
         reserved.addAndGet(bytes);
     }
@@ -167,7 +167,7 @@ final class ServedSocket implements WireSocket {
         if (!unsent.isEmpty() && unsentBytes.get() + left > WireConnection.PAYLOAD_BYTES_MAX) {
             throw new IOException("peer does not read its replies: " + unsentBytes + " bytes");
         }
-        takenNanos = WireWatch.CLOCK.getAsLong();
+        takenNanos = DeadlineMonitor.CLOCK.getAsLong();
         outgoing.begin(takenNanos);
         if (left > 0) {
             unsent.add(ByteBuffer.allocate(start.remaining()).put(start).flip());
@@ -207,7 +207,7 @@ final class ServedSocket implements WireSocket {
     }
 
     private void sent(long count) {
-        takenNanos = WireWatch.CLOCK.getAsLong();
+        takenNanos = DeadlineMonitor.CLOCK.getAsLong();
         outgoing.moved(count);
         unsentBytes.addAndGet(-count);
         memory.give(count);
@@ -252,7 +252,7 @@ final class ServedSocket implements WireSocket {
             channel.close();
             transport.release();
         } catch (IOException e) {
-            WireWatch.LOG.debug("close of a connection: {}", e.toString());
+            DeadlineMonitor.LOG.debug("close of a connection: {}", e.toString());
         }
         SocketWaiter current = waiter;
         if (current != null) {

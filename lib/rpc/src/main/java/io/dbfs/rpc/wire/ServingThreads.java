@@ -44,7 +44,7 @@ final class ServingThreads implements AutoCloseable {
             threads.execute(() -> run(connection));
             return true;
         } catch (RejectedExecutionException | OutOfMemoryError e) {
-            WireWatch.LOG.debug("no thread for {}: {}", connection, e.toString());
+            DeadlineMonitor.LOG.debug("no thread for {}: {}", connection, e.toString());
             return false;
         }
     }
@@ -54,7 +54,7 @@ final class ServingThreads implements AutoCloseable {
         try {
             waiter = waiter();
         } catch (IOException | OutOfMemoryError e) {
-            WireWatch.LOG.warn("{} cannot be served: {}", connection, e.toString());
+            DeadlineMonitor.LOG.warn("{} cannot be served: {}", connection, e.toString());
             connection.end();
             return;
         }

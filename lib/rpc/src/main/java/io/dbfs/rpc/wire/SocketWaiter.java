@@ -68,7 +68,7 @@ final class SocketWaiter implements Closeable {
         try {
             selector.close();
         } catch (IOException e) {
-            WireWatch.LOG.warn("close of a selector: {}", e.toString());
+            DeadlineMonitor.LOG.warn("close of a selector: {}", e.toString());
         }
     }
 }

@@ -215,7 +215,7 @@ public final class WireConnection implements Closeable {
         try {
             channel.close();
         } catch (IOException e) {
-            WireWatch.LOG.debug("close of a connection: {}", e.toString());
+            DeadlineMonitor.LOG.debug("close of a connection: {}", e.toString());
         }
     }
 

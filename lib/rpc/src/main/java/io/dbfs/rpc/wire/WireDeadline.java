@@ -20,7 +20,7 @@ public final class WireDeadline implements AutoCloseable {
     private WireDeadline(Runnable late, Duration timeout, @Nullable InetSocketAddress peer) {
         this.late = late;
         this.timeout = timeout;
-        this.startNanos = WireWatch.CLOCK.getAsLong();
+        this.startNanos = DeadlineMonitor.CLOCK.getAsLong();
         this.peer = peer;
     }
 
@@ -36,7 +36,7 @@ public final class WireDeadline implements AutoCloseable {
     /** As {@link #start(Duration, Runnable)}, but expires early if the host of {@code peer} has failed. */
     static WireDeadline start(Duration timeout, Runnable late, @Nullable InetSocketAddress peer) {
         WireDeadline deadline = new WireDeadline(late, timeout, peer);
-        WireWatch.arm(deadline);
+        DeadlineMonitor.arm(deadline);
         return deadline;
     }
 
@@ -70,7 +70,7 @@ public final class WireDeadline implements AutoCloseable {
             pass("no answer in " + timeout.toMillis() + " ms");
             return NEVER_NANOS;
         }
-        if (peer != null && WireWatch.HOSTS.isSilent(peer, startNanos, nowNanos)) {
+        if (peer != null && DeadlineMonitor.HOSTS.isSilent(peer, startNanos, nowNanos)) {
             pass("its host does not respond");
             return NEVER_NANOS;
         }
@@ -80,7 +80,7 @@ public final class WireDeadline implements AutoCloseable {
     private void pass(String why) {
         passed = why;
         disarmed = true;
-        WireWatch.disarm(this);
+        DeadlineMonitor.disarm(this);
         late.run();
     }
 
@@ -89,6 +89,6 @@ public final class WireDeadline implements AutoCloseable {
         synchronized (this) {
             disarmed = true;
         }
-        WireWatch.disarm(this);
+        DeadlineMonitor.disarm(this);
     }
 }

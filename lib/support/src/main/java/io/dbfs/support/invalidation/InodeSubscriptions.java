@@ -13,7 +13,7 @@ final class InodeSubscriptions {
 
     /** A mount that has not applied an invalidation loses its lease, and its kernel's attributes expire after that. */
     private static final long DROPPING_NANOS =
-            WatchTimes.LEASE_AT_LEADER.plus(WatchTimes.KERNEL_LEASE).toNanos();
+            CacheLeaseTimes.LEASE_AT_LEADER.plus(CacheLeaseTimes.KERNEL_LEASE).toNanos();
 
     private final LongSupplier nanoTime;
 

@@ -118,7 +118,7 @@ final class InvalidationSubscriber {
         this.limited = limited;
         this.later = later;
         this.cached = new InodeSubscriptions(nanoTime);
-        this.answeredAtNanos = nanoTime.getAsLong() - WatchTimes.LEASE_AT_LEADER.toNanos();
+        this.answeredAtNanos = nanoTime.getAsLong() - CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
     }
 
     long session() {
@@ -428,6 +428,6 @@ final class InvalidationSubscriber {
 
     @GuardedBy("this")
     private long leaseNanosLeft() {
-        return WatchTimes.LEASE_AT_LEADER.toNanos() - (nanoTime.getAsLong() - answeredAtNanos);
+        return CacheLeaseTimes.LEASE_AT_LEADER.toNanos() - (nanoTime.getAsLong() - answeredAtNanos);
     }
 }

@@ -38,7 +38,7 @@ public final class InvalidationSubscribers {
      * latest changes are unknown here.
      */
     public void succeed() {
-        graceEndsNanos = nanoTime.getAsLong() + WatchTimes.LEASE_AT_LEADER.toNanos();
+        graceEndsNanos = nanoTime.getAsLong() + CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
         watchers.forEach(InvalidationSubscriber::everythingChanged);
     }
 
@@ -150,7 +150,7 @@ public final class InvalidationSubscribers {
 
     /**
      * Files changed. Completes when no mount except the originator serves an older version from its cache: often at once, and
-     * always within {@link WatchTimes#LEASE_AT_LEADER}.
+     * always within {@link CacheLeaseTimes#LEASE_AT_LEADER}.
      */
     public CompletableFuture<Void> contentsChanged(Collection<Long> inodes, long originator) {
         return notifyOthers(originator, !inodes.isEmpty(), watcher -> watcher.changed(List.of(), List.of(), inodes));

@@ -254,7 +254,7 @@ final class InvalidationSubscribersTest {
     void nobodyWaitsForNamesOfAMountWhoseLeaseHasRunOut() {
         begin();
         watchers.watchNames(HERE, List.of(1L));
-        nowNanos += WatchTimes.LEASE_AT_LEADER.toNanos();
+        nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
         change(List.of(1L), List.of(entry("a")), THERE);
         watcher.answer(2);
         assertFalse(watchers.namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE)
@@ -272,7 +272,7 @@ final class InvalidationSubscribersTest {
             assertFalse(watchers.namesChanged(List.of(directory), List.of(removed), List.of(), THERE)
                     .isDone());
         }
-        nowNanos += WatchTimes.LEASE_AT_LEADER.toNanos();
+        nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
         change(List.of(1L), List.of(entry("a")), THERE);
     }
 
@@ -281,7 +281,7 @@ final class InvalidationSubscribersTest {
         watchers.succeed();
         assertFalse(watchers.namesChanged(List.of(1L), List.of(entry("a")), List.of(), THERE)
                 .isDone());
-        nowNanos += WatchTimes.LEASE_AT_LEADER.toNanos();
+        nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
         change(List.of(1L), List.of(entry("a")), THERE);
     }
 
@@ -366,7 +366,7 @@ final class InvalidationSubscribersTest {
     void aMountThatHasBeenSilentForItsLeaseIsNotWaitedFor() {
         begin();
         watchers.watch(HERE, List.of(FILE));
-        nowNanos += WatchTimes.LEASE_AT_LEADER.toNanos();
+        nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
         assertTrue(watchers.contentsChanged(List.of(FILE), THERE).isDone());
     }
 
@@ -376,7 +376,7 @@ final class InvalidationSubscribersTest {
         watchers.watch(HERE, List.of(FILE));
         watcher.end();
         assertFalse(watchers.contentsChanged(List.of(FILE), THERE).isDone());
-        nowNanos += WatchTimes.LEASE_AT_LEADER.toNanos();
+        nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
         assertTrue(watchers.contentsChanged(List.of(FILE), THERE).isDone());
         assertTrue(watcher.isExpired());
     }
@@ -387,7 +387,7 @@ final class InvalidationSubscribersTest {
         watcher.end();
         watchers.watch(HERE, List.of(FILE));
         assertFalse(watchers.contentsChanged(List.of(FILE), THERE).isDone());
-        nowNanos += WatchTimes.LEASE_AT_LEADER.toNanos();
+        nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
         assertTrue(watchers.contentsChanged(List.of(FILE), THERE).isDone());
     }
 
@@ -397,7 +397,7 @@ final class InvalidationSubscribersTest {
         watchers.succeed();
         assertTrue(only().getEverything());
         assertFalse(watchers.contentsChanged(List.of(FILE), THERE).isDone());
-        nowNanos += WatchTimes.LEASE_AT_LEADER.toNanos();
+        nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
         assertTrue(watchers.contentsChanged(List.of(FILE), THERE).isDone());
     }
 
@@ -487,7 +487,7 @@ final class InvalidationSubscribersTest {
         watcher.end();
         assertTrue(watchers.sending(HERE, List.of(FILE)).isDone());
         assertTrue(chmodWaits(FILE, 1));
-        nowNanos += WatchTimes.LEASE_AT_LEADER.toNanos();
+        nowNanos += CacheLeaseTimes.LEASE_AT_LEADER.toNanos();
         assertFalse(chmodWaits(FILE, 1));
         watchers.succeed();
         assertTrue(chmodWaits(FILE, 1));
@@ -501,7 +501,9 @@ final class InvalidationSubscribersTest {
         }
         assertTrue(only().getEverything());
         assertTrue(chmodWaits(Long.SIZE, 1));
-        nowNanos += WatchTimes.LEASE_AT_LEADER.plus(WatchTimes.KERNEL_LEASE).toNanos();
+        nowNanos += CacheLeaseTimes.LEASE_AT_LEADER
+                .plus(CacheLeaseTimes.KERNEL_LEASE)
+                .toNanos();
         watcher.answer(2);
         assertFalse(chmodWaits(Long.SIZE, 1));
     }

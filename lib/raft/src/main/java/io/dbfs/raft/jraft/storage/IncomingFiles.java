@@ -30,7 +30,7 @@ final class IncomingFiles {
     }
 
     /** Deletes everything that is of no use for a snapshot with these files. */
-    void keepOnly(List<SnapshotFile> files) throws IOException {
+    void keepOnly(List<RaftSnapshotFile> files) throws IOException {
         Set<Path> useful = files.stream()
                 .filter(file -> file.checksum().isPresent())
                 .flatMap(file -> Stream.of(complete(file), partial(file)))
@@ -43,7 +43,7 @@ final class IncomingFiles {
     }
 
     /** Takes a file from the replica's own snapshot instead of downloading it, if it has the same contents there. */
-    void reuse(SnapshotFile file, Path own) throws IOException {
+    void reuse(RaftSnapshotFile file, Path own) throws IOException {
         if (file.checksum().isPresent()
                 && !isComplete(file)
                 && Files.exists(own)
@@ -54,19 +54,19 @@ final class IncomingFiles {
         }
     }
 
-    boolean isComplete(SnapshotFile file) {
+    boolean isComplete(RaftSnapshotFile file) {
         return Files.exists(complete(file));
     }
 
     /** How much of a file is there. */
-    long bytesOf(SnapshotFile file) throws IOException {
+    long bytesOf(RaftSnapshotFile file) throws IOException {
         if (isComplete(file)) {
             return file.bytes();
         }
         return Files.exists(partial(file)) ? Files.size(partial(file)) : 0;
     }
 
-    OutputStream append(SnapshotFile file) throws IOException {
+    OutputStream append(RaftSnapshotFile file) throws IOException {
         return Files.newOutputStream(partial(file), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
@@ -75,7 +75,7 @@ final class IncomingFiles {
      *
      * @throws TransferException if it is damaged, for example by a power failure during the download; it is deleted then
      */
-    void finish(SnapshotFile file) throws IOException, TransferException {
+    void finish(RaftSnapshotFile file) throws IOException, TransferException {
         Path partial = partial(file);
         FileChecksum found = FileChecksum.of(partial);
         FileChecksum expected = file.checksum().orElse(found);
@@ -88,7 +88,7 @@ final class IncomingFiles {
     }
 
     /** Where a file is once it is finished. */
-    Path complete(SnapshotFile file) {
+    Path complete(RaftSnapshotFile file) {
         String checksum = file.checksum().map(FileChecksum::toString).orElse("unverified");
         return directory.resolve(Path.of(file.name()).getFileName() + "." + checksum);
     }
@@ -97,7 +97,7 @@ final class IncomingFiles {
         FileTrees.delete(directory);
     }
 
-    private Path partial(SnapshotFile file) {
+    private Path partial(RaftSnapshotFile file) {
         return Path.of(complete(file) + ".part");
     }
 }

@@ -1,0 +1,9 @@
+package io.dbfs.console;
+
+/**
+ * Something to change.
+ *
+ * @param page shows the result
+ * @param action such as "drain"
+ */
+public record PageAction(ConsolePage page, String action, PageArguments arguments) {}

@@ -1,9 +1,0 @@
-package io.dbfs.console;
-
-/**
- * Something to change.
- *
- * @param page shows the result
- * @param action such as "drain"
- */
-public record PageOrder(ConsolePage page, String action, PageArguments arguments) {}

@@ -1,0 +1,48 @@
+package io.dbfs.supernode.health;
+
+import io.dbfs.proto.CertificateRecord;
+import io.dbfs.proto.ExpectedMount;
+import io.dbfs.proto.FindingMute;
+import io.dbfs.proto.GetStatusReply;
+import io.dbfs.proto.RecoveryDirectory;
+import io.dbfs.proto.SlowMount;
+import io.dbfs.rpc.HostPort;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * What the leader knows of the system at one moment.
+ *
+ * @param now by the leader's clock
+ * @param slow operations that have waited for longer than a second
+ * @param mutes what administrators have hidden; some may be over
+ * @param recovered directories below /lost+found that contain files
+ * @param unrenewed certificates of administrators and clients whose renewal is overdue
+ * @param expectedMounts the persistent mounts
+ */
+public record HealthInputs(
+        GetStatusReply status,
+        Instant now,
+        List<SlowMount> slow,
+        List<FindingMute> mutes,
+        List<RecoveryDirectory> recovered,
+        List<CertificateRecord> unrenewed,
+        List<ExpectedMount> expectedMounts) {
+    public HealthInputs {
+        slow = List.copyOf(slow);
+        mutes = List.copyOf(mutes);
+        unrenewed = List.copyOf(unrenewed);
+        recovered = List.copyOf(recovered);
+        expectedMounts = List.copyOf(expectedMounts);
+    }
+
+    /** Whether it is a system for one host, as {@code dbfs up} makes: it can have neither copies nor guests elsewhere. */
+    boolean isLocal() {
+        return status.getSupernodesList().stream().allMatch(supernode -> isLoopback(supernode.getAddress()));
+    }
+
+    private static boolean isLoopback(String address) {
+        String host = HostPort.parse(address).host();
+        return host.startsWith("127.") || host.equals("localhost") || host.equals("::1");
+    }
+}
