@@ -1,10 +1,18 @@
 package io.dbfs.cli;
 
+import io.dbfs.cli.base.NamedCommand;
+import io.dbfs.cli.files.FileCommands;
+import io.dbfs.cli.monitor.MonitoringCommands;
+import io.dbfs.cli.security.AccessCommands;
+import io.dbfs.cli.server.ServerCommands;
+import io.dbfs.cli.start.StartCommands;
+import io.dbfs.cli.storage.StorageCommands;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
+import java.util.stream.Stream;
+import picocli.CommandLine.HelpCommand;
 
 /** The groups in which {@code dbfs --help} and the command reference list the top-level commands. */
-public enum CommandGroup {
+enum CommandGroup {
     GETTING_STARTED("Getting started"),
     FILES("Files"),
     MONITORING("Monitoring"),
@@ -12,11 +20,8 @@ public enum CommandGroup {
     SECURITY("Security"),
     SERVERS("Servers");
 
-    /** A root command that assigns its subcommands to groups. */
-    public interface Members {
-        /** Returns the names of the commands in a group, in the order in which they are listed. */
-        List<String> commandsOf(CommandGroup group);
-    }
+    private static final List<NamedCommand> HELP = List.of(
+            new NamedCommand("completion", CompletionCommand.class), new NamedCommand("help", HelpCommand.class));
 
     private final String title;
 
@@ -24,13 +29,23 @@ public enum CommandGroup {
         this.title = title;
     }
 
-    /** Returns the heading of this group. */
-    public String title() {
+    String title() {
         return title;
     }
 
-    /** Returns the names of the commands in this group. */
-    public List<String> commands(CommandSpec root) {
-        return ((Members) root.userObject()).commandsOf(this);
+    List<NamedCommand> commands() {
+        return switch (this) {
+            case GETTING_STARTED ->
+                Stream.concat(StartCommands.ALL.stream(), HELP.stream()).toList();
+            case FILES -> FileCommands.ALL;
+            case MONITORING -> MonitoringCommands.ALL;
+            case STORAGE -> StorageCommands.ALL;
+            case SECURITY -> AccessCommands.ALL;
+            case SERVERS -> ServerCommands.ALL;
+        };
+    }
+
+    List<String> names() {
+        return commands().stream().map(NamedCommand::name).toList();
     }
 }

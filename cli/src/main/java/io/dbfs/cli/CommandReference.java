@@ -48,7 +48,7 @@ final class CommandReference {
                 + " a *cluster* is a group of storage nodes.");
         for (CommandGroup group : CommandGroup.values()) {
             item("**" + group.title() + ":** "
-                    + group.commands(root).stream()
+                    + group.names().stream()
                             .map(name -> link(CommandTree.child(root, name)))
                             .collect(Collectors.joining(", ")));
         }
@@ -70,7 +70,7 @@ final class CommandReference {
 
     private void group(CommandGroup group) {
         heading("## " + group.title());
-        group.commands(root).stream()
+        group.names().stream()
                 .flatMap(name -> CommandTree.all(CommandTree.child(root, name)).stream())
                 .forEach(this::command);
     }

@@ -3,6 +3,7 @@ package io.dbfs.cli;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.CommandFactory;
 import io.dbfs.cli.base.CommonOptions;
+import io.dbfs.cli.base.NamedCommand;
 import io.dbfs.cli.base.SystemChoice;
 import io.dbfs.cli.files.FilesCommand;
 import io.dbfs.cli.log.JournalLines;
@@ -41,7 +42,7 @@ import picocli.CommandLine.TypeConversionException;
             "4:`dbfs status` found a Raft replica that is not running, or `dbfs whatif` predicts data loss or an"
                     + " outage."
         })
-public final class Dbfs extends BaseCommand implements CommandFactory, CommandGroup.Members {
+public final class Dbfs extends BaseCommand implements CommandFactory {
 
     private static final Set<String> NEVER_LOG = Set.of("dbfs completion", "dbfs config keys", "dbfs version");
 
@@ -72,7 +73,7 @@ public final class Dbfs extends BaseCommand implements CommandFactory, CommandGr
         return commandLine(Commands.ALL);
     }
 
-    private static CommandLine commandLine(List<Commands.Entry> commands) {
+    private static CommandLine commandLine(List<NamedCommand> commands) {
         Logs.quietLibraries();
         CommandLine line = new CommandLine(new Dbfs());
         commands.forEach(command -> line.addSubcommand(command.name(), command.type()));
@@ -135,14 +136,6 @@ public final class Dbfs extends BaseCommand implements CommandFactory, CommandGr
     @Override
     public CommandLine parserFor(String name) {
         return commandLine(Commands.neededFor(name));
-    }
-
-    @Override
-    public List<String> commandsOf(CommandGroup group) {
-        return Commands.ALL.stream()
-                .filter(command -> command.group() == group)
-                .map(Commands.Entry::name)
-                .toList();
     }
 
     private static int wrongArguments(ParameterException wrong, String[] arguments) {

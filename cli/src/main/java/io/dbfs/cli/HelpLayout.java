@@ -56,14 +56,14 @@ public final class HelpLayout {
 
     private static String groupedCommands(Help help) {
         int width = Arrays.stream(CommandGroup.values())
-                .flatMap(group -> group.commands(help.commandSpec()).stream())
+                .flatMap(group -> group.names().stream())
                 .mapToInt(String::length)
                 .max()
                 .orElse(0);
         StringBuilder text = new StringBuilder();
         for (CommandGroup group : CommandGroup.values()) {
             text.append('\n').append(group.title()).append(":\n");
-            for (String name : group.commands(help.commandSpec())) {
+            for (String name : group.names()) {
                 text.append("  ")
                         .append(name)
                         .append(" ".repeat(width - name.length() + 2))

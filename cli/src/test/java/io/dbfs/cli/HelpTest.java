@@ -51,7 +51,7 @@ final class HelpTest {
                         .sorted()
                         .toList(),
                 Arrays.stream(CommandGroup.values())
-                        .flatMap(group -> group.commands(Dbfs.commandLine().getCommandSpec()).stream())
+                        .flatMap(group -> group.names().stream())
                         .sorted()
                         .toList(),
                 "the names in Commands must match the annotations");
@@ -67,7 +67,7 @@ final class HelpTest {
                     .takeWhile(line -> !line.isEmpty())
                     .map(line -> line.strip().split(" ", 2)[0])
                     .toList();
-            assertEquals(group.commands(Dbfs.commandLine().getCommandSpec()), listed);
+            assertEquals(group.names(), listed);
         }
     }
 
