@@ -30,7 +30,7 @@ import io.dbfs.client.inode.UnsyncedFiles;
 import io.dbfs.client.lease.MountCaches;
 import io.dbfs.client.lock.FileLocks;
 import io.dbfs.client.lock.LockTimeouts;
-import io.dbfs.client.model.Restarts;
+import io.dbfs.client.model.MountIdentity.Restarts;
 import io.dbfs.client.operations.AttributeChanges;
 import io.dbfs.client.operations.CacheEviction;
 import io.dbfs.client.operations.Directories;

@@ -1,6 +1,6 @@
 package io.dbfs.client;
 
-import io.dbfs.client.model.Restarts;
+import io.dbfs.client.model.MountIdentity.Restarts;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;
 import io.dbfs.common.buffer.HeapBudget;

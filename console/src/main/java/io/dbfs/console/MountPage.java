@@ -5,7 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.dbfs.admin.AdminClient;
 import io.dbfs.admin.json.JsonText;
-import io.dbfs.admin.status.ActivityView;
+import io.dbfs.admin.status.HealthAdmin.ActivityView;
 import io.dbfs.proto.ActivityGrouping;
 import io.dbfs.proto.ClusterStatus;
 import io.dbfs.proto.GetStatusReply;

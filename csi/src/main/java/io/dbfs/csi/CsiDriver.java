@@ -1,8 +1,22 @@
 package io.dbfs.csi;
 
+import com.google.protobuf.BoolValue;
+import io.dbfs.common.Version;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.security.SecurityDirectory;
+import io.dbfs.proto.csi.IdentityGrpc;
+import io.dbfs.proto.csi.InfoRequest;
+import io.dbfs.proto.csi.NoFields;
+import io.dbfs.proto.csi.PluginCapabilities;
+import io.dbfs.proto.csi.PluginCapability;
+import io.dbfs.proto.csi.PluginInfo;
+import io.dbfs.proto.csi.ProbeReply;
+import io.dbfs.proto.csi.RegisteredPlugin;
+import io.dbfs.proto.csi.RegistrationGrpc;
+import io.dbfs.proto.csi.RegistrationStatus;
+import io.dbfs.proto.csi.RegistrationStatusReply;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -110,5 +124,98 @@ public final class CsiDriver implements AutoCloseable {
             LOG.info("calls still in progress are aborted when the process exits");
         }
         volumes.ifPresent(VolumeSystem::close);
+    }
+
+    /** Says who the driver is, and whether it can be used. */
+    private static final class CsiIdentity extends IdentityGrpc.IdentityImplBase {
+        private final CsiCalls calls;
+        private final boolean managesVolumes;
+        private final BooleanSupplier ready;
+
+        /** @param managesVolumes whether {@link CsiController} is served */
+        CsiIdentity(CsiCalls calls, boolean managesVolumes, BooleanSupplier ready) {
+            this.calls = calls;
+            this.managesVolumes = managesVolumes;
+            this.ready = ready;
+        }
+
+        @Override
+        public void getPluginInfo(NoFields request, StreamObserver<PluginInfo> caller) {
+            calls.answer(
+                    caller,
+                    () -> PluginInfo.newBuilder()
+                            .setName(CsiDriver.NAME)
+                            .setVendorVersion(Version.current())
+                            .build());
+        }
+
+        @Override
+        public void getPluginCapabilities(NoFields request, StreamObserver<PluginCapabilities> caller) {
+            PluginCapabilities.Builder capabilities = PluginCapabilities.newBuilder();
+            if (managesVolumes) {
+                capabilities.addCapabilities(PluginCapability.newBuilder()
+                        .setService(PluginCapability.Service.newBuilder()
+                                .setType(PluginCapability.Service.Type.CONTROLLER_SERVICE)));
+                capabilities
+                        .addCapabilitiesBuilder()
+                        .getVolumeExpansionBuilder()
+                        .setType(PluginCapability.VolumeExpansion.Type.ONLINE);
+            }
+            calls.answer(caller, capabilities::build);
+        }
+
+        @Override
+        public void probe(NoFields request, StreamObserver<ProbeReply> caller) {
+            calls.answer(
+                    caller,
+                    () -> ProbeReply.newBuilder()
+                            .setReady(BoolValue.of(ready.getAsBoolean()))
+                            .build());
+        }
+    }
+
+    /** Says to the kubelet where the driver is served. The kubelet calls again after a failure. Thread-safe. */
+    private static final class KubeletRegistration extends RegistrationGrpc.RegistrationImplBase {
+
+        private static final String STORAGE_DRIVER = "CSIPlugin";
+        /** Of the Container Storage Interface; the kubelet only compares the first number. */
+        private static final String INTERFACE_VERSION = "1.0.0";
+
+        private final CsiCalls calls;
+        private final Path driver;
+
+        /** @param driver the driver's socket */
+        KubeletRegistration(CsiCalls calls, Path driver) {
+            this.calls = calls;
+            this.driver = driver;
+        }
+
+        /** The socket to serve at, in the directory where the kubelet looks for plugins. */
+        static Path socketIn(Path directory) {
+            return directory.resolve(CsiDriver.NAME + "-reg.sock");
+        }
+
+        @Override
+        public void getInfo(InfoRequest request, StreamObserver<RegisteredPlugin> caller) {
+            calls.answer(
+                    caller,
+                    () -> RegisteredPlugin.newBuilder()
+                            .setType(STORAGE_DRIVER)
+                            .setName(CsiDriver.NAME)
+                            .setEndpoint(driver.toString())
+                            .addSupportedVersions(INTERFACE_VERSION)
+                            .build());
+        }
+
+        @Override
+        public void notifyRegistrationStatus(
+                RegistrationStatus status, StreamObserver<RegistrationStatusReply> caller) {
+            if (status.getPluginRegistered()) {
+                LOG.info("registered with the kubelet");
+            } else {
+                LOG.warn("the kubelet has refused the driver: {}", status.getError());
+            }
+            calls.answer(caller, RegistrationStatusReply::getDefaultInstance);
+        }
     }
 }

@@ -1,7 +1,7 @@
 package io.dbfs.csi;
 
 import io.dbfs.natives.LocalFile;
-import io.dbfs.natives.LocalSpace;
+import io.dbfs.natives.LocalFile.LocalSpace;
 import io.dbfs.natives.NativeException;
 import io.dbfs.proto.csi.NoFields;
 import io.dbfs.proto.csi.NodeCapabilities;

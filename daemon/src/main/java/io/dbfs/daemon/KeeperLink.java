@@ -1,10 +1,11 @@
 package io.dbfs.daemon;
 
-import io.dbfs.client.model.Restarts;
+import io.dbfs.client.model.MountIdentity.Restarts;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.concurrent.DaemonThreads;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.takeover.KeptStore;
+import io.dbfs.common.takeover.SharedMemory;
 import io.dbfs.daemon.keeper.Keeper;
 import io.dbfs.daemon.keeper.KeeperSocket;
 import io.dbfs.daemon.keeper.KeeperSocket.Message;
@@ -14,8 +15,12 @@ import io.dbfs.daemon.process.RunningProcess;
 import io.dbfs.fuse.Adapter;
 import io.dbfs.fuse.Mount;
 import io.dbfs.fuse.MountTable;
+import io.dbfs.fuse.libfuse.KilledDaemons;
+import io.dbfs.natives.MemoryFile;
 import io.dbfs.natives.ReadableFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -223,5 +228,38 @@ public final class KeeperLink {
         LOG.error("this daemon cannot take the mount over: {}", failure.getMessage(), failure);
         failed(failure);
         Runtime.getRuntime().halt(EX_SOFTWARE);
+    }
+
+    /** The shared memory of a mount, mapped into this daemon. */
+    private record MappedMemory(MemoryFile mapped) implements SharedMemory {
+        /** Only address space. It has room for the largest write buffer in segments of either size. */
+        private static final long SIZE_BYTES = 40L << 30;
+
+        static MappedMemory create() throws IOException {
+            return new MappedMemory(MemoryFile.create(KilledDaemons.KEPT_MEMORY, SIZE_BYTES));
+        }
+
+        static MappedMemory of(ReadableFile file) throws IOException {
+            return new MappedMemory(MemoryFile.map(file, SIZE_BYTES));
+        }
+
+        @Override
+        public long sizeBytes() {
+            return SIZE_BYTES;
+        }
+
+        @Override
+        public ByteBuffer slice(long offset, int bytes) {
+            return mapped.slice(offset, bytes);
+        }
+
+        @Override
+        public void discard(long offset, long bytes) {
+            try {
+                mapped.discard(offset, bytes);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }

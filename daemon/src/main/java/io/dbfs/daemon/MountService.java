@@ -5,7 +5,7 @@ import io.dbfs.client.SquashedFileSystem;
 import io.dbfs.client.connection.CertificateDiagnosis;
 import io.dbfs.client.connection.CertificateRenewal;
 import io.dbfs.client.connection.CertificateRenewer;
-import io.dbfs.client.model.Restarts;
+import io.dbfs.client.model.MountIdentity.Restarts;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.Errno;
 import io.dbfs.common.FsException;

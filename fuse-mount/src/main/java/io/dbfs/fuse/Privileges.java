@@ -9,6 +9,11 @@ import io.dbfs.common.access.InodeAccess;
 import io.dbfs.common.access.SetIdRules;
 import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 
@@ -72,5 +77,34 @@ public final class Privileges {
     private FileUser user(Caller caller, InodeAccess file) {
         boolean member = (file.mode() & SetIdRules.SET_GROUP_ID) != 0 && groups.include(caller, file.gid());
         return new FileUser(caller.uid(), member ? Set.of(file.gid()) : Set.of());
+    }
+
+    /** Group membership from proc(5). */
+    static final class ProcGroups implements Groups {
+        private static final String KEY = "Groups:";
+
+        @Override
+        public boolean include(Caller caller, int gid) {
+            return caller.gid() == gid || (caller.pid() > 0 && names(status(caller.pid()), gid));
+        }
+
+        /** Empty if the process has ended or is not accessible: then only its primary group counts. */
+        private static String status(int pid) {
+            try {
+                return Files.readString(Path.of("/proc", Integer.toString(pid), "status"), StandardCharsets.ISO_8859_1);
+            } catch (IOException gone) {
+                return "";
+            }
+        }
+
+        /** Whether a {@code /proc/PID/status} lists the group among the supplementary ones. */
+        static boolean names(String status, int gid) {
+            String wanted = Integer.toUnsignedString(gid);
+            return status.lines()
+                    .filter(line -> line.startsWith(KEY))
+                    .flatMap(line ->
+                            Arrays.stream(line.substring(KEY.length()).strip().split(" ")))
+                    .anyMatch(wanted::equals);
+        }
     }
 }

@@ -8,6 +8,7 @@ import io.dbfs.common.AttributeChange;
 import io.dbfs.common.Caller;
 import io.dbfs.common.InodeId;
 import io.dbfs.common.Name;
+import io.dbfs.fuse.Privileges.ProcGroups;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

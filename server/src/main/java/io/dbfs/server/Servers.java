@@ -7,7 +7,9 @@ import io.dbfs.cluster.node.NodeServer;
 import io.dbfs.common.config.Schema;
 import io.dbfs.common.config.ServerAddress;
 import io.dbfs.common.log.LogFormat;
+import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.Role;
+import io.dbfs.daemon.process.ProcessMetrics;
 import io.dbfs.rpc.HostPort;
 import io.dbfs.server.encryption.ProtectedServer;
 import io.dbfs.server.encryption.ProtectedServer.Running;
@@ -20,6 +22,8 @@ import io.dbfs.supernode.SupernodeServer;
 import io.dbfs.supernode.backup.BackupPolicy;
 import io.dbfs.support.audit.AuditLog;
 import io.dbfs.support.audit.AuditedCalls;
+import io.dbfs.support.http.MetricsEndpoint;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -250,4 +254,33 @@ public final class Servers {
      */
     public record Server(
             String name, Consumer<Consumer<String>> status, CompletableFuture<String> failed, AutoCloseable handle) {}
+
+    /** The metrics of a server, and the endpoint that its configuration may name. */
+    private static final class ServerMetrics implements Closeable {
+        private static final String ROLE = "role";
+
+        private final Metrics metrics = new Metrics();
+        private final Closeable endpoint;
+
+        /**
+         * Starts to serve them.
+         *
+         * @param schema of the server's role
+         */
+        ServerMetrics(Schema schema, Path file, ServerSecurity security, Role role) throws IOException {
+            ProcessMetrics.describe(metrics);
+            endpoint =
+                    MetricsEndpoint.start(schema.read(file).get(MetricsEndpoint.SETTING), security.open(role), metrics);
+        }
+
+        /** What a part of the process registers, which has this role. */
+        Metrics of(Role role) {
+            return metrics.with(ROLE, role.text());
+        }
+
+        @Override
+        public void close() throws IOException {
+            endpoint.close();
+        }
+    }
 }

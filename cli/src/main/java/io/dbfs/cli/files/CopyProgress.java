@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.dbfs.admin.json.JsonText;
 import io.dbfs.cli.base.RateWindow;
 import io.dbfs.cli.base.TerminalLine;
-import io.dbfs.commands.CopyListener;
+import io.dbfs.commands.ParallelCopies.CopyListener;
 import io.dbfs.common.TimeSource;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.files.FileInfo;

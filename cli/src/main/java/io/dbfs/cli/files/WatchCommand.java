@@ -2,6 +2,8 @@ package io.dbfs.cli.files;
 
 import io.dbfs.cli.base.NameOutput;
 import io.dbfs.cli.base.PathArgument;
+import io.dbfs.common.CommandFailure;
+import io.dbfs.common.config.Timestamps;
 import io.dbfs.common.text.ByteText;
 import io.dbfs.files.ChangeType;
 import io.dbfs.files.FileChange;
@@ -13,6 +15,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,6 +83,31 @@ public final class WatchCommand extends FilesCommand {
                     change.getType() == ChangeType.MOVED ? names.name(change.getOldPath()) + names.arrow() : "",
                     names.name(change.getPath()))));
             printer.change(change, isLast ? reply.getCursor() : null);
+        }
+    }
+
+    /** Where {@code dbfs watch} begins. */
+    private static final class WatchStart {
+        /** How {@link io.dbfs.files.WatchReply} writes a cursor. */
+        private static final Pattern CURSOR = Pattern.compile("A[A-Za-z0-9_-]{15,}");
+
+        private WatchStart() {}
+
+        /**
+         * Sets the beginning in a request.
+         *
+         * @param text a cursor; "oldest"; or a {@link PastTime}
+         */
+        static void set(WatchRequest.Builder request, String text, Instant now) {
+            if (text.equals("oldest")) {
+                request.setSinceNanos(0);
+            } else if (CURSOR.matcher(text).matches()) {
+                request.setCursor(text);
+            } else {
+                request.setSinceNanos(PastTime.nanos(text, now)
+                        .orElseThrow(() -> CommandFailure.usage("--from: '" + text
+                                + "' (expected: a cursor from --json, oldest, " + Timestamps.EXPECTED + ")")));
+            }
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.dbfs.cli.monitor;
 
-import io.dbfs.admin.status.ProfiledView;
+import io.dbfs.admin.status.HealthAdmin.ProfiledView;
 import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.ArgumentChecks;
 import io.dbfs.cli.base.BaseCommand;

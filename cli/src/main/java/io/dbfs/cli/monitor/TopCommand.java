@@ -2,8 +2,8 @@ package io.dbfs.cli.monitor;
 
 import io.dbfs.admin.connection.Polling;
 import io.dbfs.admin.json.JsonText;
-import io.dbfs.admin.status.ActivityView;
 import io.dbfs.admin.status.HealthAdmin;
+import io.dbfs.admin.status.HealthAdmin.ActivityView;
 import io.dbfs.admin.status.Verdict;
 import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.ArgumentChecks;

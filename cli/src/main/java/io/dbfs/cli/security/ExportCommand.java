@@ -1,6 +1,6 @@
 package io.dbfs.cli.security;
 
-import io.dbfs.admin.security.ExportRow;
+import io.dbfs.admin.security.ExportAdmin.ExportRow;
 import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.NameOutput;

@@ -1,6 +1,8 @@
 package io.dbfs.cli.server;
 
+import com.google.gson.JsonObject;
 import io.dbfs.admin.AdminClient;
+import io.dbfs.admin.connection.Addresses;
 import io.dbfs.admin.connection.Replicas;
 import io.dbfs.admin.node.NodeJson;
 import io.dbfs.admin.node.SupernodeAdmin;
@@ -8,17 +10,21 @@ import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;
 import io.dbfs.cli.base.SystemOptions;
+import io.dbfs.common.CommandFailure;
 import io.dbfs.host.HostCertificate;
 import io.dbfs.proto.PromoteSupernodeReply;
 import io.dbfs.proto.SupernodeStatus;
 import io.dbfs.server.SupernodeWithConsole;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code dbfs supernode}. */
 @Command(
@@ -122,5 +128,41 @@ public final class SupernodeCommand extends BaseCommand {
                 ? ""
                 : ". Never start these processes with their old data again: " + String.join(", ", reply.getLostList());
         return "is now the only member of the supernode" + state + lost;
+    }
+
+    /** The argument and the output of commands that change which processes are the supernode. */
+    static final class SupernodeChange {
+        @Parameters(index = "0", paramLabel = "HOST:PORT", description = "The API address of the process.")
+        private String address;
+
+        @Option(names = "--json", description = "Print the output as JSON.")
+        private boolean json;
+
+        /** The process to add or to remove. */
+        String address() {
+            List<String> parsed = Addresses.parse("HOST:PORT", address);
+            if (parsed.size() > 1) {
+                throw CommandFailure.usage("HOST:PORT: " + address + " (expected: one process at a time)");
+            }
+            return parsed.get(0);
+        }
+
+        /**
+         * Prints what was done.
+         *
+         * @param result one word, for programs
+         * @param text continues a sentence that begins with the address
+         */
+        void print(PrintWriter out, String result, String text) {
+            if (json) {
+                JsonObject object = new JsonObject();
+                object.addProperty("address", address);
+                object.addProperty("result", result);
+                out.println(object);
+            } else {
+                out.println(address + " " + text);
+            }
+            out.flush();
+        }
     }
 }

@@ -17,9 +17,11 @@ import io.dbfs.daemon.process.ShutdownSequence;
 import io.dbfs.daemon.process.SystemdNotifier;
 import io.dbfs.host.Background;
 import io.dbfs.host.Launcher;
+import io.dbfs.rpc.HostPort;
 import io.dbfs.s3.S3Config;
 import io.dbfs.server.DefaultData;
 import io.dbfs.server.LocalSystem;
+import io.dbfs.server.S3Settings;
 import io.dbfs.server.encryption.LocalStorage;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,6 +31,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -193,5 +196,30 @@ public final class UpCommand extends BaseCommand {
     /** Start-up time includes that of the JVM. */
     private Instant processStart() {
         return ProcessHandle.current().info().startInstant().orElseGet(clock::instant);
+    }
+
+    /** The options of {@code dbfs up} for its S3 endpoint. */
+    private static final class S3Flags {
+        @Option(names = "--s3", description = "Also serve the files to S3 clients, at https://127.0.0.1:7900.")
+        private boolean enabled;
+
+        @Option(names = "--s3-address", paramLabel = "HOST:PORT", description = "Serve S3 at this address.")
+        private @Nullable String address;
+
+        @Option(names = "--s3-plain", description = "Serve S3 over HTTP instead of HTTPS.")
+        private boolean plain;
+
+        /** Returns the endpoint, if any of the options asks for one. */
+        Optional<S3Config> config() {
+            if (!enabled && address == null && !plain) {
+                return Optional.empty();
+            }
+            SettingType<String> type = SettingType.listenAddress(Ports.S3);
+            String text = Objects.requireNonNullElse(address, "127.0.0.1");
+            String parsed = type.parse(text)
+                    .orElseThrow(() ->
+                            CommandFailure.usage("--s3-address: " + text + " (expected: " + type.expected() + ")"));
+            return Optional.of(S3Settings.local(HostPort.parse(parsed), !plain));
+        }
     }
 }

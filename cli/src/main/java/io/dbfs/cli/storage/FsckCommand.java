@@ -1,6 +1,6 @@
 package io.dbfs.cli.storage;
 
-import io.dbfs.admin.check.CheckResult;
+import io.dbfs.admin.check.CheckAdmin.CheckResult;
 import io.dbfs.admin.check.Inconsistencies;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;

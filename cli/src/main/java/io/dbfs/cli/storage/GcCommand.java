@@ -1,6 +1,6 @@
 package io.dbfs.cli.storage;
 
-import io.dbfs.admin.check.GarbageReport;
+import io.dbfs.admin.check.CheckAdmin.GarbageReport;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
 import io.dbfs.cli.base.Output;

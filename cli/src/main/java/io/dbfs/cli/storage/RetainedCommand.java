@@ -1,7 +1,7 @@
 package io.dbfs.cli.storage;
 
 import io.dbfs.admin.tree.RetainedAdmin;
-import io.dbfs.admin.tree.RetainedVersion;
+import io.dbfs.admin.tree.RetainedAdmin.RetainedVersion;
 import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.Output;

@@ -6,6 +6,7 @@ import io.dbfs.admin.check.LostReport;
 import io.dbfs.admin.check.ReplicaAdmin;
 import io.dbfs.admin.check.ScrubReport;
 import io.dbfs.admin.json.JsonText;
+import io.dbfs.cli.base.AlignedTable;
 import io.dbfs.cli.base.BaseCommand;
 import io.dbfs.cli.base.ClusterOptions;
 import io.dbfs.cli.base.NameOutput;
@@ -14,6 +15,7 @@ import io.dbfs.cli.base.PathArgument;
 import io.dbfs.cli.base.SystemOptions;
 import io.dbfs.cli.monitor.LostText;
 import io.dbfs.common.CommandFailure;
+import io.dbfs.common.config.Quantities;
 import io.dbfs.common.text.Quoting;
 import io.dbfs.proto.ClusterStatus;
 import java.io.PrintWriter;
@@ -132,5 +134,50 @@ public final class ScrubCommand extends BaseCommand {
         LostReport lost = replicas.lost(clusters, progress());
         out().print(LostText.render(lost));
         LostText.requireNone(lost);
+    }
+
+    /** Formats the results of scrubs. */
+    private static final class ScrubText {
+        private ScrubText() {}
+
+        static String text(CopyCheck check) {
+            return check.node() + ": " + check.intact() + " intact" + list("damaged", check.damaged())
+                    + list("missing", check.missing())
+                    + list("not verified because the node did not respond", check.unverified());
+        }
+
+        private static String list(String what, List<String> chunks) {
+            return chunks.isEmpty() ? "" : "; " + chunks.size() + " " + what + ": " + String.join(" ", chunks);
+        }
+
+        static String text(ScrubReport report) {
+            AlignedTable table = new AlignedTable(
+                    "NODE", "PASS", "BEGAN", "ENDED", "COPIES", "BYTES", "DAMAGED", "REPAIRED", "MISSING");
+            for (ScrubReport.Node node : report.nodes()) {
+                if (node.current() != null) {
+                    row(table, node.name(), node.current().percent() + " %", node.current());
+                }
+                if (node.last() != null) {
+                    row(table, node.name(), "last", node.last());
+                }
+                if (node.current() == null && node.last() == null) {
+                    table.row(node.name(), node.answers() ? "none yet" : "no answer", "", "", "", "", "", "", "");
+                }
+            }
+            return "Cluster " + report.cluster() + "\n" + table;
+        }
+
+        private static void row(AlignedTable table, String node, String name, ScrubReport.Pass pass) {
+            table.row(
+                    node,
+                    name,
+                    pass.began(),
+                    pass.ended() == null ? "" : pass.ended(),
+                    pass.copies(),
+                    Quantities.describeBytes(pass.bytes()),
+                    pass.damaged(),
+                    pass.repaired(),
+                    pass.missing());
+        }
     }
 }

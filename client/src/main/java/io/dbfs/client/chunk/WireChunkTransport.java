@@ -19,6 +19,7 @@ import io.grpc.stub.StreamObserver;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -225,6 +226,53 @@ public final class WireChunkTransport implements ChunkTransport {
         waiting.shutdown();
         if (files != null) {
             files.close();
+        }
+    }
+
+    /** Recent read latencies, for small and large reads, to decide when a read is slow. Thread-safe. */
+    static final class ReadLatencies {
+        private static final int SMALL_BYTES = 64 * 1024;
+        private static final int SAMPLES = 128;
+        private static final int RECOMPUTED_EVERY = 16;
+
+        private final long minNanos;
+        private final Recent small = new Recent();
+        private final Recent large = new Recent();
+
+        ReadLatencies(Duration min) {
+            this.minNanos = min.toNanos();
+        }
+
+        void took(int bytes, long nanos) {
+            recent(bytes).add(nanos);
+        }
+
+        /** The 95th percentile for reads of this size, at least the configured minimum. */
+        long slowAfterNanos(int bytes) {
+            return Math.max(minNanos, recent(bytes).p95());
+        }
+
+        private Recent recent(int bytes) {
+            return bytes <= SMALL_BYTES ? small : large;
+        }
+
+        private static final class Recent {
+            private final long[] samples = new long[SAMPLES];
+            private long count;
+            private long p95;
+
+            synchronized void add(long nanos) {
+                samples[(int) (count++ % SAMPLES)] = nanos;
+                if (count % RECOMPUTED_EVERY == 0) {
+                    long[] sorted = Arrays.copyOf(samples, (int) Math.min(count, SAMPLES));
+                    Arrays.sort(sorted);
+                    p95 = sorted[sorted.length * 95 / 100];
+                }
+            }
+
+            synchronized long p95() {
+                return p95;
+            }
         }
     }
 }

@@ -166,4 +166,17 @@ public final class ContentsCalls {
                 ? Optional.empty()
                 : Optional.of(StorageClass.newBuilder().setReplicas(replicas).build());
     }
+
+    /**
+     * What a cluster knows of many files.
+     *
+     * @param attributes of the files that were read
+     * @param maps the whole extents of some of them, which so need no request when they are opened and read
+     */
+    public record FileSummaries(List<ContentsAttributes> attributes, List<FileExtents> maps) {
+        public FileSummaries {
+            attributes = List.copyOf(attributes);
+            maps = List.copyOf(maps);
+        }
+    }
 }

@@ -1,7 +1,7 @@
 package io.dbfs.client.codec;
 
 import io.dbfs.client.model.MountIdentity;
-import io.dbfs.client.model.Restarts;
+import io.dbfs.client.model.MountIdentity.Restarts;
 import io.dbfs.client.model.SessionLease;
 import io.dbfs.client.model.SessionRenewal;
 import io.dbfs.client.model.SessionRenewal.ProfileOrder;
@@ -22,10 +22,10 @@ import io.dbfs.proto.SessionsGrpc;
 import io.dbfs.proto.SlowOperation;
 import io.dbfs.proto.Squash;
 import io.dbfs.rpc.leader.RemoteCall;
-import io.dbfs.rpc.request.OperationSample;
 import io.dbfs.rpc.request.OperationsReport;
-import io.dbfs.rpc.request.ProfileResult;
+import io.dbfs.rpc.request.OperationsReport.ProfileResult;
 import io.dbfs.rpc.request.RecentOperations;
+import io.dbfs.rpc.request.RecentOperations.OperationSample;
 import io.dbfs.rpc.request.SlowWait;
 import io.dbfs.support.host.ProcessProbe;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.dbfs.client.connection;
 
-import io.dbfs.client.codec.FileSummaries;
+import io.dbfs.client.codec.ContentsCalls.FileSummaries;
 import io.dbfs.client.model.ChunkPlacement;
 import io.dbfs.client.model.ContentsAttributes;
 import io.dbfs.client.model.ContentsCommand;

@@ -251,4 +251,14 @@ public final class Session implements AutoCloseable {
     public QuotaKinds quotas() {
         return quotas;
     }
+
+    /** Tracks which inodes this mount holds open. Thread-safe. */
+    @FunctionalInterface
+    public interface OrphanHolder {
+        /**
+         * Called when the inode's last link was removed. Returns true when it is not open here: it can never be opened again, and its
+         * contents may be deleted. Otherwise {@link Session#releaseOrphan} follows after its last close.
+         */
+        boolean tryRelease(InodeId inode);
+    }
 }

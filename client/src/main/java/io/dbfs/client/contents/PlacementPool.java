@@ -277,4 +277,10 @@ public final class PlacementPool {
     private static boolean holds(ChunkPlacement placement, Set<NodeId> nodes) {
         return placement.replicas().stream().map(ChunkReplica::node).anyMatch(nodes::contains);
     }
+
+    /** Space that can be reclaimed when a write finds none. */
+    interface ReclaimableSpace {
+        /** Releases what this mount holds. Returns whether space may become free soon. */
+        boolean release();
+    }
 }

@@ -2,8 +2,8 @@ package io.dbfs.client.inflight;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.client.model.SessionRenewal.ProfileOrder;
-import io.dbfs.rpc.request.ProfileResult;
-import io.dbfs.rpc.request.ProfileResult.MeasuredOperation;
+import io.dbfs.rpc.request.OperationsReport.ProfileResult;
+import io.dbfs.rpc.request.OperationsReport.ProfileResult.MeasuredOperation;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;

@@ -1,8 +1,8 @@
 package io.dbfs.client.inflight;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.dbfs.rpc.request.OperationSample;
 import io.dbfs.rpc.request.RecentOperations;
+import io.dbfs.rpc.request.RecentOperations.OperationSample;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.dbfs.client.inode;
 
-import io.dbfs.client.codec.FileSummaries;
+import io.dbfs.client.codec.ContentsCalls.FileSummaries;
 import io.dbfs.client.coherence.LinkRemovals;
 import io.dbfs.client.connection.Clusters;
 import io.dbfs.client.connection.ContentsClient;

@@ -1,6 +1,6 @@
 package io.dbfs.client.lease;
 
-import io.dbfs.client.codec.FileSummaries;
+import io.dbfs.client.codec.ContentsCalls.FileSummaries;
 import io.dbfs.client.connection.ContentsClient;
 import io.dbfs.client.connection.LocksClient;
 import io.dbfs.client.model.ChunkPlacement;

@@ -1,5 +1,6 @@
 package io.dbfs.client.model;
 
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -13,4 +14,7 @@ public record MountIdentity(String host, String mountPoint, String version, Opti
     public MountIdentity(String host, String mountPoint, String version) {
         this(host, mountPoint, version, Optional.empty());
     }
+
+    /** How often the keeper of a mount has replaced its daemon. */
+    public record Restarts(int crashes, int reloads, Optional<Instant> lastCrash) {}
 }

@@ -1,5 +1,7 @@
 package io.dbfs.client.operations;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.dbfs.client.connection.NamesClient;
 import io.dbfs.client.inode.AttributeService;
 import io.dbfs.client.inode.Handles;
@@ -20,11 +22,15 @@ import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 import io.dbfs.common.fs.ListingEnd;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -278,5 +284,67 @@ public final class Directories {
         DirectoryPage listing = names.readDirectory(caller, directory, after, PAGE_ENTRIES);
         List<Identity> inodes = caches.listed(directory, after, listing, stamp);
         return new Page(after, listing.withoutIdentities(), stats.of(inodes));
+    }
+
+    /** Counts handles of open directories and tracks which of these were removed. Thread-safe. */
+    private static final class OpenDirectories {
+        private final ConcurrentMap<InodeId, Open> directories = new ConcurrentHashMap<>();
+
+        private record Open(int handles, boolean removed) {}
+
+        void opened(InodeId directory) {
+            directories.merge(
+                    directory, new Open(1, false), (open, one) -> new Open(open.handles() + 1, open.removed()));
+        }
+
+        /** Called when a directory was removed. Returns whether it is open here; {@link #closed} then reports its last close. */
+        boolean removed(InodeId directory) {
+            return directories.computeIfPresent(directory, (key, open) -> new Open(open.handles(), true)) != null;
+        }
+
+        /** Returns whether that was the last handle of a removed directory. */
+        boolean closed(InodeId directory) {
+            boolean[] last = new boolean[1];
+            directories.computeIfPresent(directory, (key, open) -> {
+                last[0] = open.handles() == 1 && open.removed();
+                return open.handles() == 1 ? null : new Open(open.handles() - 1, open.removed());
+            });
+            return last[0];
+        }
+    }
+
+    /**
+     * The ends of listings that continue on a new handle, as those of an NFS server do for each page.
+     *
+     * <p>Such listings cannot be told apart, so those of one directory share an end. It is forgotten whenever another listing of the
+     * directory starts, and is therefore never older than a listing that started on this mount. Forgetting an end only extends a listing.
+     *
+     * <p>The end is not encoded in the offsets, because NFS caches need stable ones, and 32-bit programs need small ones. Thread-safe.
+     */
+    private static final class ReopenedListings {
+        private static final int DIRECTORIES_MAX = 4_096;
+        private static final Duration IDLE_MAX = Duration.ofMinutes(10);
+
+        private final Cache<InodeId, ListingEnd> ends;
+
+        ReopenedListings(LongSupplier nanoTime) {
+            ends = Caffeine.newBuilder()
+                    .maximumSize(DIRECTORIES_MAX)
+                    .expireAfterAccess(IDLE_MAX)
+                    .ticker(nanoTime::getAsLong)
+                    .executor(Runnable::run)
+                    .build();
+        }
+
+        /** Must be called before a listing reads its first page. */
+        void started(InodeId directory) {
+            ends.invalidate(directory);
+        }
+
+        /** Returns the end for a handle whose first read continues after {@code cookie}. */
+        ListingEnd continued(InodeId directory, long cookie) {
+            return ends.asMap()
+                    .compute(directory, (key, end) -> end == null || end.excludes(cookie) ? new ListingEnd() : end);
+        }
     }
 }

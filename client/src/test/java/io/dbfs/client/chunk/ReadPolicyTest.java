@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.dbfs.client.chunk.WireChunkTransport.ReadLatencies;
 import io.dbfs.client.model.ChunkReplica;
 import io.dbfs.common.NodeId;
 import java.time.Duration;

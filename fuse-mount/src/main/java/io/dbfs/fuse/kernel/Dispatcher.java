@@ -8,7 +8,11 @@ import io.dbfs.common.metrics.CallTimes;
 import io.dbfs.common.takeover.Intent;
 import java.nio.BufferUnderflowException;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +116,61 @@ public final class Dispatcher {
         }
         if (expectsReply && !reply.isSent()) {
             reply.error(errno);
+        }
+    }
+
+    /** Serves the requests of one opcode. An {@link io.dbfs.common.FsException} is sent as the reply. */
+    @FunctionalInterface
+    public interface Handler {
+        void handle(Request request, Reply reply);
+    }
+
+    /**
+     * Logs operations of programs that took long, or failed for a reason that is not theirs. At most one line a second: a program may go on
+     * reading what cannot be read. Thread-safe.
+     */
+    private static final class OperationLog {
+        private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(5);
+        private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+        /** Failures of the system, not of what a program asks for. */
+        private static final Set<Errno> FAULTS = EnumSet.of(Errno.EIO, Errno.ETIMEDOUT, Errno.ENOTCONN);
+
+        private final AtomicLong nextNanos;
+
+        /** @param nowNanos by the clock of the operations */
+        OperationLog(long nowNanos) {
+            nextNanos = new AtomicLong(nowNanos);
+        }
+
+        /** Whether an operation that took this long may need a line. */
+        static boolean isSlow(long tookNanos) {
+            return tookNanos >= SLOW_NANOS;
+        }
+
+        void slow(Request request, long tookNanos, long nowNanos) {
+            if (mayLog(nowNanos)) {
+                LOG.warn(
+                        "{} of inode {} took {} ms",
+                        Opcode.of(request.opcode()),
+                        request.node(),
+                        TimeUnit.NANOSECONDS.toMillis(tookNanos));
+            }
+        }
+
+        void failed(Request request, Errno errno, String reason, Requests clock) {
+            if (FAULTS.contains(errno) && mayLog(clock.nowNanos())) {
+                LOG.warn(
+                        "{} of inode {} failed with {}: {}",
+                        Opcode.of(request.opcode()),
+                        request.node(),
+                        errno,
+                        reason);
+            }
+        }
+
+        private boolean mayLog(long nowNanos) {
+            long next = nextNanos.get();
+            return nowNanos - next >= 0 && nextNanos.compareAndSet(next, nowNanos + PAUSE_NANOS);
         }
     }
 }

@@ -10,13 +10,19 @@ import io.dbfs.common.takeover.RecordKind;
 import io.dbfs.fuse.Mount;
 import io.dbfs.fuse.MountException;
 import io.dbfs.fuse.MountOptions;
+import io.dbfs.fuse.MountTable;
 import io.dbfs.fuse.Privileges;
+import io.dbfs.fuse.libfuse.KernelConnection;
 import io.dbfs.fuse.libfuse.KilledDaemons;
 import io.dbfs.fuse.libfuse.LibC;
 import io.dbfs.fuse.libfuse.LibFuse3;
 import io.dbfs.fuse.libfuse.PrintedErrors;
 import io.dbfs.fuse.libfuse.SessionMount;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
@@ -163,5 +169,75 @@ public final class KernelMounter {
             new LockHandlers(fileSystem).register(dispatcher);
         }
         return dispatcher;
+    }
+
+    /**
+     * The kernel's read-ahead window. It is limited to 128 KiB per mount by default, whatever is negotiated in the protocol. Root can
+     * raise the limit; sequential reads then arrive as requests of 1 MiB, one of which is served while the program uses the previous
+     * one.
+     */
+    private static final class KernelReadAhead {
+        private static final Path DEVICES = Path.of("/sys/class/bdi");
+        private static final int KIB = (2 * RequestMemory.MAX_DATA_BYTES) >> 10;
+
+        private KernelReadAhead() {}
+
+        /** Raises the limit of a mount, if permitted. */
+        static void raise(Path directory) {
+            MountTable.read().deviceAt(directory).ifPresent(device -> {
+                try {
+                    Files.writeString(
+                            DEVICES.resolve(device).resolve("read_ahead_kb"),
+                            String.valueOf(KIB),
+                            StandardCharsets.UTF_8);
+                } catch (IOException e) {
+                    LOG.info("mount {}: read-ahead stays at the kernel's default ({})", directory, e.getMessage());
+                }
+            });
+        }
+    }
+
+    /** A kernel connection opened by libfuse and served by our threads. */
+    private static final class KernelSession implements KernelConnection {
+        private final int descriptor;
+        private final Workers workers;
+        private final DeviceKernelCache cache;
+        private final IsolatedSenders senders;
+        private final Requests requests;
+        private final KilledDaemons.Mark mark;
+
+        KernelSession(
+                int descriptor,
+                Workers workers,
+                DeviceKernelCache cache,
+                IsolatedSenders senders,
+                Requests requests,
+                KilledDaemons.Mark mark) {
+            this.mark = mark;
+            this.descriptor = descriptor;
+            this.workers = workers;
+            this.cache = cache;
+            this.senders = senders;
+            this.requests = requests;
+        }
+
+        @Override
+        public boolean awaitEnd(Duration timeout) throws InterruptedException {
+            return workers.awaitEnd(timeout);
+        }
+
+        @Override
+        public boolean awaitDisconnected(Duration timeout) throws InterruptedException {
+            return workers.awaitDisconnected(timeout);
+        }
+
+        @Override
+        public void dispose() {
+            cache.close();
+            senders.close();
+            requests.close();
+            LibC.close(descriptor);
+            mark.close();
+        }
     }
 }

@@ -150,4 +150,15 @@ public record Rename(RenameOperation request, Caller caller) implements Operatio
     private static boolean isDirectory(EntryRecord entry) {
         return entry.getType() == InodeType.DIRECTORY;
     }
+
+    /** The whiteout of overlayfs, which hides a name of a lower layer: a character device 0/0 without permissions. */
+    private static final class Whiteout {
+        private Whiteout() {}
+
+        /** Creates a whiteout that is to get a name in {@code parent}. */
+        static Inode make(NamesTransaction transaction, Inode.Builder parent, Caller caller) {
+            return Create.owned(transaction.create(InodeType.CHARACTER_DEVICE), parent, caller)
+                    .build();
+        }
+    }
 }

@@ -5,10 +5,19 @@ import io.dbfs.common.metrics.Metrics;
 import io.dbfs.common.security.TransportSecurity;
 import io.dbfs.rpc.wire.WireChannel;
 import io.dbfs.rpc.wire.WirePool;
+import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
+import io.grpc.Context;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import java.util.ArrayList;
@@ -16,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This process's connections to other processes, opened on first use and shared. Thread-safe.
@@ -132,6 +142,67 @@ public final class Channels implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Measures unary calls to other processes by method. Failures are those of the transport: refusals travel in replies. Streams last as long
+     * as their clients and are left out. Thread-safe.
+     */
+    private static final class CallTimer implements ClientInterceptor {
+        private final CallTimes times;
+
+        CallTimer(CallTimes times) {
+            this.times = times;
+        }
+
+        private static @Nullable String failure(Status status) {
+            return status.isOk() ? null : status.getCode().name();
+        }
+
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            ClientCall<Q, A> call = next.newCall(method, options);
+            return method.getType() == MethodType.UNARY ? new Sent<>(call, times.of(method.getFullMethodName())) : call;
+        }
+
+        private final class Sent<Q, A> extends SimpleForwardingClientCall<Q, A> {
+            private final CallTimes.Call measured;
+
+            Sent(ClientCall<Q, A> call, CallTimes.Call measured) {
+                super(call);
+                this.measured = measured;
+            }
+
+            @Override
+            public void start(Listener<A> responses, Metadata headers) {
+                long began = times.now();
+                super.start(
+                        new SimpleForwardingClientCallListener<>(responses) {
+                            @Override
+                            public void onClose(Status status, Metadata trailers) {
+                                measured.ended(began, failure(status));
+                                super.onClose(status, trailers);
+                            }
+                        },
+                        headers);
+            }
+        }
+    }
+
+    /**
+     * Keeps outgoing calls from inheriting the cancellation and the deadline of the call that the current thread serves. Work such as
+     * write-back is shared by all users of a file, and must not fail because one of them has gone.
+     */
+    private static final class DetachedCalls implements ClientInterceptor {
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            Context served = Context.ROOT.attach();
+            try {
+                return next.newCall(method, options);
+            } finally {
+                Context.ROOT.detach(served);
+            }
         }
     }
 }

@@ -3,7 +3,7 @@ package io.dbfs.rpc;
 import io.dbfs.proto.DescribeReply;
 import io.dbfs.proto.DescribeRequest;
 import io.dbfs.proto.WireGrpc;
-import io.dbfs.rpc.wire.WireLocator;
+import io.dbfs.rpc.wire.WirePool.WireLocator;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Status;

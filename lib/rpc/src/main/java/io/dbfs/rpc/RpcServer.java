@@ -1,19 +1,33 @@
 package io.dbfs.rpc;
 
 import io.dbfs.common.metrics.Metrics;
+import io.dbfs.common.security.CallerAttributes;
+import io.dbfs.common.security.PeerIdentity;
 import io.dbfs.common.security.TransportSecurity;
+import io.dbfs.proto.DescribeReply;
+import io.dbfs.proto.DescribeRequest;
+import io.dbfs.proto.ListPlainClientsReply;
+import io.dbfs.proto.ListPlainClientsRequest;
+import io.dbfs.proto.ListSlowRequestsReply;
+import io.dbfs.proto.ListSlowRequestsRequest;
+import io.dbfs.proto.PlainClient;
+import io.dbfs.proto.WireGrpc;
+import io.dbfs.rpc.request.RequestsInFlight;
 import io.dbfs.rpc.wire.CallService;
 import io.dbfs.rpc.wire.PortLimits;
 import io.dbfs.rpc.wire.WireServer;
 import io.dbfs.rpc.wire.WireService;
+import io.grpc.Attributes;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -21,6 +35,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /** A process's API port for gRPC, and its API on the port of the wire protocol. Thread-safe. */
 public final class RpcServer implements AutoCloseable {
@@ -258,6 +275,72 @@ public final class RpcServer implements AutoCloseable {
         } catch (InterruptedException e) {
             api.shutdownNow();
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Silences gRPC's log for malformed client requests, each of which would print a stack trace. */
+    private static final class PeerFaults {
+        /** Strong references: the JDK garbage-collects loggers with their settings. */
+        private static final List<Logger> TRANSPORT = Stream.of(
+                        "NettyServerHandler", "NettyServerStream", "NettyServerTransport")
+                .map(name -> Logger.getLogger("io.grpc.netty.shaded.io.grpc.netty." + name))
+                .toList();
+
+        private static final Logger CALLS = Logger.getLogger("io.grpc.internal.SerializingExecutor");
+
+        private PeerFaults() {}
+
+        /** Errors of services are still logged. */
+        static void hide() {
+            TRANSPORT.forEach(logger -> logger.setLevel(Level.OFF));
+            CALLS.setFilter(fault -> !(fault.getThrown() instanceof StatusRuntimeException));
+        }
+    }
+
+    /** Reports the port of the wire protocol at the API port, who does not encrypt, and what takes long. */
+    private static final class WireDescription extends WireGrpc.WireImplBase {
+        private final DescribeReply reply;
+        private final TransportSecurity security;
+        private final RequestsInFlight requests;
+
+        /** @param security of both ports */
+        WireDescription(int port, TransportSecurity security, RequestsInFlight requests) {
+            reply = DescribeReply.newBuilder().setPort(port).build();
+            this.security = security;
+            this.requests = requests;
+        }
+
+        @Override
+        public void describe(DescribeRequest request, StreamObserver<DescribeReply> observer) {
+            observer.onNext(reply);
+            observer.onCompleted();
+        }
+
+        @Override
+        public void listPlainClients(ListPlainClientsRequest request, StreamObserver<ListPlainClientsReply> observer) {
+            ListPlainClientsReply.Builder clients = ListPlainClientsReply.newBuilder()
+                    .setSecured(security.protectsServer())
+                    .setIdentifiesLocalUsers(security.localPeers().isPresent());
+            security.plainConnections()
+                    .byHost()
+                    .forEach((host, connections) -> clients.addClients(
+                            PlainClient.newBuilder().setHost(host).setConnections(connections)));
+            observer.onNext(clients.build());
+            observer.onCompleted();
+        }
+
+        @Override
+        public void listSlowRequests(ListSlowRequestsRequest request, StreamObserver<ListSlowRequestsReply> observer) {
+            observer.onNext(ListSlowRequestsReply.newBuilder()
+                    .addAllRequests(requests.slow(WireDescription::caller))
+                    .build());
+            observer.onCompleted();
+        }
+
+        private static String caller(Attributes connection) {
+            PeerIdentity identity = connection.get(CallerAttributes.IDENTITY);
+            String address = ClientAddress.of(connection).orElse("an unknown address");
+            return identity == null ? address : identity + " at " + address;
         }
     }
 }

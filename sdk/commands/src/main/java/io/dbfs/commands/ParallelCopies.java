@@ -3,9 +3,11 @@ package io.dbfs.commands;
 import com.google.protobuf.ByteString;
 import io.dbfs.common.CommandFailure;
 import io.dbfs.common.text.Quoting;
+import io.dbfs.files.FileInfo;
 import io.dbfs.services.client.TransferProgress;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -131,5 +133,38 @@ public final class ParallelCopies implements AutoCloseable {
     public void close() {
         workers.shutdownNow();
         listener.close();
+    }
+
+    /** The transfer of one file. */
+    interface Copy {
+        /** Copies the file and returns its description in DBFS, or empty if the target existed and was to be kept. */
+        Optional<FileInfo> run(TransferProgress progress) throws IOException;
+    }
+
+    /** Receives the progress and the results of copies. Thread-safe. */
+    public interface CopyListener {
+        /** Adds a file that the scan has found to the totals. */
+        void expect(long sizeBytes);
+
+        /** Marks the totals as final. */
+        void scanned();
+
+        /** Counts copied bytes. The count is negative if some must be copied again. */
+        void addBytes(long count);
+
+        /** Reports that a file is queued at a gateway behind this number of requests. */
+        void waiting(ByteString path, int requests);
+
+        /** Reports a file that was copied. */
+        void copied(FileInfo file);
+
+        /** Counts a file that was copied or skipped, or has failed. */
+        void addFile();
+
+        /** Reports a failure that does not stop the other copies. */
+        void failed(String line);
+
+        /** Marks the end of all copies. */
+        void close();
     }
 }

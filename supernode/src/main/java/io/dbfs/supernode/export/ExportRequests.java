@@ -13,6 +13,7 @@ import io.dbfs.proto.CreateExportRequest;
 import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.ExportInfo;
 import io.dbfs.proto.ExportRecord;
+import io.dbfs.proto.ExportRules;
 import io.dbfs.proto.Inode;
 import io.dbfs.proto.RemoveExportCommand;
 import io.dbfs.proto.SecurityCommand;
@@ -22,6 +23,7 @@ import io.dbfs.supernode.group.SupernodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -124,5 +126,40 @@ public final class ExportRequests {
                         .setRules(export.getValue().getRules())
                         .build())
                 .toList());
+    }
+
+    /**
+     * Lets the storage driver manage the exports of volumes with a mount's certificate. The name of such an export determines its directory
+     * and its rules, so removing it and creating it again cannot widen anybody's access.
+     */
+    private static final class VolumeExportPolicy {
+        /** Leaves room for administrators' exports. Checked before the command is proposed, so concurrent requests can exceed it. */
+        private static final int VOLUME_EXPORTS_MAX = 900;
+
+        private VolumeExportPolicy() {}
+
+        /** Fails with EACCES unless the caller may create and remove the export of this name. */
+        static void requireRight(@Nullable PeerIdentity caller, String name) {
+            boolean allowed = caller != null
+                    && (caller.role().administers() || (!caller.isLimited() && VolumeExportName.matches(name)));
+            if (!allowed) {
+                throw new FsException(Errno.EACCES, "only an administrator may create or remove the export " + name);
+            }
+        }
+
+        /** Checks a request for a volume's export. Applies to administrators too: a mount could remove their rules. */
+        static void requireValid(CreateExportRequest request, InodeId directory, Set<String> existing) {
+            String name = request.getName();
+            RequestChecks.require(
+                    name.equals(VolumeExportName.of(directory))
+                            && request.getRules().equals(ExportRules.getDefaultInstance()),
+                    "name: " + name,
+                    "another name; csi-INODE is reserved for an export of that inode without rules");
+            long count = existing.stream().filter(VolumeExportName::matches).count();
+            if (count >= VOLUME_EXPORTS_MAX && !existing.contains(name)) {
+                throw new FsException(
+                        Errno.EUSERS, count + " exports of volumes (expected: fewer than " + VOLUME_EXPORTS_MAX + ")");
+            }
+        }
     }
 }

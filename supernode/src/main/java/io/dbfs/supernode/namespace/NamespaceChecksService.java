@@ -9,8 +9,12 @@ import io.dbfs.machine.runtime.Timeline;
 import io.dbfs.names.state.NamesReader;
 import io.dbfs.proto.AcceptRollbackReply;
 import io.dbfs.proto.AcceptRollbackRequest;
+import io.dbfs.proto.DirectoryEntry;
+import io.dbfs.proto.DirectoryPart;
+import io.dbfs.proto.EntryRecord;
 import io.dbfs.proto.FindDeletedReply;
 import io.dbfs.proto.FindDeletedRequest;
+import io.dbfs.proto.Inode;
 import io.dbfs.proto.ListHeldReply;
 import io.dbfs.proto.ListHeldReply.Held;
 import io.dbfs.proto.ListHeldRequest;
@@ -21,10 +25,12 @@ import io.dbfs.proto.SessionRecord;
 import io.dbfs.proto.StrayReply;
 import io.dbfs.proto.StrayRequest;
 import io.dbfs.proto.TimelineCommand;
+import io.dbfs.proto.TreePosition;
 import io.dbfs.supernode.group.SupernodeState;
 import io.dbfs.supernode.session.OrphanHolders;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves an administrator's walks and checks of the namespace. No method blocks. */
@@ -148,5 +154,54 @@ public final class NamespaceChecksService extends NamespaceChecksGrpc.NamespaceC
                 .filter(known -> known.getHomeCluster() == cluster.value())
                 .isPresent();
         return !isKnown && !names.isReleasing(cluster, inode) && !names.leases().isReserved(inode);
+    }
+
+    /** Reads the entries of many directories from one state. */
+    private static final class TreeReads {
+        /** Directories in a request, and entries in a reply. */
+        static final int BATCH_MAX = 1000;
+
+        private TreeReads() {}
+
+        static ReadTreeReply read(NamesReader names, ReadTreeRequest request) {
+            if (request.getFromCount() > BATCH_MAX) {
+                throw new FsException(
+                        Errno.EINVAL, "directories: " + request.getFromCount() + " (expected: <= " + BATCH_MAX + ")");
+            }
+            ReadTreeReply.Builder reply = ReadTreeReply.newBuilder();
+            int room = BATCH_MAX;
+            for (TreePosition position : request.getFromList()) {
+                if (room == 0) {
+                    break;
+                }
+                DirectoryPart part = part(names, position, room);
+                reply.addParts(part);
+                room -= part.getEntriesCount();
+            }
+            return reply.build();
+        }
+
+        private static DirectoryPart part(NamesReader names, TreePosition position, int limit) {
+            InodeId id = InodeId.of(position.getDirectory());
+            Optional<Inode> directory = names.inode(id).filter(inode -> inode.getLinkCount() > 0);
+            if (directory.isEmpty()) {
+                return DirectoryPart.newBuilder().setEnd(true).build();
+            }
+            List<EntryRecord> entries = names.entriesAfter(id, position.getAfterCookie(), limit);
+            DirectoryPart.Builder part =
+                    DirectoryPart.newBuilder().setDirectory(directory.get()).setEnd(entries.size() < limit);
+            entries.forEach(entry -> part.addEntries(entry(names, entry)));
+            return part.build();
+        }
+
+        private static DirectoryEntry entry(NamesReader names, EntryRecord record) {
+            DirectoryEntry.Builder entry = DirectoryEntry.newBuilder()
+                    .setName(record.getName())
+                    .setInodeId(record.getInode())
+                    .setType(record.getType())
+                    .setCookie(record.getCookie());
+            names.inode(InodeId.of(record.getInode())).ifPresent(entry::setInode);
+            return entry.build();
+        }
     }
 }

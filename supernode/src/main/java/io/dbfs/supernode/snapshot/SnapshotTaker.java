@@ -17,15 +17,22 @@ import io.dbfs.proto.PrepareCut;
 import io.dbfs.proto.RegisteredCluster;
 import io.dbfs.proto.Snapshot;
 import io.dbfs.proto.SnapshotCommand;
+import io.dbfs.proto.SnapshotKind;
 import io.dbfs.supernode.group.SupernodeState;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -224,6 +231,29 @@ final class SnapshotTaker {
                 throw cause;
             }
             throw new IllegalStateException(failed);
+        }
+    }
+
+    /** Names snapshots after their kind and the time. The names sort by time and contain no colon, which tar and rsync would misread. */
+    private static final class DefaultNames {
+        private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT)
+                .withZone(ZoneOffset.UTC);
+
+        private DefaultNames() {}
+
+        static String of(SnapshotKind kind, Instant now, List<Snapshot> existing) {
+            String prefix = switch (kind) {
+                case SNAPSHOT_SCHEDULED -> "auto-";
+                case SNAPSHOT_BACKUP -> "backup-";
+                case SNAPSHOT_TEMPORARY -> "temp-";
+                case SNAPSHOT_MANUAL, UNRECOGNIZED -> "snap-";
+            };
+            Set<String> taken = existing.stream().map(Snapshot::getName).collect(Collectors.toSet());
+            String name = prefix + TIME.format(now);
+            for (int number = 2; taken.contains(name); number++) {
+                name = prefix + TIME.format(now) + "-" + number;
+            }
+            return name;
         }
     }
 }

@@ -80,7 +80,7 @@ final class JsonFacts {
         add("user token", "alice", "admin.security.UserViews$Token");
         add("user s3-key", "alice", "admin.security.UserViews$NewS3Key");
         add("user list", "", "admin.security.UserViews$Account");
-        add("export list", "", "admin.security.ExportRow");
+        add("export list", "", "admin.security.ExportAdmin$ExportRow");
         add("token create", "--role mount", "admin.security.HostViews$Token");
         add("token list", "", "admin.security.HostViews$Token");
         add("cert list", "", "admin.security.HostViews$Certificate");
@@ -113,8 +113,8 @@ final class JsonFacts {
         add("upgrade status", "", "admin.status.Releases");
         add("tasks", "", "admin.node.TaskOverview");
         add("slow", "", "admin.status.SlowView");
-        add("top", "", "admin.status.ActivityView");
-        add("profile", system.mountPoint() + " --for 100ms", "admin.status.ProfiledView");
+        add("top", "", "admin.status.HealthAdmin$ActivityView");
+        add("profile", system.mountPoint() + " --for 100ms", "admin.status.HealthAdmin$ProfiledView");
         add("supernode list", "", null);
         add("cluster list", "", null);
         system.awaitOutput("node list --json", "\"disk_busy\"");
@@ -129,8 +129,8 @@ final class JsonFacts {
         add("whatif", "--lose a", "admin.check.LossReport");
         add("scrub", "/docs/file", "admin.check.CopyCheck");
         add("scrub status", "", "admin.check.ScrubReport");
-        add("fsck", "", "admin.check.CheckResult");
-        add("gc", "--dry-run", "admin.check.GarbageReport");
+        add("fsck", "", "admin.check.CheckAdmin$CheckResult");
+        add("gc", "--dry-run", "admin.check.CheckAdmin$GarbageReport");
         system.output("policy set /docs --replicas 1");
         add("policy show", "/docs", null);
         Path backup = system.directory().resolve("backup");
@@ -141,13 +141,13 @@ final class JsonFacts {
 
     /** The system is healthy, so none of these changes it. */
     private void addRecoveryCommands() {
-        String version = "admin.tree.RetainedVersion";
+        String version = "admin.tree.RetainedAdmin$RetainedVersion";
         add("retained list", "", version);
         add("retained save", system.directory().resolve("retained").toString(), version);
         add("retained discard", "", version);
         add("rollback accept", "", "cli.storage.RollbackCommand$Result");
         // A promotion needs a cluster that has lost its quorum.
-        shape.addDeclared("node promote ", load("cli.server.PromotedNode"));
+        shape.addDeclared("node promote ", load("cli.server.NodeCommand$PromotedNode"));
     }
 
     private void addHostCommands() throws IOException {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.dbfs.admin.AdminClient;
-import io.dbfs.admin.security.ExportRow;
+import io.dbfs.admin.security.ExportAdmin.ExportRow;
 import io.dbfs.common.security.Role;
 import io.dbfs.common.security.SecurityDirectory;
 import io.dbfs.csi.CsiDriver;

@@ -107,4 +107,35 @@ public record CheckAdmin(SystemAccess access) {
                 cluster.getFigures().getSnapshotBytes(),
                 !dryRun);
     }
+
+    /**
+     * What {@code dbfs fsck} has looked at and found. The JSON format: fields may be added, but not changed or removed.
+     *
+     * @param found all inconsistencies; not all of them need to be listed
+     * @param skipped the checks that could not be completed, each with its reason
+     */
+    public record CheckResult(
+            long names, long files, long found, List<Inconsistency> inconsistencies, List<String> skipped) {}
+
+    /**
+     * What waits for garbage collection. The JSON format: fields may be added, but not changed or removed.
+     *
+     * @param heldFiles deleted files that are still open
+     * @param waitingFiles deleted files whose contents clusters still have to drop
+     */
+    public record GarbageReport(long heldFiles, List<Holder> holders, long waitingFiles, List<Cluster> clusters) {
+        /** A mount and the number of deleted files that it may have open. At most 1000 are counted. */
+        public record Holder(String host, String mountPoint, int files) {}
+
+        /**
+         * The garbage in one cluster.
+         *
+         * @param files dropped files whose extents are being released; at most 10000 are counted
+         * @param copies copies of chunks that nodes are to delete; at most 10000 are counted
+         * @param unreferencedBytes on the disks of all nodes, beside what files refer to
+         * @param searching whether nodes now compare their chunks with the records
+         */
+        public record Cluster(
+                String name, int files, int copies, long unreferencedBytes, long snapshotBytes, boolean searching) {}
+    }
 }

@@ -2,7 +2,7 @@ package io.dbfs.admin.check;
 
 import io.dbfs.admin.connection.SystemAccess;
 import io.dbfs.admin.tree.RetainedAdmin;
-import io.dbfs.admin.tree.RetainedVersion;
+import io.dbfs.admin.tree.RetainedAdmin.RetainedVersion;
 import io.dbfs.common.Progress;
 import io.dbfs.common.config.Quantities;
 import io.dbfs.proto.ContentsGrpc;

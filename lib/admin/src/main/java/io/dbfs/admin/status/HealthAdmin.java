@@ -8,6 +8,7 @@ import io.dbfs.common.ExitCode;
 import io.dbfs.common.HealthCode;
 import io.dbfs.common.Refusals;
 import io.dbfs.proto.ActivityGrouping;
+import io.dbfs.proto.ActivityRow;
 import io.dbfs.proto.BeginProfileRequest;
 import io.dbfs.proto.ExpectMountRequest;
 import io.dbfs.proto.GetActivityHistoryReply;
@@ -24,9 +25,11 @@ import io.dbfs.proto.HealthFinding;
 import io.dbfs.proto.MuteFindingsRequest;
 import io.dbfs.proto.ProfileReport;
 import io.dbfs.proto.ProfileRequest;
+import io.dbfs.proto.ProfiledOperation;
 import io.dbfs.proto.SessionsGrpc;
 import io.dbfs.proto.SlowMount;
 import io.dbfs.proto.SlowOperation;
+import io.dbfs.proto.SystemEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,9 +38,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Reports the health and activity of a system, and mutes findings. */
 public record HealthAdmin(SystemAccess access) {
@@ -206,5 +211,94 @@ public record HealthAdmin(SystemAccess access) {
                                 .setId(id)
                                 .build())
                 .getReport();
+    }
+
+    /**
+     * What a mount, a user, a directory or a node is busy with. The component names are those of its JSON: they may be added, but not changed
+     * or removed.
+     *
+     * @param subject such as "host:/mnt/data", a uid, a path, or a node's name
+     * @param latencySeconds mean duration of an operation
+     * @param readBytesPerSecond null for users and directories, like the bytes written
+     */
+    public record ActivityView(
+            String subject,
+            double operationsPerSecond,
+            double bytesPerSecond,
+            double latencySeconds,
+            @Nullable Double readBytesPerSecond,
+            @Nullable Double writtenBytesPerSecond) {
+
+        static List<ActivityView> of(List<ActivityRow> rows) {
+            return rows.stream()
+                    .map(row -> new ActivityView(
+                            row.getSubject(),
+                            row.getOperationsPerSecond(),
+                            row.getBytesPerSecond(),
+                            (double) row.getLatencyMicros() / TimeUnit.SECONDS.toMicros(1),
+                            row.hasReadBytesPerSecond() ? row.getReadBytesPerSecond() : null,
+                            row.hasWrittenBytesPerSecond() ? row.getWrittenBytesPerSecond() : null))
+                    .toList();
+        }
+    }
+
+    /**
+     * A change of the system's state. The component names are those of its JSON: they may be added, but not changed or removed.
+     *
+     * @param severity "info", "warning" or "error"
+     * @param code the finding that has appeared or was resolved; null for other events
+     */
+    public record EventView(
+            String time,
+            String severity,
+            String subject,
+            String text,
+            @Nullable String code) {
+        static EventView of(SystemEvent event) {
+            String severity = switch (event.getSeverity()) {
+                case SEVERITY_ERROR -> "error";
+                case SEVERITY_WARNING -> "warning";
+                case SEVERITY_UNSPECIFIED, UNRECOGNIZED -> "info";
+            };
+            return new EventView(
+                    Instant.ofEpochMilli(event.getTimeMillis()).toString(),
+                    severity,
+                    event.getSubject(),
+                    event.getText(),
+                    event.getCode().isEmpty() ? null : event.getCode());
+        }
+    }
+
+    /**
+     * One of the slowest operations. The component names are those of its JSON: they may be added, but not changed or removed.
+     *
+     * @param file a path, or an inode such as "inode 7"
+     * @param waitedFor what it waited for longest; null if for no other process
+     */
+    public record ProfiledView(
+            double seconds,
+            String operation,
+            String file,
+            double waitedSeconds,
+            @Nullable String waitedFor) {
+        /** The slowest first. */
+        static List<ProfiledView> of(ProfileReport report) {
+            return report.getOperationsList().stream().map(ProfiledView::of).toList();
+        }
+
+        private static ProfiledView of(ProfiledOperation operation) {
+            return new ProfiledView(
+                    seconds(operation.getDurationMicros()),
+                    operation.getOperation(),
+                    operation.getPath().isEmpty()
+                            ? "inode " + Long.toUnsignedString(operation.getInode())
+                            : operation.getPath(),
+                    seconds(operation.getWaitedMicros()),
+                    operation.getWaitedFor().isEmpty() ? null : operation.getWaitedFor());
+        }
+
+        private static double seconds(long micros) {
+            return (double) micros / TimeUnit.SECONDS.toMicros(1);
+        }
     }
 }

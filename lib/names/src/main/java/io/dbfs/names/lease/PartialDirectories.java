@@ -1,6 +1,9 @@
 package io.dbfs.names.lease;
 
+import com.google.common.hash.BloomFilter;
+import com.google.common.hash.Funnels;
 import com.google.protobuf.ByteString;
+import io.dbfs.proto.DirectoryEntry;
 import io.dbfs.proto.FetchEntriesReply;
 import io.dbfs.proto.FetchEntriesRequest;
 import io.dbfs.proto.Inode;
@@ -8,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -144,5 +148,52 @@ final class PartialDirectories {
 
     private static long weight(ByteString name) {
         return NAME_BYTES + name.size();
+    }
+
+    /**
+     * A Bloom filter of the names that a directory has up to a cookie. A new name always gets a higher cookie than all earlier ones, so the
+     * filter remains valid whatever other mounts do, and a later lease only has to add the newer names. Not thread-safe.
+     */
+    private static final class NameFilter {
+        /** Takes 1.2 bytes for each name. */
+        private static final double FALSE_POSITIVES = 0.01;
+
+        private final BloomFilter<byte[]> names;
+        private final long capacity;
+        private long count;
+        private long lastCookie;
+
+        NameFilter(long capacity) {
+            this.capacity = capacity;
+            names = BloomFilter.create(Funnels.byteArrayFunnel(), capacity, FALSE_POSITIVES);
+        }
+
+        long capacity() {
+            return capacity;
+        }
+
+        /** Whether the filter still suits a directory of this size. It never forgets deleted names. */
+        boolean suits(long entries) {
+            return Math.max(count, entries) <= capacity;
+        }
+
+        long lastCookie() {
+            return lastCookie;
+        }
+
+        /** Adds a page of entries that starts at or before {@link #lastCookie}. */
+        void add(List<DirectoryEntry> page) {
+            for (DirectoryEntry entry : page) {
+                if (entry.getCookie() > lastCookie) {
+                    names.put(entry.getName().toByteArray());
+                    lastCookie = entry.getCookie();
+                    count++;
+                }
+            }
+        }
+
+        boolean mayContain(ByteString name) {
+            return names.mightContain(name.toByteArray());
+        }
     }
 }

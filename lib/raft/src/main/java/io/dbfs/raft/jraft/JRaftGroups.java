@@ -3,7 +3,9 @@ package io.dbfs.raft.jraft;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
+import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import io.dbfs.common.DurableFiles;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.machine.ReplicaHealth;
@@ -24,8 +26,13 @@ import io.dbfs.rpc.wire.WireServer;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -272,5 +279,54 @@ public final class JRaftGroups implements AutoCloseable {
         options.setReadOnlyOptions(
                 config.reads() == ReadMode.LEASE ? ReadOnlyOption.ReadOnlyLeaseBased : ReadOnlyOption.ReadOnlySafe);
         return options;
+    }
+
+    /**
+     * Lets the thread that appends a leader's entries send them to the followers as well. JRaft would wake another thread for each follower,
+     * because its own transports may block; {@code PeerClient} never does. All other tasks go to JRaft's default pool.
+     */
+    private static final class DirectSends extends ThreadPoolExecutor {
+        private static final String APPENDING_THREAD = "JRaft-NodeImpl-Disruptor";
+
+        /** JRaft uses its default pool for a group that has none of its own. */
+        private static final String NO_GROUP = "";
+
+        private static final DirectSends INSTANCE = new DirectSends();
+        private static final Set<String> GROUPS = ConcurrentHashMap.newKeySet();
+
+        /** A replicator that is sending must not be entered again. */
+        private final ThreadLocal<Boolean> isSending = ThreadLocal.withInitial(() -> false);
+
+        /** JRaft requires this superclass, whose threads are never started. */
+        private DirectSends() {
+            super(0, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>());
+        }
+
+        /** Applies to all replicas of a group in this process. */
+        static void enable(String groupId) {
+            if (GROUPS.add(groupId)) {
+                ThreadPoolsFactory.registerThreadPool(groupId, INSTANCE);
+            }
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            Future<?> unused = ThreadPoolsFactory.runInThread(NO_GROUP, task);
+        }
+
+        @Override
+        public Future<?> submit(Runnable task) {
+            if (task.getClass().getNestHost() != LogManagerImpl.class
+                    || !Thread.currentThread().getName().startsWith(APPENDING_THREAD)
+                    || isSending.get()) {
+                return ThreadPoolsFactory.runInThread(NO_GROUP, task);
+            }
+            // A failure must not reach the caller, which has yet to write the entries to its own log.
+            FutureTask<?> send = new FutureTask<>(task, null);
+            isSending.set(true);
+            send.run();
+            isSending.set(false);
+            return send;
+        }
     }
 }

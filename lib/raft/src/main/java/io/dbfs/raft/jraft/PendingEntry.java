@@ -6,8 +6,8 @@ import com.alipay.sofa.jraft.error.RaftError;
 import io.dbfs.machine.UnknownOutcomeException;
 import io.dbfs.machine.runtime.Applier;
 import io.dbfs.machine.runtime.LogEntry;
-import io.dbfs.rpc.request.RequestWait;
 import io.dbfs.rpc.request.ServedRequest;
+import io.dbfs.rpc.request.ServedRequest.RequestWait;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

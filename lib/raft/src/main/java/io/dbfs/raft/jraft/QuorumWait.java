@@ -3,7 +3,7 @@ package io.dbfs.raft.jraft;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.dbfs.raft.jraft.storage.StorageFactory;
-import io.dbfs.rpc.request.RequestWait;
+import io.dbfs.rpc.request.ServedRequest.RequestWait;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
@@ -235,6 +236,47 @@ public final class RocksKvStore implements DurableKvStore {
     void requireOpen() {
         if (closed) {
             throw new IllegalStateException("the store is closed");
+        }
+    }
+
+    /** Reads the newest state without a snapshot, for the committing thread. */
+    private static final class LiveRocksView implements StateView {
+        private final RocksKvStore store;
+
+        LiveRocksView(RocksKvStore store) {
+            this.store = store;
+        }
+
+        @Override
+        public long index() {
+            return store.appliedIndex();
+        }
+
+        @Override
+        public Optional<byte[]> get(byte[] key) {
+            Database database = store.acquire();
+            try {
+                return Optional.ofNullable(database.rocks().get(database.readOptions(), key));
+            } catch (RocksDBException e) {
+                throw database.failure("read", e);
+            } finally {
+                database.release();
+            }
+        }
+
+        @Override
+        public void scan(byte[] prefix, byte[] from, Visitor visitor) {
+            Database database = store.acquire();
+            try {
+                database.scanner().scan(prefix, from, visitor);
+            } finally {
+                database.release();
+            }
+        }
+
+        @Override
+        public void close() {
+            // No resources to release.
         }
     }
 }

@@ -3,6 +3,9 @@ package io.dbfs.rpc.request;
 import io.dbfs.proto.SlowRequest;
 import io.grpc.Attributes;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -95,5 +98,25 @@ public final class ServedRequest {
             described.setWaitsFor(what.describe()).addAllSessions(what.sessions());
         }
         return described.build();
+    }
+
+    /** What a request waits for. Thread-safe. */
+    @FunctionalInterface
+    public interface RequestWait {
+        /** The disk of the process itself. */
+        RequestWait DISK = () -> "its disk";
+
+        /** Such as "node 3"; empty if this is over. Called rarely, by any thread, and does not block. */
+        String describe();
+
+        /** Sessions of the mounts that are to answer. */
+        default Collection<Long> sessions() {
+            return List.of();
+        }
+
+        /** A wait that ends with a future. */
+        static RequestWait until(Future<?> done, RequestWait what) {
+            return () -> done.isDone() ? "" : what.describe();
+        }
     }
 }

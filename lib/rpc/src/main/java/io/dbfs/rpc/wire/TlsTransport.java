@@ -7,8 +7,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
+import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
@@ -271,6 +274,39 @@ public final class TlsTransport implements WireTransport {
     public void release() {
         if (!released.getAndSet(true)) {
             TransportSecurity.release(engine);
+        }
+    }
+
+    /**
+     * Direct buffers for encrypted data, lent while a connection transfers something, so that idle connections have none.
+     * Thread-safe.
+     */
+    private static final class TlsBuffers {
+        /** Seven records of the maximum length, which then need one system call. */
+        static final int BYTES = 128 << 10;
+
+        private static final int IDLE_MAX = 64;
+        private static final Deque<ByteBuffer> IDLE = new ConcurrentLinkedDeque<>();
+        private static final AtomicInteger COUNT = new AtomicInteger();
+
+        private TlsBuffers() {}
+
+        /** An empty buffer to fill. */
+        static ByteBuffer take() {
+            ByteBuffer buffer = IDLE.pollFirst();
+            if (buffer == null) {
+                return ByteBuffer.allocateDirect(BYTES);
+            }
+            COUNT.decrementAndGet();
+            return buffer.clear();
+        }
+
+        static void give(ByteBuffer buffer) {
+            if (COUNT.incrementAndGet() <= IDLE_MAX) {
+                IDLE.addFirst(buffer);
+            } else {
+                COUNT.decrementAndGet();
+            }
         }
     }
 }

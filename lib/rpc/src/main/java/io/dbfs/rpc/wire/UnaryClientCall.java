@@ -2,8 +2,8 @@ package io.dbfs.rpc.wire;
 
 import io.dbfs.common.log.CurrentOperation;
 import io.dbfs.common.security.SystemMismatchException;
-import io.dbfs.rpc.request.RequestWait;
 import io.dbfs.rpc.request.ServedRequest;
+import io.dbfs.rpc.request.ServedRequest.RequestWait;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;

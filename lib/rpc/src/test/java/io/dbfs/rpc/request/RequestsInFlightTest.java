@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.dbfs.proto.SlowRequest;
+import io.dbfs.rpc.request.ServedRequest.RequestWait;
 import io.grpc.Attributes;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

@@ -1,6 +1,8 @@
 package io.dbfs.support.invalidation;
 
 import io.dbfs.proto.ChangedEntry;
+import io.dbfs.rpc.request.ServedRequest;
+import io.dbfs.rpc.request.ServedRequest.RequestWait;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -175,5 +177,41 @@ public final class InvalidationSubscribers {
                     new CompletableFuture<Void>().completeOnTimeout(null, grace, TimeUnit.NANOSECONDS)));
         }
         return Acknowledgement.all(awaitedMounts);
+    }
+
+    /**
+     * The answer of a mount that may have something in its cache that has changed.
+     *
+     * @param session {@link #OF_ANY}: the leases of all mounts that an earlier leader knew
+     */
+    private record Acknowledgement(long session, CompletableFuture<Void> done) {
+        static final long OF_ANY = 0;
+
+        /** Completes with the last one. The current request waits for them. */
+        static CompletableFuture<Void> all(List<Acknowledgement> awaited) {
+            if (awaited.isEmpty()) {
+                return CompletableFuture.completedFuture(null);
+            }
+            ServedRequest.waitFor(new Answers(awaited));
+            return CompletableFuture.allOf(
+                    awaited.stream().map(Acknowledgement::done).toArray(CompletableFuture[]::new));
+        }
+
+        private record Answers(List<Acknowledgement> awaited) implements RequestWait {
+            @Override
+            public String describe() {
+                return awaited.stream().allMatch(one -> one.done().isDone())
+                        ? ""
+                        : "mounts that may have it in their caches";
+            }
+
+            @Override
+            public Collection<Long> sessions() {
+                return awaited.stream()
+                        .filter(one -> !one.done().isDone() && one.session() != OF_ANY)
+                        .map(Acknowledgement::session)
+                        .toList();
+            }
+        }
     }
 }

@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import com.google.protobuf.Message;
@@ -196,5 +197,28 @@ public final class PeerClient implements RpcClient {
             throw new UnknownHostException(address.getHostString());
         }
         return WireConnection.connect(address, WireKind.RAFT, security);
+    }
+
+    /** Separate connections to one peer, so that long or slow transfers in one do not delay the others. */
+    private enum PeerLane {
+        /** Log entries and their probes, in order. */
+        ENTRIES,
+        /** Heartbeats, votes, and other short urgent messages. */
+        CONTROL,
+        /** Snapshots and their files. */
+        SNAPSHOTS;
+
+        static PeerLane of(PeerCall call, Object request) {
+            return switch (call) {
+                case APPEND_ENTRIES -> isHeartbeat((AppendEntriesRequest) request) ? CONTROL : ENTRIES;
+                case REQUEST_VOTE, TIMEOUT_NOW, READ_INDEX, PING -> CONTROL;
+                case INSTALL_SNAPSHOT, GET_FILE -> SNAPSHOTS;
+            };
+        }
+
+        /** JRaft's own criterion. */
+        private static boolean isHeartbeat(AppendEntriesRequest request) {
+            return request.getEntriesCount() == 0 && !request.hasData();
+        }
     }
 }

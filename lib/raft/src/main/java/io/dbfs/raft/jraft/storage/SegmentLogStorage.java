@@ -9,12 +9,15 @@ import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.codec.LogEntryCodecFactory;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.dbfs.common.metrics.LatencyHistogram;
 import io.dbfs.raft.log.LogRecord;
 import io.dbfs.raft.log.SegmentLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -202,5 +205,52 @@ final class SegmentLogStorage implements LogStorage {
             configuration.setOldConf(new Configuration(entry.getOldPeers(), entry.getOldLearners()));
         }
         return configuration;
+    }
+
+    /**
+     * Cache of the newest log entries. For each batch that JRaft sends to a peer it requests the term of the preceding entry, which
+     * it has dropped from its own cache once it was applied. Thread-safe.
+     */
+    private static final class RecentEntries {
+        private static final int ENTRIES_MAX = 64;
+        private static final int BYTES_MAX = 256 << 10;
+
+        @GuardedBy("this")
+        private final Deque<LogEntry> entries = new ArrayDeque<>();
+
+        @GuardedBy("this")
+        private long bytes;
+
+        /** The entry at an index, if cached. */
+        synchronized @Nullable LogEntry find(long index) {
+            // Mostly the newest ones are requested.
+            var newestFirst = entries.descendingIterator();
+            while (newestFirst.hasNext()) {
+                LogEntry entry = newestFirst.next();
+                if (entry.getId().getIndex() == index) {
+                    return entry;
+                }
+                if (entry.getId().getIndex() < index) {
+                    return null;
+                }
+            }
+            return null;
+        }
+
+        /** Adds consecutive entries, which must not change any more. */
+        synchronized void add(List<LogEntry> added) {
+            for (LogEntry entry : added) {
+                entries.add(entry);
+                bytes += entry.estimatedSize();
+            }
+            while (entries.size() > ENTRIES_MAX || (bytes > BYTES_MAX && !entries.isEmpty())) {
+                bytes -= entries.remove().estimatedSize();
+            }
+        }
+
+        synchronized void clear() {
+            entries.clear();
+            bytes = 0;
+        }
     }
 }

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.ByteString;
 import io.dbfs.machine.ReplicatedGroup.Member;
+import io.dbfs.raft.jraft.peer.ReplicationPace.FollowerRace;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
