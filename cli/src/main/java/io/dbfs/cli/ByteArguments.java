@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /** Restores the bytes of command-line arguments that are not UTF-8, which the JVM replaces with U+FFFD. */
-public final class ByteArguments {
+final class ByteArguments {
     private ByteArguments() {}
 
     /** Returns the arguments of this process in the form of {@link ByteText}. */
-    public static String[] restore(String[] arguments) throws IOException {
+    static String[] restore(String[] arguments) throws IOException {
         if (Arrays.stream(arguments).allMatch(argument -> argument.indexOf(0xfffd) < 0)) {
             return arguments;
         }

@@ -6,10 +6,10 @@ import java.io.PrintStream;
 import java.io.Writer;
 
 /** Writes UTF-8, and the raw bytes of {@link ByteText} as they are. A surrogate pair must not be split between two calls. */
-public final class ByteTextWriter extends Writer {
+final class ByteTextWriter extends Writer {
     private final PrintStream target;
 
-    public ByteTextWriter(PrintStream target) {
+    ByteTextWriter(PrintStream target) {
         this.target = target;
     }
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 
 /** {@code dbfs command-reference}, which generates docs/commands.md. */
 @Command(name = "command-reference", hidden = true, description = "Prints the command reference in Markdown.")
-public final class CommandReferenceCommand extends BaseCommand {
+final class CommandReferenceCommand extends BaseCommand {
 
     @Override
     protected void run() {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
                     + " zsh, or `dbfs completion fish | source` in fish."
         },
         footer = "dbfs completion zsh")
-public final class CompletionCommand extends BaseCommand {
+final class CompletionCommand extends BaseCommand {
     /** Completes the first time as well, when the shell has only just read this file. */
     private static final String ZSH = """
             #compdef dbfs

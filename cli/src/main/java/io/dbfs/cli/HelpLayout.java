@@ -16,12 +16,12 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * <p>The first line of a command's {@code description} is its summary in command lists, and each line of its {@code
  * footer} is an example.
  */
-public final class HelpLayout {
+final class HelpLayout {
 
     private HelpLayout() {}
 
     /** Applies the layout to the top-level command and all of its subcommands. */
-    public static void apply(CommandLine root) {
+    static void apply(CommandLine root) {
         if (root.getSubcommands().containsKey("help")) {
             describeHelpCommand(CommandTree.child(root.getCommandSpec(), "help"));
         }

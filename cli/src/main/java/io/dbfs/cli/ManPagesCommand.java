@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         hidden = true,
         description = "Writes a man page for each command.",
         footer = "dbfs man-pages /usr/local/share/man/man1")
-public final class ManPagesCommand extends BaseCommand {
+final class ManPagesCommand extends BaseCommand {
 
     @Parameters(paramLabel = "DIR", description = "The output directory, such as /usr/local/share/man/man1.")
     private Path directory;

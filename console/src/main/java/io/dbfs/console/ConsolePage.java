@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** What the console shows and changes: {@code /api/NAME}. docs/console-api.md describes each. */
-public enum ConsolePage {
+enum ConsolePage {
     STATUS(5),
     /** Shows a dead node within three seconds. The others are slower, to keep the console's cost low. */
     NODES(1),
@@ -55,7 +55,7 @@ public enum ConsolePage {
     }
 
     /** As in the path of its address. */
-    public String text() {
+    String text() {
         return name().toLowerCase(Locale.ROOT);
     }
 

@@ -9,4 +9,4 @@ package io.dbfs.console;
  */
 // Its bytes are not compared.
 @SuppressWarnings("ArrayRecordComponent")
-public record FilePart(byte[] bytes, String version, long size) {}
+record FilePart(byte[] bytes, String version, long size) {}

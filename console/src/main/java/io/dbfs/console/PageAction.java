@@ -6,4 +6,4 @@ package io.dbfs.console;
  * @param page shows the result
  * @param action such as "drain"
  */
-public record PageAction(ConsolePage page, String action, PageArguments arguments) {}
+record PageAction(ConsolePage page, String action, PageArguments arguments) {}

@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /** What a request says beside its page, by name. Immutable. */
-public record PageArguments(Map<String, String> values) {
+record PageArguments(Map<String, String> values) {
     private static final int BAD_REQUEST = 400;
 
-    public PageArguments {
+    PageArguments {
         values = Map.copyOf(values);
     }
 
     /** Empty if it was not given. */
-    public Optional<String> find(String name) {
+    Optional<String> find(String name) {
         return Optional.ofNullable(values.get(name));
     }
 
@@ -23,12 +23,12 @@ public record PageArguments(Map<String, String> values) {
      *
      * @throws ConsoleRefusal if it is missing
      */
-    public String text(String name) {
+    String text(String name) {
         return find(name).orElseThrow(() -> new ConsoleRefusal(BAD_REQUEST, name + ": missing (expected: a string)"));
     }
 
     /** Whether it was given as true. */
-    public boolean isTrue(String name) {
+    boolean isTrue(String name) {
         return find(name).flatMap(SettingType.flag()::parse).orElse(false);
     }
 
@@ -37,7 +37,7 @@ public record PageArguments(Map<String, String> values) {
      *
      * @throws ConsoleRefusal if it is missing, or not within these bounds
      */
-    public long number(String name, long min, long max) {
+    long number(String name, long min, long max) {
         String text = text(name);
         try {
             long value = Long.parseLong(text);
@@ -55,7 +55,7 @@ public record PageArguments(Map<String, String> values) {
      *
      * @throws ConsoleRefusal if it is missing, or not within these bounds
      */
-    public Duration duration(String name, String min, String max) {
+    Duration duration(String name, String min, String max) {
         SettingType<Duration> type = SettingType.duration(min, max);
         String text = text(name);
         return type.parse(text)

@@ -224,7 +224,7 @@ public final class KeeperLink {
     }
 
     /** Exits without unmounting, so that the keeper tries another successor or gives the mount up. */
-    public void abort(Exception failure) {
+    void abort(Exception failure) {
         LOG.error("this daemon cannot take the mount over: {}", failure.getMessage(), failure);
         failed(failure);
         Runtime.getRuntime().halt(EX_SOFTWARE);

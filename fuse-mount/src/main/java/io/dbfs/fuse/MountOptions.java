@@ -91,7 +91,7 @@ public record MountOptions(
     }
 
     /** The same with another adapter. */
-    public MountOptions withAdapter(Adapter value) {
+    MountOptions withAdapter(Adapter value) {
         return new MountOptions(
                 source,
                 value,

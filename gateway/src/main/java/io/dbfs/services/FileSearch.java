@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 import java.util.zip.CRC32;
 
 /** Finds files by name, owner, size, time or tags, as far as the caller could find them by walking. Thread-safe; blocks. */
-public final class FileSearch implements AutoCloseable {
+final class FileSearch implements AutoCloseable {
     /** Searches at the same time: half of the gateway's threads. */
     static final int RUNNING_MAX = 32;
     /** Of the index, for one reply. */
@@ -48,7 +48,7 @@ public final class FileSearch implements AutoCloseable {
     private final FairShares<Integer> running = new FairShares<>("searches on this gateway", RUNNING_MAX);
 
     /** @param index is closed with this */
-    public FileSearch(FileSystem fileSystem, FileStore files, SearchClient index) {
+    FileSearch(FileSystem fileSystem, FileStore files, SearchClient index) {
         this.fileSystem = fileSystem;
         this.files = files;
         this.index = index;
@@ -62,7 +62,7 @@ public final class FileSearch implements AutoCloseable {
      * @throws io.dbfs.common.FsException EINVAL if the request makes no sense; as opendir(3) for the directory; EAGAIN if too many search here, or the
      *     index is being built; ETIMEDOUT if no supernode answers in time, or the search takes too long
      */
-    public SearchReply find(ServiceUser user, SearchRequest request) {
+    SearchReply find(ServiceUser user, SearchRequest request) {
         int limit = limit(request);
         FindRequest.Builder search = FindRequest.newBuilder()
                 .setQuery(FileConditions.of(request))

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Lists the distinct versions of a file. Thread-safe; blocks. */
-public final class FileVersions {
+final class FileVersions {
     private static final int READ_ONLY = 0;
 
     private final FileSystem fileSystem;
@@ -38,13 +38,13 @@ public final class FileVersions {
     /** What differs between two versions. A program can set the time back, but not the version of the contents. */
     private record Contents(InodeId inode, long version, long sizeBytes, long mtimeNanos) {}
 
-    public FileVersions(FileSystem fileSystem, PathWalker paths) {
+    FileVersions(FileSystem fileSystem, PathWalker paths) {
         this.fileSystem = fileSystem;
         this.paths = paths;
     }
 
     /** Returns the versions of the regular files that a path has led to, oldest first; fails if there is none. */
-    public List<FileVersion> list(ServiceUser user, FilePath path) {
+    List<FileVersion> list(ServiceUser user, FilePath path) {
         SnapshotSources sources = new SnapshotSources(fileSystem, paths, user);
         List<FileVersion.Builder> versions = new ArrayList<>();
         Optional<Contents> last = Optional.empty();

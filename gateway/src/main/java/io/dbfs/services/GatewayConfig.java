@@ -35,8 +35,8 @@ public record GatewayConfig(
         long downloadCacheBytes,
         Path servicesDirectory,
         TransportSecurity security) {
-    public static final int MESSAGE_BYTES_MIN = 64 << 10;
-    public static final int MESSAGE_BYTES_MAX = 4 << 20;
+    static final int MESSAGE_BYTES_MIN = 64 << 10;
+    static final int MESSAGE_BYTES_MAX = 4 << 20;
     public static final int DEFAULT_MESSAGE_BYTES = GatewayProtocol.DEFAULT_MESSAGE_BYTES;
 
     /**

@@ -40,7 +40,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** One call of {@code Restore}, as files.proto describes it. Not thread-safe; blocks. */
-public final class Restore implements AutoCloseable {
+final class Restore implements AutoCloseable {
     private final FileSystem fileSystem;
     private final PathWalker paths;
     private final ServiceUser user;
@@ -52,7 +52,7 @@ public final class Restore implements AutoCloseable {
     private final Set<Listed> used = new LinkedHashSet<>();
 
     /** @param observer is offered the progress for each entry and several times per second; it may throw to cancel the restore */
-    public Restore(
+    Restore(
             FileSystem fileSystem,
             PathWalker paths,
             ServiceUser user,
@@ -69,7 +69,7 @@ public final class Restore implements AutoCloseable {
     }
 
     /** Restores, and returns the last message. */
-    public RestoreProgress run(RestoreRequest request) {
+    RestoreProgress run(RestoreRequest request) {
         if (request.getExisting() == ExistingTarget.UNRECOGNIZED) {
             throw new FsException(
                     Errno.EINVAL, "existing: " + request.getExistingValue() + " (expected: an ExistingTarget)");

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the search index of a supernode process: the one that answered last or, while that cannot answer, another one. Thread-safe. */
-public final class SearchClient implements AutoCloseable {
+final class SearchClient implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 10;
     /** The index may have to catch up. */
     private static final long FRESH_TIMEOUT_SECONDS = 30;
@@ -28,7 +28,7 @@ public final class SearchClient implements AutoCloseable {
      * @param host this host's name: gateways of different hosts begin at different processes
      * @param channels closed with this object
      */
-    public SearchClient(Supplier<List<String>> supernodes, String host, Channels channels) {
+    SearchClient(Supplier<List<String>> supernodes, String host, Channels channels) {
         this.channels = channels;
         this.supernodes = supernodes;
         current = Math.floorMod(host.hashCode(), supernodes.get().size());

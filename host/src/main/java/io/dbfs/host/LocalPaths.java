@@ -16,7 +16,7 @@ public final class LocalPaths {
     private LocalPaths() {}
 
     /** Returns the working directory. The property user.dir may have lost bytes. */
-    public static Path workingDirectory() {
+    static Path workingDirectory() {
         try {
             return Files.readSymbolicLink(Path.of("/proc/self/cwd"));
         } catch (IOException e) {

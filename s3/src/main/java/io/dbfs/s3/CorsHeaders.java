@@ -17,9 +17,9 @@ import java.util.Optional;
  *
  * @param buckets as root sees them
  */
-public record CorsHeaders(S3Request request, S3Reply reply, Buckets buckets) {
+record CorsHeaders(S3Request request, S3Reply reply, Buckets buckets) {
     /** Answers OPTIONS. The refusal does not reveal whether the bucket exists. */
-    public void answerPreflight() {
+    void answerPreflight() {
         Optional<String> method = request.header("access-control-request-method");
         if (method.isEmpty() || request.header("origin").isEmpty()) {
             throw new S3Exception(
@@ -41,7 +41,7 @@ public record CorsHeaders(S3Request request, S3Reply reply, Buckets buckets) {
     }
 
     /** Lets the page read the reply to any other request, if a rule allows it. */
-    public void addToReply() {
+    void addToReply() {
         find(request.method(), List.of()).ifPresent(this::send);
     }
 

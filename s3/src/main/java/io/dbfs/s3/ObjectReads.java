@@ -11,9 +11,9 @@ import java.util.Optional;
 import org.eclipse.jetty.io.RetainableByteBuffer;
 
 /** GetObject and HeadObject. */
-public record ObjectReads(S3Call call) {
+record ObjectReads(S3Call call) {
     /** The size of the pooled buffers outside the heap, from which sockets are written without another copy. */
-    public static final int BUFFER_BYTES = 256 << 10;
+    static final int BUFFER_BYTES = 256 << 10;
 
     private static final int PARTIAL_CONTENT = 206;
     static final int NOT_MODIFIED = 304;

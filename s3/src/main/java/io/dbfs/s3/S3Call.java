@@ -27,7 +27,7 @@ import org.eclipse.jetty.io.ByteBufferPool;
  *
  * @param memory the user's share of the heap
  */
-public record S3Call(
+record S3Call(
         SignedRequest signed,
         S3Reply reply,
         Buckets buckets,

@@ -5,7 +5,7 @@ import io.dbfs.common.buffer.HeapBudget;
 import io.dbfs.s3.protocol.S3Action;
 
 /** Runs the operation of a request. */
-public final class S3Operations {
+final class S3Operations {
     /** The buffer of a body, with the headers and metadata. */
     private static final HeapBudget.Use REQUEST = new HeapBudget.Use("S3 request", 384 << 10, Errno.EAGAIN);
     /** Entries of several directories, and the document in two forms. */
@@ -14,7 +14,7 @@ public final class S3Operations {
     private S3Operations() {}
 
     /** Blocks until the reply has been sent or has no body. Expected failures are S3Exception and FsException. */
-    public static void run(S3Action action, S3Call call) {
+    static void run(S3Action action, S3Call call) {
         ServerSideEncryption.confirm(call);
         call.request().parameter("versionId").ifPresent(version -> call.reply().header("x-amz-version-id", version));
         call.reserving(REQUEST, operation(action, call));

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Supplies the MD5 of a file that was written through a mount to the tools that look for one in user metadata. Without it, they would
  * compare only sizes. Other clients do not get it, because it requires reading the file. Thread-safe.
  */
-public final class SyncChecksums {
+final class SyncChecksums {
     private static final String S3CMD = "x-amz-meta-s3cmd-attrs";
     private static final String RCLONE = "x-amz-meta-md5chksum";
     /** The attributes of s3cmd that a write does not change. */
@@ -27,7 +27,7 @@ public final class SyncChecksums {
 
     private final ComputedMd5s md5s;
 
-    public SyncChecksums(LongSupplier nanoTime) {
+    SyncChecksums(LongSupplier nanoTime) {
         md5s = new ComputedMd5s(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, nanoTime);
     }
 

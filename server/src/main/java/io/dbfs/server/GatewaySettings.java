@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The settings of a gateway. */
-public final class GatewaySettings {
+final class GatewaySettings {
     static final Setting<String> ADDRESS = Setting.required(
             "address", SettingType.listenAddress(Ports.GATEWAY), "The address to listen on, such as `0.0.0.0:7600`.");
     static final Setting<List<String>> SUPERNODES = Setting.required(
@@ -79,7 +79,7 @@ public final class GatewaySettings {
             "The directory of JAR files that provide additional services. It does not have to exist.");
 
     /** All settings. */
-    public static final Schema SCHEMA = new Schema(
+    static final Schema SCHEMA = new Schema(
             "gateway",
             List.of(
                     ADDRESS,
@@ -109,7 +109,7 @@ public final class GatewaySettings {
      *
      * @throws io.dbfs.common.config.ConfigException naming the problem
      */
-    public static GatewayConfig read(Path file) {
+    static GatewayConfig read(Path file) {
         Settings settings = SCHEMA.read(file);
         String address = settings.get(ADDRESS);
         Optional<S3Config> unused = S3Settings.read(settings, address);

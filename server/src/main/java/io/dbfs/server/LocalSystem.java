@@ -94,7 +94,7 @@ public final class LocalSystem implements AutoCloseable {
     }
 
     /** Whether a data directory belongs to an all-in-one system, and not to separate servers. */
-    public static boolean isAt(Path data) {
+    static boolean isAt(Path data) {
         return Vault.isAt(data)
                 || LocalLayout.read(data)
                         .filter(layout -> SupernodeServer.isDataOf(

@@ -146,7 +146,7 @@ public final class NodeSettings {
                     + " assumes that clocks run at the same rate. With `quorum`, a quorum confirms each read.");
 
     /** All settings. */
-    public static final Schema SCHEMA = new Schema(
+    static final Schema SCHEMA = new Schema(
             "node",
             List.of(
                     CLUSTER,

@@ -106,7 +106,7 @@ public final class SupernodeSettings {
             "",
             "A directory outside `data` for the scheduled backups of this process alone. If empty, they are stored in"
                     + " the subdirectory `backups` of `data`.");
-    public static final Setting<String> CONSOLE = Setting.of(
+    static final Setting<String> CONSOLE = Setting.of(
             "console",
             SettingType.addressOrSwitch(Ports.CONSOLE),
             RunningConsole.AUTO,
@@ -125,7 +125,7 @@ public final class SupernodeSettings {
             "A shell command that prints the key, instead of `key_file`.");
 
     /** All settings. */
-    public static final Schema SCHEMA = new Schema(
+    static final Schema SCHEMA = new Schema(
             "supernode",
             List.of(
                     ADDRESS,

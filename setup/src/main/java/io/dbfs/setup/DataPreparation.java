@@ -66,7 +66,7 @@ public final class DataPreparation {
     }
 
     /** This changes the owner of existing files: a mistake such as {@code data: /var} must not damage the system. */
-    public static void requireUnusedByOthers(Path data) throws IOException {
+    static void requireUnusedByOthers(Path data) throws IOException {
         try (Stream<Path> children = Files.list(data)) {
             List<String> names =
                     children.map(child -> child.getFileName().toString()).toList();

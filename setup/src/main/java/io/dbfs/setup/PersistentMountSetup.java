@@ -48,7 +48,7 @@ public final class PersistentMountSetup {
     }
 
     /** Fails early if a directory, which need not exist yet, cannot become the mount point of a persistent mount. */
-    public static void requirePossible(Path directory) throws IOException {
+    static void requirePossible(Path directory) throws IOException {
         requireHelper();
         if (MountPoints.typeAt(directory).equals(Optional.of(MountPoints.DBFS)) || Files.notExists(directory)) {
             return;

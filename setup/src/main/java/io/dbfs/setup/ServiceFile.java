@@ -21,13 +21,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The configuration file of a service. */
-public record ServiceFile(String role, Path path) {
+record ServiceFile(String role, Path path) {
     /**
      * Those in a directory, by name.
      *
      * @throws io.dbfs.common.config.ConfigException if one is not valid
      */
-    public static List<ServiceFile> find(Path config) throws IOException {
+    static List<ServiceFile> find(Path config) throws IOException {
         List<ServiceFile> found = new ArrayList<>();
         if (Files.isDirectory(config)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(config, "*.yaml")) {
@@ -49,29 +49,29 @@ public record ServiceFile(String role, Path path) {
                 .findFirst();
     }
 
-    public boolean isOf(Role other) {
+    boolean isOf(Role other) {
         return role.equals(other.text());
     }
 
     /** The certificates that it uses; empty without security. */
-    public Optional<Path> certificates() {
+    Optional<Path> certificates() {
         return schema().orElseThrow().read(path).get(SecurityDirectory.SETTING);
     }
 
     /** Where its data is; empty for one that stores none. */
-    public Optional<Path> data() {
+    Optional<Path> data() {
         return isOf(Role.SUPERNODE) || isOf(Role.NODE) ? Optional.of(Servers.data(role, path)) : Optional.empty();
     }
 
     /** The systemd unit that runs it; empty if there is none on this host. */
-    public Optional<ServerUnit> unit() {
+    Optional<ServerUnit> unit() {
         return ServerUnit.CONFIGURATION.equals(path.getParent())
                 ? Optional.of(ServerUnit.of(role, path)).filter(ServerUnit::isInstalled)
                 : Optional.empty();
     }
 
     /** Lets the unit's user read the certificates that it needs. */
-    public void giveCertificates(SecurityDirectory certificates) throws IOException {
+    void giveCertificates(SecurityDirectory certificates) throws IOException {
         for (Role needed : List.of(Role.SUPERNODE, Role.NODE, Role.GATEWAY)) {
             // A storage node serves files as a gateway.
             if (certificates.has(needed) && (isOf(needed) || (isOf(Role.NODE) && needed == Role.GATEWAY))) {
@@ -81,7 +81,7 @@ public record ServiceFile(String role, Path path) {
     }
 
     /** Ends its process, whether systemd runs it or somebody has started it. */
-    public void stop() throws IOException {
+    void stop() throws IOException {
         Optional<ServerUnit> unit = unit();
         if (unit.isPresent()) {
             unit.get().disable();

@@ -59,7 +59,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Serves the registry of clusters over gRPC. No method blocks. */
-public final class RegistryService extends RegistryGrpc.RegistryImplBase {
+final class RegistryService extends RegistryGrpc.RegistryImplBase {
     private final SupernodeState state;
     private final ClusterRegistry registry;
     private final SystemStatus status;
@@ -75,7 +75,7 @@ public final class RegistryService extends RegistryGrpc.RegistryImplBase {
      * @param promotion makes this process the whole supernode
      * @param leaderlessMillis returns for how long this process has had no leader; empty if it never had one
      */
-    public RegistryService(
+    RegistryService(
             SupernodeState state,
             ClusterRegistry registry,
             SystemStatus status,

@@ -9,7 +9,7 @@ import java.time.Duration;
  * A line on the terminal with how many items or bytes are done, their rate and the time left, once a command takes long.
  * Thread-safe.
  */
-public final class ItemProgress implements Progress.Step {
+final class ItemProgress implements Progress.Step {
 
     private static final long QUIET_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
@@ -27,7 +27,7 @@ public final class ItemProgress implements Progress.Step {
      * @param items such as "files"
      * @param expected how many there are, about; 0: not known
      */
-    public ItemProgress(String items, long expected, TerminalLine line, TimeSource time) {
+    ItemProgress(String items, long expected, TerminalLine line, TimeSource time) {
         this.items = items;
         this.expected = expected;
         this.line = line;

@@ -38,7 +38,7 @@ public final class RateWindow {
     }
 
     /** The same for other things than bytes: {@code 850/s, 0:12:05 left}. */
-    public String describeItems(long itemsLeft) {
+    String describeItems(long itemsLeft) {
         return (long) perSecond() + "/s" + left(itemsLeft);
     }
 

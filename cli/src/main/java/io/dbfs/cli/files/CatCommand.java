@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         name = "cat",
         description = "Writes the contents of files to standard output.",
         footer = "dbfs cat /reports/today.csv")
-public final class CatCommand extends FilesCommand implements PathOperands.Source {
+final class CatCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",

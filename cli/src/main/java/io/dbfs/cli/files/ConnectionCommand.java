@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
             "Renews the host's certificate if that is due. The Python client runs this command to find the system."
         },
         footer = "dbfs connection --json")
-public final class ConnectionCommand extends BaseCommand {
+final class ConnectionCommand extends BaseCommand {
 
     @Mixin
     private FilesOptions options;

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "The supernode keeps these totals, so the answer is immediate and no mount is required. A file with several hard links is counted once, in the directory of one of its names."
         },
         footer = "dbfs du /projects --depth 2")
-public final class DuCommand extends BaseCommand {
+final class DuCommand extends BaseCommand {
     @Mixin
     private SystemOptions system;
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Prints what a command found: text for people, or one JSON object per line. The component names of these records are the format: they
  * may be added, but not changed or removed. Thread-safe.
  */
-public final class FilePrinter {
+final class FilePrinter {
     private static final Gson GSON = new GsonBuilder()
             .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
             .disableHtmlEscaping()
@@ -34,7 +34,7 @@ public final class FilePrinter {
     }
 
     /** Standard error. */
-    public PrintWriter err() {
+    PrintWriter err() {
         return err;
     }
 
@@ -47,7 +47,7 @@ public final class FilePrinter {
     }
 
     /** Prints a file as JSON; nothing without {@code --json}. */
-    public void file(FileInfo file) {
+    void file(FileInfo file) {
         object(ListedFile.of(file));
     }
 
@@ -57,7 +57,7 @@ public final class FilePrinter {
     }
 
     /** Prints as JSON that a file waits behind so many requests of a gateway; nothing without {@code --json}. */
-    public void waiting(String path, int ahead) {
+    void waiting(String path, int ahead) {
         object(new WaitingView(path, ahead));
     }
 

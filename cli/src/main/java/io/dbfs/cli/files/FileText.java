@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.TreeMap;
 
 /** Attributes of files as text, in the form of ls(1). */
-public final class FileText {
+final class FileText {
     private static final int SET_UID = 04000;
     private static final int SET_GID = 02000;
     private static final int STICKY = 01000;

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
             "dbfs find --name '*.csv' --newer 1d",
             "dbfs find --below /projects --larger 1GiB --sort size --reverse"
         })
-public final class FindCommand extends FilesCommand implements PathOperands.Source {
+final class FindCommand extends FilesCommand implements PathOperands.Source {
     /** Of one request. */
     private static final int PAGE_MAX = 1000;
 

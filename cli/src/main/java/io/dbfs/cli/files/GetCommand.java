@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
                     + " be copied, the rest is copied and the exit status is 1."
         },
         footer = {"dbfs get '/reports/*.csv' .", "dbfs get -r /archive/photos photos"})
-public final class GetCommand extends FilesCommand implements PathOperands.Source {
+final class GetCommand extends FilesCommand implements PathOperands.Source {
 
     @Parameters(
             paramLabel = "REMOTE... LOCAL",

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "info",
         description = {"Shows the metadata of a file or the total size of a directory.", "No mount is required."},
         footer = "dbfs info /projects/plan.txt")
-public final class InfoCommand extends BaseCommand {
+final class InfoCommand extends BaseCommand {
     @Mixin
     private SystemOptions system;
 

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "Entries are shown with their full paths, unsorted and including hidden ones."
         },
         footer = "dbfs ls -l /reports")
-public final class ListCommand extends FilesCommand implements PathOperands.Source {
+final class ListCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(paramLabel = "PATH", description = "Files or directories. Quote the wildcards `*`, `?` and `[...]`.")
     private List<String> paths = List.of();
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code dbfs mkdir}. */
 @Command(name = "mkdir", description = "Creates directories.", footer = "dbfs mkdir -p /reports/2026")
-public final class MakeDirectoryCommand extends FilesCommand {
+final class MakeDirectoryCommand extends FilesCommand {
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "Each move is atomic and replaces an existing file."
         },
         footer = {"dbfs mv /reports/draft.csv /reports/final.csv", "dbfs mv '/reports/*.csv' /archive"})
-public final class MoveCommand extends FilesCommand implements PathOperands.Source {
+final class MoveCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(
             paramLabel = "SOURCE... TARGET",
             arity = "2..*",

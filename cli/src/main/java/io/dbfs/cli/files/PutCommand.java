@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "Modes and owners follow `cp`. If an entry cannot be copied, the rest is copied and the exit status is 1."
         },
         footer = {"dbfs put today.csv /reports/", "dbfs put -r photos /archive/ --at host1:7500"})
-public final class PutCommand extends FilesCommand implements PathOperands.Source {
+final class PutCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(
             paramLabel = "LOCAL... REMOTE",
             arity = "2..*",

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
                     + " the root are refused. If something cannot be deleted, the rest is deleted and the exit status is 1."
         },
         footer = "dbfs rm -r /archive/photos")
-public final class RemoveCommand extends FilesCommand implements PathOperands.Source {
+final class RemoveCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",

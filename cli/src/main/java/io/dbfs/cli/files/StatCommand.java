@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "stat",
         description = {"Shows all attributes of files.", "Symbolic links are not followed."},
         footer = "dbfs stat /reports/today.csv")
-public final class StatCommand extends FilesCommand implements PathOperands.Source {
+final class StatCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",

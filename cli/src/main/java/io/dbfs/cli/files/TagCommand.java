@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "tag",
         description = "Shows or changes the tags of a file or directory.",
         footer = "dbfs tag /reports/today.csv state=final")
-public final class TagCommand extends FilesCommand {
+final class TagCommand extends FilesCommand {
     @Parameters(index = "0", paramLabel = "PATH", converter = PathArgument.class, description = "A file or directory.")
     private String path;
 

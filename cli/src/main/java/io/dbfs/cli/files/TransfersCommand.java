@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
                     + " upload, use `dbfs put --resume`."
         },
         footer = "dbfs transfers")
-public final class TransfersCommand extends FilesCommand {
+final class TransfersCommand extends FilesCommand {
     @Option(names = "--cancel", paramLabel = "ID", description = "Cancel this upload and delete its partial data.")
     private @Nullable String cancelled;
 

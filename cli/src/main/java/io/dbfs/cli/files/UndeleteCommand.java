@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
                     + " are added, from the newest snapshot that has any. Nothing is overwritten."
         },
         footer = {"dbfs undelete /reports/q4.csv", "dbfs undelete /projects/app --from @14:02"})
-public final class UndeleteCommand extends FilesCommand implements PathOperands.Source {
+final class UndeleteCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(paramLabel = "PATH", description = "The path that the file or directory had.")
     private String path;
 

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "dbfs update /logs/app.log --append today.log",
             "dbfs update /reports/draft.csv --rename /reports/final.csv"
         })
-public final class UpdateCommand extends FilesCommand {
+final class UpdateCommand extends FilesCommand {
     private static final int PIECE_BYTES = 1 << 20;
 
     @Parameters(

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "Each version appears with the first snapshot that has it, and with a path at which it can be read. The file may have been deleted."
         },
         footer = "dbfs versions /reports/q4.csv")
-public final class VersionsCommand extends FilesCommand implements PathOperands.Source {
+final class VersionsCommand extends FilesCommand implements PathOperands.Source {
     @Parameters(paramLabel = "FILE", description = PathArgument.DESCRIPTION)
     private String path;
 

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "With --evict, empties the caches of the whole mount instead, so that the next reads are cold."
         },
         footer = {"dbfs warmup /mnt/dbfs/models", "dbfs warmup --evict /mnt/dbfs"})
-public final class WarmupCommand extends BaseCommand {
+final class WarmupCommand extends BaseCommand {
     private static final int THREADS_MAX = 256;
 
     @Parameters(paramLabel = "PATH", description = "A file or directory in a mount, such as /mnt/dbfs/models.")

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
                     + " lines include a cursor that you can pass to --from to resume after that line."
         },
         footer = "dbfs watch /projects --from 1h")
-public final class WatchCommand extends FilesCommand {
+final class WatchCommand extends FilesCommand {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
                     + " median of all rounds, and deletes its files afterwards."
         },
         footer = "dbfs bench /mnt/dbfs --size 1GiB")
-public final class BenchCommand extends BaseCommand {
+final class BenchCommand extends BaseCommand {
     private static final long BLOCKS_MAX = 1 << 20;
     private static final int FILES_MAX = 1_000_000;
     private static final int ROUNDS_MAX = 100;

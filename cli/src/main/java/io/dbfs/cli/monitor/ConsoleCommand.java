@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
             "The link works once, within an hour. It grants administrator access, so keep it secret."
         },
         footer = {"dbfs console", "dbfs console --read-only"})
-public final class ConsoleCommand extends BaseCommand {
+final class ConsoleCommand extends BaseCommand {
     @Mixin
     private SystemOptions system;
 

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "2:There are errors, or the arguments are invalid.",
             "3:The system is not running or cannot be reached."
         })
-public final class HealthCommand extends BaseCommand {
+final class HealthCommand extends BaseCommand {
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 
     @Mixin

@@ -8,12 +8,12 @@ import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** How a command names files that servers know by their inodes. */
-public final class PathOptions {
+final class PathOptions {
     @Option(names = "--paths", description = "Show file paths instead of inode numbers. This scans all directories.")
     private boolean paths;
 
     /** Returns the paths of files, if they are wanted. */
-    public Map<Long, List<String>> of(Collection<Long> inodes, AdminClient admin, Progress progress) {
+    Map<Long, List<String>> of(Collection<Long> inodes, AdminClient admin, Progress progress) {
         return paths ? admin.paths(inodes, progress) : Map.of();
     }
 }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
                     + " locks are not included; `dbfs slow` shows those."
         },
         footer = "dbfs profile /mnt/dbfs --for 30s")
-public final class ProfileCommand extends BaseCommand {
+final class ProfileCommand extends BaseCommand {
     private static final Duration TIME_MAX = Duration.ofHours(1);
 
     @Mixin

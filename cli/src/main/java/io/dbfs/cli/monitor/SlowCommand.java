@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
                     + " quorum, another node or a mount that must invalidate its cache."
         },
         footer = "dbfs slow --paths")
-public final class SlowCommand extends BaseCommand {
+final class SlowCommand extends BaseCommand {
     @Mixin
     private ClusterOptions system;
 

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
                     + " of a server is not running."
         },
         footer = {"dbfs status", "dbfs status --lost -0", "dbfs status --supernodes host1:7400 --json"})
-public final class StatusCommand extends BaseCommand {
+final class StatusCommand extends BaseCommand {
 
     @Mixin
     private ClusterOptions system;

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
                     + " review the archive before you send it."
         },
         footer = "dbfs support-bundle")
-public final class SupportBundleCommand extends BaseCommand {
+final class SupportBundleCommand extends BaseCommand {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 

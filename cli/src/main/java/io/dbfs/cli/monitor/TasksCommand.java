@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 
 /** {@code dbfs tasks}. */
 @Command(name = "tasks", description = "Shows running and queued background tasks.", footer = "dbfs tasks --paths")
-public final class TasksCommand extends BaseCommand {
+final class TasksCommand extends BaseCommand {
     @Mixin
     private ClusterOptions system;
 

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
                     + " estimated from samples."
         },
         footer = {"dbfs top", "dbfs top --by directory --count 1"})
-public final class TopCommand extends BaseCommand {
+final class TopCommand extends BaseCommand {
     /** More would not fit on a screen. */
     private static final int SHOWN_MAX = 20;
 

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         description = "Lists, renews and revokes certificates, and rotates the CA.",
         footer = "dbfs cert list",
         synopsisSubcommandLabel = "COMMAND")
-public final class CertCommand extends BaseCommand {
+final class CertCommand extends BaseCommand {
     @Command(
             name = "list",
             description = "Lists all unexpired certificates and their holders.",

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         description = "Manages the encryption of data directories and backups.",
         footer = "dbfs encryption status",
         synopsisSubcommandLabel = "COMMAND")
-public final class EncryptionCommand extends BaseCommand {
+final class EncryptionCommand extends BaseCommand {
     @Command(
             name = "status",
             description = "Shows which servers store their data encrypted.",

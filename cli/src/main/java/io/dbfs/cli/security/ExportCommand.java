@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         description = "Manages exports, which restrict mounts to a directory.",
         footer = "dbfs export create projects --path /projects",
         synopsisSubcommandLabel = "COMMAND")
-public final class ExportCommand extends BaseCommand {
+final class ExportCommand extends BaseCommand {
     @Command(
             name = "create",
             description = {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         description = "Migrates a system without certificates to TLS while it is running.",
         footer = "dbfs security status",
         synopsisSubcommandLabel = "COMMAND")
-public final class SecurityCommand extends BaseCommand {
+final class SecurityCommand extends BaseCommand {
     @Command(
             name = "enable",
             description = {

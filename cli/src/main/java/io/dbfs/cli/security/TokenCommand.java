@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         description = "Creates, lists and revokes join tokens for hosts.",
         footer = "dbfs token create --role node,mount",
         synopsisSubcommandLabel = "COMMAND")
-public final class TokenCommand extends BaseCommand {
+final class TokenCommand extends BaseCommand {
     @Command(
             name = "create",
             description = {"Creates a join token and prints the command that uses it.", "The token is shown only once."

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         description = "Manages the users who access files without a mount.",
         footer = "dbfs user add alice --uid 1000 --gid 1000",
         synopsisSubcommandLabel = "COMMAND")
-public final class UserCommand extends BaseCommand {
+final class UserCommand extends BaseCommand {
     @Command(
             name = "add",
             description = {

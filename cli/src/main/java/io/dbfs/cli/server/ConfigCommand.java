@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = "Checks configuration files, prepares data directories and lists keys.",
         footer = "dbfs config check /etc/dbfs/disk1.yaml",
         synopsisSubcommandLabel = "COMMAND")
-public final class ConfigCommand extends BaseCommand {
+final class ConfigCommand extends BaseCommand {
     @Command(
             name = "check",
             description = {

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "dbfs csi --endpoint unix:///csi/csi.sock --supernodes host1:7400",
             "dbfs csi --endpoint unix:///csi/csi.sock --mount /mnt/dbfs --node-id host2"
         })
-public final class CsiCommand extends BaseCommand {
+final class CsiCommand extends BaseCommand {
     private static final String SCHEME = "unix://";
 
     @Option(

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
                     + " a gateway."
         },
         footer = "dbfs gateway -c /etc/dbfs/gateway.yaml")
-public final class GatewayCommand extends BaseCommand {
+final class GatewayCommand extends BaseCommand {
     @Mixin
     private ServerOptions server;
 

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
                     + " hands it to the next such command. Both containers need the PID namespace of the host."
         },
         footer = "dbfs host-keeper /run/dbfs-keeper/socket")
-public final class HostKeeperCommand extends BaseCommand {
+final class HostKeeperCommand extends BaseCommand {
     private static final long CHECK_SECONDS = 5;
 
     @Parameters(index = "0", paramLabel = "SOCKET", description = "The Unix socket to listen on.")

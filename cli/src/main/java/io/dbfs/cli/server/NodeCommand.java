@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "With -c, runs a storage node in the foreground."
         },
         footer = {"dbfs node -c /etc/dbfs/disk1.yaml", "dbfs node list"})
-public final class NodeCommand extends BaseCommand {
+final class NodeCommand extends BaseCommand {
     private static final int PORT_MAX = 65_534;
 
     @Mixin

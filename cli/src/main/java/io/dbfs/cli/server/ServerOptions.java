@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /** The configuration file of a server, and the life cycle of its process. */
-public final class ServerOptions {
+final class ServerOptions {
     private static final String READ_ONLY = "Read-only file system";
 
     @Option(names = "-c", paramLabel = "FILE", description = "The configuration file of the server.")
@@ -76,7 +76,7 @@ public final class ServerOptions {
 
     /** Starts a server. */
     @FunctionalInterface
-    public interface Start {
+    interface Start {
         Servers.Server from(Path file) throws IOException;
     }
 }

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "With -c, runs one supernode process in the foreground."
         },
         footer = {"dbfs supernode -c /etc/dbfs/supernode.yaml", "dbfs supernode list"})
-public final class SupernodeCommand extends BaseCommand {
+final class SupernodeCommand extends BaseCommand {
     /** How long {@code promote} waits for the first response. */
     private static final Duration CONTACT_TIMEOUT = Duration.ofSeconds(10);
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
             "Finalizing enables the features of the new release and cannot be undone."
         },
         footer = "dbfs upgrade status")
-public final class UpgradeCommand extends BaseCommand {
+final class UpgradeCommand extends BaseCommand {
     private static final String UNKNOWN = "-";
 
     @Command(

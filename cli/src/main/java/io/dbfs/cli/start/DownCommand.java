@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
             "Flushes pending writes, unmounts the filesystem and stops the servers. The data is kept."
         },
         footer = "dbfs down /mnt/dbfs")
-public final class DownCommand extends StopCommand {
+final class DownCommand extends StopCommand {
     DownCommand() {
         super(Run.UP);
     }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
                     + " kept, so it is safe to run the command again."
         },
         footer = {"dbfs init --mount /mnt/dbfs", "dbfs init --address 10.0.0.1 --data /srv/dbfs"})
-public final class InitCommand extends BaseCommand {
+final class InitCommand extends BaseCommand {
 
     @Mixin
     private HostOptions host;

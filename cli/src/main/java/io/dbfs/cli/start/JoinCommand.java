@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
                     + " certificates that the system has revoked or forgotten are replaced."
         },
         footer = {"dbfs join TOKEN --mount /mnt/dbfs", "dbfs join TOKEN --address 10.0.0.2 --name host2"})
-public final class JoinCommand extends BaseCommand {
+final class JoinCommand extends BaseCommand {
 
     @Parameters(
             paramLabel = "TOKEN",

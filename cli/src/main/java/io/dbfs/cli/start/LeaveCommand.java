@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
             "Data directories are kept. If the command is interrupted, run it again to continue."
         },
         footer = "dbfs leave")
-public final class LeaveCommand extends BaseCommand {
+final class LeaveCommand extends BaseCommand {
 
     @Option(
             names = "--config",

@@ -57,7 +57,7 @@ import picocli.CommandLine.Parameters;
             "       dbfs mount -c FILE [--daemon] [--wait] [-o OPTION[,...]]",
             "       dbfs mount --reload DIR | -c FILE"
         })
-public final class MountCommand extends BaseCommand {
+final class MountCommand extends BaseCommand {
     /** With --wait, the mount is reported as waiting if it has not connected after this time. */
     private static final Duration CONNECT_GRACE = Duration.ofSeconds(3);
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
         name = "umount",
         description = "Flushes pending writes and unmounts a mount made with `dbfs mount`.",
         footer = {"dbfs umount /mnt/dbfs", "dbfs umount /mnt/dbfs --persistent"})
-public final class UmountCommand extends StopCommand {
+final class UmountCommand extends StopCommand {
     @Option(
             names = "--persistent",
             description =

@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
                     + " with two replicas of all data. The data directory is reused by the next `dbfs up`."
         },
         footer = {"dbfs up /mnt/dbfs --daemon", "dbfs up /mnt/dbfs --data /srv/dbfs", "dbfs up /mnt/dbfs --s3"})
-public final class UpCommand extends BaseCommand {
+final class UpCommand extends BaseCommand {
     private static final String LOG = "log/dbfs.log";
     private static final String ERRORS = "log/start.err";
     /** Placeholder for the supernode's address while the rest of a plan is checked. */

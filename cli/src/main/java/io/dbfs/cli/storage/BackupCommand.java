@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
                     + " file data itself."
         },
         footer = "dbfs backup create /backup/monday")
-public final class BackupCommand extends BaseCommand {
+final class BackupCommand extends BaseCommand {
     @Command(
             name = "create",
             description = {

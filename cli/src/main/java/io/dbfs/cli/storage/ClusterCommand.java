@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
                     + " files and can take over from it."
         },
         footer = "dbfs cluster list")
-public final class ClusterCommand extends BaseCommand {
+final class ClusterCommand extends BaseCommand {
     /** Longer than the lease of a cluster. */
     private static final Duration FAILOVER_TIMEOUT = Duration.ofMinutes(2);
 

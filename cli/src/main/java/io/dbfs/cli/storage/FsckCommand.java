@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
             "Exits with status 1 if inconsistencies remain."
         },
         footer = "dbfs fsck")
-public final class FsckCommand extends BaseCommand {
+final class FsckCommand extends BaseCommand {
     @Mixin
     private ClusterOptions system;
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
                     + " overwritten chunks and packs small files without waiting for them to stop changing."
         },
         footer = "dbfs gc --dry-run")
-public final class GcCommand extends BaseCommand {
+final class GcCommand extends BaseCommand {
     @Mixin
     private ClusterOptions system;
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "policy",
         description = "Controls the number of replicas and the mirroring of the files in a directory.",
         footer = {"dbfs policy set /projects --replicas 3", "dbfs policy set /projects --mirror"})
-public final class PolicyCommand extends BaseCommand {
+final class PolicyCommand extends BaseCommand {
     /** The settings to change, of which there is at least one. */
     static final class Policy {
         @Option(names = "--mirror", description = "Store new files in a mirrored cluster.")

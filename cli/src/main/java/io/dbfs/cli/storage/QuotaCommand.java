@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
             "Space is counted once, without replicas, holes and snapshots. A file with several hard links counts under only one of its names."
         },
         footer = {"dbfs quota set /projects --bytes 100G", "dbfs quota list"})
-public final class QuotaCommand extends BaseCommand {
+final class QuotaCommand extends BaseCommand {
     private static final String UNLIMITED = "unlimited";
     private static final int OWNERS_MAX = 10_000;
 

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
                     + " until you discard them."
         },
         footer = "dbfs retained list")
-public final class RetainedCommand extends BaseCommand {
+final class RetainedCommand extends BaseCommand {
     @Command(
             name = "list",
             description = "Lists the retained versions and the current state of their files.",

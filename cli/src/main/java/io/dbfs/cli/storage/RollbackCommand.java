@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
             "If a server starts from an older copy of its data directory, `dbfs health` reports ROLLBACK_SUSPECTED, and no data is deleted until you put the newer directory back or accept the rollback."
         },
         footer = "dbfs rollback accept")
-public final class RollbackCommand extends BaseCommand {
+final class RollbackCommand extends BaseCommand {
     private record Result(List<String> accepted) {}
 
     @Command(

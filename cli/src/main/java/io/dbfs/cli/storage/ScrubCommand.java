@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "Exits with status 1 if a replica is damaged or missing, or could not be verified."
         },
         footer = {"dbfs scrub /projects/plan.txt", "dbfs scrub start"})
-public final class ScrubCommand extends BaseCommand {
+final class ScrubCommand extends BaseCommand {
     @Mixin
     private SystemOptions system;
 

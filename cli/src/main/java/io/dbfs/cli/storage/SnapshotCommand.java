@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"dbfs snapshot create before-upgrade", "dbfs snapshot list"},
         subcommands = {SnapshotDiffCommand.class, SnapshotRestoreCommand.class, SnapshotScheduleCommand.class})
-public final class SnapshotCommand extends BaseCommand {
+final class SnapshotCommand extends BaseCommand {
     @Command(
             name = "create",
             description = {

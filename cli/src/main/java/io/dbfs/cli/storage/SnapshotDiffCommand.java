@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "Each line begins with + (created), - (deleted), R (renamed), M (contents modified) or A (mode, owner, flags or extended attributes changed). The time depends on the number of changes, not on the number of files."
         },
         footer = {"dbfs snapshot diff monday tuesday", "dbfs snapshot diff @14:02 /projects"})
-public final class SnapshotDiffCommand extends BaseCommand implements PathOperands.Source {
+final class SnapshotDiffCommand extends BaseCommand implements PathOperands.Source {
     /** Longer results are printed in sorted batches, so that memory stays bounded. */
     private static final int SORTED_MAX = 100_000;
 

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
             "dbfs snapshot schedule --every 15m:8",
             "dbfs snapshot schedule --off"
         })
-public final class SnapshotScheduleCommand extends BaseCommand {
+final class SnapshotScheduleCommand extends BaseCommand {
     private static final int KEEP_MAX = 1000;
 
     @Mixin

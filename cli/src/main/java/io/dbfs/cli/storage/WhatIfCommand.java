@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             "Exits with status 4 if a file would be lost, or a cluster or the supernode would become unavailable."
         },
         footer = "dbfs whatif --lose host2,host3")
-public final class WhatIfCommand extends BaseCommand {
+final class WhatIfCommand extends BaseCommand {
     @Mixin
     private ClusterOptions system;
 

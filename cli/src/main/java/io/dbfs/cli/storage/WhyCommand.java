@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "why",
         description = "Shows where a file's replicas are and which failures it survives.",
         footer = "dbfs why /projects/plan.txt")
-public final class WhyCommand extends BaseCommand {
+final class WhyCommand extends BaseCommand {
 
     @Mixin
     private SystemOptions system;

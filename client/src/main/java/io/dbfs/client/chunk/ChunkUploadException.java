@@ -20,7 +20,7 @@ public final class ChunkUploadException extends RuntimeException {
     private final transient List<NodeId> storedOn;
 
     /** {@code failedNode}: where the chain failed; null when unknown. */
-    public ChunkUploadException(
+    ChunkUploadException(
             ChunkId chunk, Errno errno, @Nullable NodeId failedNode, List<NodeId> storedOn, String reason) {
         super("upload of chunk " + chunk + " failed at node " + failedNode + ": " + reason, null, false, false);
         this.chunk = chunk;
@@ -48,7 +48,7 @@ public final class ChunkUploadException extends RuntimeException {
     }
 
     /** Nodes that stored the sealed chunk despite the failure, in chain order. */
-    public List<NodeId> storedOn() {
+    List<NodeId> storedOn() {
         return storedOn;
     }
 }

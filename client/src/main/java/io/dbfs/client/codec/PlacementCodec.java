@@ -18,7 +18,7 @@ import java.time.Duration;
 public final class PlacementCodec {
     private PlacementCodec() {}
 
-    public static PlacementOffer offer(AllocateReply reply) {
+    static PlacementOffer offer(AllocateReply reply) {
         return new PlacementOffer(
                 reply.getPlacementsList().stream()
                         .map(placement -> place(placement, reply.getChunkSizeBytes()))

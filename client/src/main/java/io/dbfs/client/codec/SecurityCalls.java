@@ -59,7 +59,7 @@ public final class SecurityCalls {
     }
 
     /** Gives the caller's identity up. Any certificate of it is revoked then. */
-    public static RemoteCall<LeaveSystemReply> leave() {
+    static RemoteCall<LeaveSystemReply> leave() {
         return RemoteCall.of(SecurityGrpc.getLeaveMethod(), LeaveSystemRequest.getDefaultInstance());
     }
 

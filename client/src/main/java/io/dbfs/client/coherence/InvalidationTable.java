@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  */
 public final class InvalidationTable {
     /** Number of slots; keys are smaller. */
-    public static final int SLOTS = 1 << 16;
+    static final int SLOTS = 1 << 16;
 
     private static final int DIRECTORY_SLOTS = 1 << 12;
     private static final long LEASE_NANOS = CacheLeaseTimes.LEASE.toNanos();
@@ -57,7 +57,7 @@ public final class InvalidationTable {
     }
 
     /** Key of the fact that all names of a directory are cached. */
-    public static int namesKey(InodeId directory) {
+    static int namesKey(InodeId directory) {
         return slot((directory.value() ^ NAMES_SALT) * SPREAD);
     }
 
@@ -81,7 +81,7 @@ public final class InvalidationTable {
     }
 
     /** Whether this name was not invalidated since the stamp. */
-    public boolean isEntryCurrent(long stamp, InodeId parent, Name name) {
+    boolean isEntryCurrent(long stamp, InodeId parent, Name name) {
         return isCurrent(stamp, entryKey(parent, name)) && directories.get(directorySlot(parent)) <= stamp;
     }
 
@@ -96,7 +96,7 @@ public final class InvalidationTable {
     }
 
     /** How long the kernel may cache current items, in nanoseconds; 0 when the stream is not alive. */
-    public long kernelNanos() {
+    long kernelNanos() {
         return isAlive() ? Math.max(0, KERNEL_LEASE_NANOS - (nanoTime.getAsLong() - confirmedNanos)) : 0;
     }
 

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** The content of one commit, made from a write batch. Immutable. */
-public final class BatchCommit {
+final class BatchCommit {
     private final ContentsAttributes before;
     private final WriteBatch.Kind kind;
     private final long start;
@@ -100,22 +100,22 @@ public final class BatchCommit {
     }
 
     /** Whether there is nothing to commit. */
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return pieces.isEmpty() && times.setAtimeNanos.isEmpty() && times.setMtimeNanos.isEmpty();
     }
 
     /** The committed attributes at the time this was created. */
-    public ContentsAttributes before() {
+    ContentsAttributes before() {
         return before;
     }
 
     /** The buffers whose chunks are committed. The others were overwritten completely, or are inline. */
-    public Set<ChunkBuffer> stored() {
+    Set<ChunkBuffer> stored() {
         return Collections.unmodifiableSet(stored);
     }
 
     /** The chunks of those buffers. */
-    public List<ChunkId> newChunks() {
+    List<ChunkId> newChunks() {
         return newChunks.stream().map(StoredChunk::chunk).toList();
     }
 
@@ -130,7 +130,7 @@ public final class BatchCommit {
      * @param durability covers this batch's chunks and earlier ones
      * @param ordering sorts the replicas of a new chunk
      */
-    public ContentsCommand toCommand(InodeId inode, Durability durability, UnaryOperator<StoredChunk> ordering) {
+    ContentsCommand toCommand(InodeId inode, Durability durability, UnaryOperator<StoredChunk> ordering) {
         ContentsCommand.NewData data = new ContentsCommand.NewData(
                 newChunks.stream().map(ordering).toList(),
                 kind == WriteBatch.Kind.APPENDED ? relative() : pieces,

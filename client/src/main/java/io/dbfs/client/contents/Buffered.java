@@ -3,7 +3,7 @@ package io.dbfs.client.contents;
 import io.dbfs.client.model.ExtentSource;
 
 /** Uncommitted bytes in {@code buffer}, starting at {@code from}. */
-public record Buffered(ChunkBuffer buffer, int from) implements ExtentSource.Uncommitted {
+record Buffered(ChunkBuffer buffer, int from) implements ExtentSource.Uncommitted {
     @Override
     public ExtentSource skip(long skipped) {
         return new Buffered(buffer, from + (int) skipped);

@@ -28,10 +28,10 @@ public final class ChunkBuffer {
     private boolean released;
 
     /** Uploads this buffer. */
-    public final ChunkUploader delivery;
+    final ChunkUploader delivery;
 
     /** {@code capacity}: maximum length in bytes, a multiple of 64 KiB. {@code firstSegmentBytes}: size of the first segment. */
-    public ChunkBuffer(int capacity, int firstSegmentBytes, HomeCluster home, KeptBatch.Chunk kept) {
+    ChunkBuffer(int capacity, int firstSegmentBytes, HomeCluster home, KeptBatch.Chunk kept) {
         this.kept = kept;
         this.capacity = capacity;
         this.firstSegmentBytes = firstSegmentBytes;
@@ -39,27 +39,27 @@ public final class ChunkBuffer {
         this.delivery = new ChunkUploader(this, home);
     }
 
-    public int length() {
+    int length() {
         return length;
     }
 
     /** The position of one of its bytes in the log of its batch. */
-    public long logPosition(int at) {
+    long logPosition(int at) {
         return kept.position(at);
     }
 
-    public int room() {
+    int room() {
         return capacity - length;
     }
 
     /** Bytes of the pool needed for {@code bytes} more, of which at most {@link #room} fit. */
-    public int required(int bytes) {
+    int required(int bytes) {
         int missing = Math.min(bytes, room()) - (allocated() - length);
         return segmentBytes(missing, segmentCount == 0 ? firstSegmentBytes : LARGE_SEGMENT_BYTES);
     }
 
     /** Total size of the segments needed for {@code bytes}, the first one of the given size. */
-    public static int segmentBytes(int bytes, int firstSegmentBytes) {
+    static int segmentBytes(int bytes, int firstSegmentBytes) {
         if (bytes <= 0) {
             return 0;
         }
@@ -73,7 +73,7 @@ public final class ChunkBuffer {
     }
 
     /** Appends as much of {@code source} as fits, using reserved memory. Returns the start position. */
-    public int append(ByteBuffer source, BufferPool pool) {
+    int append(ByteBuffer source, BufferPool pool) {
         int start = length;
         int end = source.limit();
         source.limit(source.position() + Math.min(source.remaining(), room()));
@@ -90,7 +90,7 @@ public final class ChunkBuffer {
     }
 
     /** Overwrites bytes that are not frozen with all of {@code source}. */
-    public void overwrite(int at, ByteBuffer source) {
+    void overwrite(int at, ByteBuffer source) {
         int position = at;
         while (source.hasRemaining()) {
             position += copyIn(position, source);
@@ -108,7 +108,7 @@ public final class ChunkBuffer {
     }
 
     /** Fills {@code target} with the bytes from {@code at} on. */
-    public void copyOut(int at, ByteBuffer target) {
+    void copyOut(int at, ByteBuffer target) {
         int position = at;
         while (target.hasRemaining()) {
             ByteBuffer part = part(position, position + target.remaining());
@@ -134,7 +134,7 @@ public final class ChunkBuffer {
     }
 
     /** Freezes complete segments, so that they can be uploaded. Returns the end of the frozen part. */
-    public int freezeComplete() {
+    int freezeComplete() {
         if (length == capacity) {
             frozen = length;
         } else if (length >= firstSegmentBytes) {
@@ -144,7 +144,7 @@ public final class ChunkBuffer {
     }
 
     /** Freezes all data; nothing can be added or overwritten any more. */
-    public void freeze() {
+    void freeze() {
         frozen = length;
         complete = true;
     }
@@ -154,11 +154,11 @@ public final class ChunkBuffer {
         return complete ? frozen : capacity;
     }
 
-    public boolean isFull() {
+    boolean isFull() {
         return frozen == capacity;
     }
 
-    public int frozen() {
+    int frozen() {
         return frozen;
     }
 
@@ -171,7 +171,7 @@ public final class ChunkBuffer {
         }
     }
 
-    public boolean isReleased() {
+    boolean isReleased() {
         return released;
     }
 }

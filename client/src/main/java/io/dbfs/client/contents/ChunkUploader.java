@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Uploads one buffer to a chain of nodes while it fills. If the chain fails, everything is sent again to another one, because
  * node failures are expected. Thread-safe; blocks while the chain does not keep up.
  */
-public final class ChunkUploader {
+final class ChunkUploader {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkUploader.class);
 
     /** After this many failed chains, each further attempt follows a pause and may use all nodes again. */
@@ -62,23 +62,23 @@ public final class ChunkUploader {
     }
 
     /** Whether an upload has started. */
-    public boolean isStarted() {
+    boolean isStarted() {
         return started;
     }
 
     /** Whether the chunk is complete, so that nothing can be added. */
-    public boolean isSealed() {
+    boolean isSealed() {
         return sealed != null;
     }
 
     /** Whether {@link #seal} itself made the chunk durable. */
-    public boolean isSynced() {
+    boolean isSynced() {
         return synced;
     }
 
     /** The nodes that store the chunk; null until it is stored. */
     @Nullable
-    public ChunkPlacement stored() {
+    ChunkPlacement stored() {
         return stored;
     }
 
@@ -87,7 +87,7 @@ public final class ChunkUploader {
      *
      * @throws FsException ETIMEDOUT, after which the upload can be continued; or a refusal of the cluster
      */
-    public void send(int until) {
+    void send(int until) {
         send(until, home.deadline());
     }
 
@@ -215,7 +215,7 @@ public final class ChunkUploader {
      *
      * @return completes when the chunk is stored, or exceptionally when the chain failed
      */
-    public CompletableFuture<StoredChunk> seal(boolean sync) {
+    CompletableFuture<StoredChunk> seal(boolean sync) {
         return seal(sync, home.deadline());
     }
 
@@ -244,14 +244,14 @@ public final class ChunkUploader {
     }
 
     /** Starts {@link #seal} with a sync; {@link #await} must follow. */
-    public void startSeal() {
+    void startSeal() {
         if (seal(/* sync= */ true).isCancelled()) {
             throw new FsException(Errno.ECANCELED);
         }
     }
 
     /** Returns the CRC32C of the chunk once it is stored. */
-    public int checksum() {
+    int checksum() {
         return checksum;
     }
 
@@ -266,7 +266,7 @@ public final class ChunkUploader {
      *
      * @throws FsException as {@link #send}
      */
-    public ChunkPlacement await() {
+    ChunkPlacement await() {
         ThreadOperation operation = ThreadOperation.current();
         CallDeadline deadline = home.deadline();
         while (true) {
@@ -310,7 +310,7 @@ public final class ChunkUploader {
      *
      * @param bytes a copy of the buffer's contents, whose own memory may be freed
      */
-    public ChunkPlacement storeAgain(ByteBuffer bytes) {
+    ChunkPlacement storeAgain(ByteBuffer bytes) {
         synchronized (this) {
             storedBytes = bytes;
             placement = null;
@@ -329,7 +329,7 @@ public final class ChunkUploader {
     }
 
     /** Cancels the upload and has the nodes delete the chunk, stored or not, because it will not be committed. */
-    public synchronized void abandon() {
+    synchronized void abandon() {
         cancel();
         releasePlacement();
     }

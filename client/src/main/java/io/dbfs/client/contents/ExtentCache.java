@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Caches a file's extents from its cluster: for one version, and only for the ranges fetched so far. Not thread-safe. */
-public final class ExtentCache {
+final class ExtentCache {
     /** The heap of an extent with the placement of its chunk. */
     private static final int EXTENT_BYTES = 240;
 
@@ -29,30 +29,30 @@ public final class ExtentCache {
     private long bytes;
 
     /** @param memory accounts for the cache; its eviction must call {@link #forget} */
-    public ExtentCache(HeapBudget.Evictable memory) {
+    ExtentCache(HeapBudget.Evictable memory) {
         this.memory = memory;
     }
 
     /** Whether all of [start, end) is cached for version {@code wanted}. */
-    public boolean isCached(long wanted, long start, long end) {
+    boolean isCached(long wanted, long start, long end) {
         return cachedTo(wanted, start) >= end;
     }
 
     /** End of the cached range around {@code start} for version {@code wanted}; {@code start} if it is not cached. */
-    public long cachedTo(long wanted, long start) {
+    long cachedTo(long wanted, long start) {
         Map.Entry<Long, Long> range = version == wanted ? ranges.floorEntry(start) : null;
         return range == null ? start : Math.max(start, range.getValue());
     }
 
     /** Starts with an empty file, which is cached completely. */
-    public void reset(long newVersion) {
+    void reset(long newVersion) {
         forget();
         version = newVersion;
         addRange(0, Long.MAX_VALUE);
     }
 
     /** Clears the cache. */
-    public void forget() {
+    void forget() {
         map.clear();
         ranges.clear();
         version = -1;
@@ -61,7 +61,7 @@ public final class ExtentCache {
     }
 
     /** Caches the extents of [start, end) as fetched from the cluster. Other ranges are kept if they have the same version. */
-    public void add(long newVersion, long start, long end, List<Extent> extents) {
+    void add(long newVersion, long start, long end, List<Extent> extents) {
         if (version != newVersion || isFull()) {
             forget();
             version = newVersion;
@@ -77,7 +77,7 @@ public final class ExtentCache {
     }
 
     /** Applies a commit of this mount that created {@code newVersion}. Clears the cache if another change came in between. */
-    public void apply(long newVersion, List<Extent> changes) {
+    void apply(long newVersion, List<Extent> changes) {
         if (newVersion != version + 1 || isFull()) {
             forget();
             return;
@@ -91,7 +91,7 @@ public final class ExtentCache {
     }
 
     /** Applies a truncation by this mount that created {@code newVersion}. */
-    public void resize(long newVersion, long size) {
+    void resize(long newVersion, long size) {
         if (newVersion != version + 1) {
             forget();
             return;
@@ -137,7 +137,7 @@ public final class ExtentCache {
     }
 
     /** Visits the extents in [start, end), which must be cached; gaps are holes. */
-    public void forEach(long start, long end, Consumer<Extent> visitor) {
+    void forEach(long start, long end, Consumer<Extent> visitor) {
         map.forEach(start, end, visitor);
     }
 

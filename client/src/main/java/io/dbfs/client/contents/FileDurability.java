@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * are tracked one by one. For chunks from earlier handles, other mounts or copied files, the cluster's attributes tell that some
  * may not be durable. Guarded by the lock on the order of the file's commits; blocks.
  */
-public final class FileDurability {
+final class FileDurability {
     /** Limit of chunks left for the next fsync; beyond it they are synced at once. */
     private static final int PENDING_MAX = 4_096;
     /** Limit of bytes that are rewritten at once, since they are held in memory; at least one chunk. */

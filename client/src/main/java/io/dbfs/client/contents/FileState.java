@@ -59,7 +59,7 @@ public final class FileState {
     }
 
     /** Commits of this mount's changes. */
-    public LocalCommits commits() {
+    LocalCommits commits() {
         return commits;
     }
 
@@ -124,14 +124,14 @@ public final class FileState {
      */
     public record Committed(ContentsAttributes attributes, int remoteChanges, boolean isOutdated) {}
 
-    public Committed committedNow() {
+    Committed committedNow() {
         synchronized (lock) {
             return new Committed(contents.attributes(), contents.remoteChanges(), contents.isOutdated());
         }
     }
 
     /** Updates attributes that were requested after {@link #committedNow} had returned this number of remote changes. */
-    public void refreshed(int remoteChanges, ContentsAttributes received) {
+    void refreshed(int remoteChanges, ContentsAttributes received) {
         synchronized (lock) {
             contents.refreshed(remoteChanges, received);
         }
@@ -141,7 +141,7 @@ public final class FileState {
      * Copies data in memory from {@code offset} on to {@code target}, and returns what must be fetched. Does not move the
      * target's position.
      */
-    public ReadPlan plan(long offset, ByteBuffer target) {
+    ReadPlan plan(long offset, ByteBuffer target) {
         synchronized (lock) {
             return contents.plan(offset, target);
         }
@@ -152,7 +152,7 @@ public final class FileState {
      *
      * @throws FsException ENXIO at or beyond the end of the file
      */
-    public SeekPlan seek(long offset, Whence whence) {
+    SeekPlan seek(long offset, Whence whence) {
         synchronized (lock) {
             if (offset < 0 || offset >= contents.size()) {
                 throw new FsException(Errno.ENXIO);
@@ -162,14 +162,14 @@ public final class FileState {
     }
 
     /** Committed extents in [from, to), as far as they are cached. */
-    public List<Extent> committedPieces(long from, long to) {
+    List<Extent> committedPieces(long from, long to) {
         synchronized (lock) {
             return contents.committedPieces(from, to);
         }
     }
 
     /** Caches extents fetched from {@code from} on. */
-    public void addExtents(long from, FileExtents reply) {
+    void addExtents(long from, FileExtents reply) {
         synchronized (lock) {
             contents.addExtents(from, reply);
         }

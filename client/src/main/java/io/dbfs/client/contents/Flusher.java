@@ -85,7 +85,7 @@ public final class Flusher {
     }
 
     /** Commits files whose data is older than the commit delay. */
-    public void sweep() {
+    void sweep() {
         long now = nanoTime.getAsLong();
         for (FileWriter writer : List.copyOf(dirty)) {
             OptionalLong since = writer.dirtySinceNanos();

@@ -29,7 +29,7 @@ public record HomeCluster(
         Duration timeout,
         LongSupplier nanoTime) {
     /** Returns the deadline of the calling thread's operation. */
-    public CallDeadline deadline() {
+    CallDeadline deadline() {
         return ThreadOperation.current().deadline(timeout, nanoTime);
     }
 
@@ -38,7 +38,7 @@ public record HomeCluster(
      *
      * @throws FsException ETIMEDOUT if its nodes may return; EIO if it is lost
      */
-    public ByteBuffer readBack(ChunkPlacement chunk, int length) {
+    ByteBuffer readBack(ChunkPlacement chunk, int length) {
         ByteBuffer bytes = ByteBuffer.allocateDirect(length);
         CallDeadline deadline = deadline();
         for (int attempt = 0; ; attempt++) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * respect to those of the file's {@link FileState}. Buffers returned at the end of a batch must be passed to {@link #release}
  * once no upload uses them any more.
  */
-public final class LocalCommits {
+final class LocalCommits {
     private final Object lock;
 
     @GuardedBy("lock")
@@ -52,14 +52,15 @@ public final class LocalCommits {
     }
 
     /** The next batch to commit. */
-    public @Nullable WriteBatch oldest() {
+    @Nullable
+    WriteBatch oldest() {
         synchronized (lock) {
             return contents.batches().peekFirst();
         }
     }
 
     /** Whether the batch's data is sent inline with its commit: it is small, and no upload of it has started. */
-    public boolean isInline(WriteBatch batch) {
+    boolean isInline(WriteBatch batch) {
         synchronized (lock) {
             if (batch.isSent()) {
                 return false;
@@ -76,7 +77,7 @@ public final class LocalCommits {
     }
 
     /** Freezes the batch's buffers, so that they can be stored, and returns them. */
-    public List<ChunkBuffer> freeze(WriteBatch batch) {
+    List<ChunkBuffer> freeze(WriteBatch batch) {
         synchronized (lock) {
             List<ChunkBuffer> buffers = List.copyOf(batch.logs());
             buffers.forEach(ChunkBuffer::freeze);
@@ -85,14 +86,14 @@ public final class LocalCommits {
     }
 
     /** Whether the buffer is still part of the batch, and was not lost. */
-    public boolean holds(WriteBatch batch, ChunkBuffer buffer) {
+    boolean holds(WriteBatch batch, ChunkBuffer buffer) {
         synchronized (lock) {
             return batch.logs().contains(buffer);
         }
     }
 
     /** Returns a copy of a frozen buffer's bytes, unless its memory has been freed. */
-    public Optional<ByteBuffer> copyOf(ChunkBuffer buffer) {
+    Optional<ByteBuffer> copyOf(ChunkBuffer buffer) {
         synchronized (lock) {
             if (buffer.isReleased()) {
                 return Optional.empty();
@@ -104,14 +105,14 @@ public final class LocalCommits {
     }
 
     /** The batch as a commit. {@code inline}: with the bytes themselves; otherwise every buffer must be stored. */
-    public BatchCommit toCommit(WriteBatch batch, boolean inline) {
+    BatchCommit toCommit(WriteBatch batch, boolean inline) {
         synchronized (lock) {
             return BatchCommit.of(batch, contents.attributes(), contents.overlay(), inline);
         }
     }
 
     /** Applies a successful commit; {@code stamp} was taken before its request. Returns the batch's buffers. */
-    public List<ChunkBuffer> committed(WriteBatch batch, BatchCommit commit, ContentsOutcome outcome, long stamp) {
+    List<ChunkBuffer> committed(WriteBatch batch, BatchCommit commit, ContentsOutcome outcome, long stamp) {
         synchronized (lock) {
             ContentsAttributes after = outcome.attributes();
             contents.overlay().removeIf(batch::holds);
@@ -151,7 +152,7 @@ public final class LocalCommits {
     }
 
     /** Removes a batch without anything to commit. Returns its buffers. */
-    public List<ChunkBuffer> discard(WriteBatch batch) {
+    List<ChunkBuffer> discard(WriteBatch batch) {
         synchronized (lock) {
             batch.close();
             contents.overlay().removeIf(batch::holds);
@@ -163,7 +164,7 @@ public final class LocalCommits {
     }
 
     /** Drops a batch whose commit was refused, and records the error. Returns its buffers. */
-    public List<ChunkBuffer> drop(WriteBatch batch, FsException error) {
+    List<ChunkBuffer> drop(WriteBatch batch, FsException error) {
         synchronized (lock) {
             errors.add(error);
             contents.forgetExtents();
@@ -176,7 +177,7 @@ public final class LocalCommits {
      * Drops a buffer that cannot be stored, and everything written after it; earlier data stays in the batch. Returns the lost
      * buffers; none if they were dropped before.
      */
-    public List<ChunkBuffer> dropFrom(WriteBatch batch, ChunkBuffer buffer, FsException error) {
+    List<ChunkBuffer> dropFrom(WriteBatch batch, ChunkBuffer buffer, FsException error) {
         synchronized (lock) {
             WriteBatch.Lost lost = batch.cutAt(buffer, contents.overlay());
             if (!lost.logs().isEmpty()) {
@@ -218,14 +219,14 @@ public final class LocalCommits {
     }
 
     /** Frees the memory of buffers that are stored or dropped. */
-    public void release(List<ChunkBuffer> buffers) {
+    void release(List<ChunkBuffer> buffers) {
         synchronized (lock) {
             buffers.forEach(buffer -> buffer.release(pool));
         }
     }
 
     /** Applies this mount's own truncation, also to uncommitted data. */
-    public void truncated(long size, long nowNanos, ContentsAttributes after, long stamp) {
+    void truncated(long size, long nowNanos, ContentsAttributes after, long stamp) {
         synchronized (lock) {
             contents.batches().forEach(batch -> batch.truncated(size, nowNanos));
             contents.resized(after.version(), size);
@@ -234,7 +235,7 @@ public final class LocalCommits {
     }
 
     /** Applies this mount's own change, which created these extents. */
-    public void changed(List<Extent> pieces, ContentsAttributes after, long stamp) {
+    void changed(List<Extent> pieces, ContentsAttributes after, long stamp) {
         synchronized (lock) {
             contents.committed(after.version(), pieces);
             changed(after, stamp);
@@ -242,7 +243,7 @@ public final class LocalCommits {
     }
 
     /** Applies this mount's own change, whose extents are unknown here. */
-    public void changedUnknown(ContentsAttributes after, long stamp) {
+    void changedUnknown(ContentsAttributes after, long stamp) {
         synchronized (lock) {
             contents.forgetExtents();
             changed(after, stamp);

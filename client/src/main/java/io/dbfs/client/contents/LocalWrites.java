@@ -75,7 +75,7 @@ public final class LocalWrites {
      * @param knownErrors number of {@link WriteErrors} when the program's request began
      * @throws FsException the last error, if there are newer ones; EFBIG; EPERM
      */
-    public WriteResult write(
+    WriteResult write(
             Intent intent, WriteMode mode, long offset, ByteBuffer source, int chunkSizeBytes, long knownErrors) {
         synchronized (lock) {
             // Data may have been lost while the program waited for room, and this write may build on it.
@@ -161,7 +161,7 @@ public final class LocalWrites {
     }
 
     /** Adds times to a pending commit; false when there is none. */
-    public boolean setTimesWithCommit(OptionalLong atimeNanos, OptionalLong mtimeNanos) {
+    boolean setTimesWithCommit(OptionalLong atimeNanos, OptionalLong mtimeNanos) {
         synchronized (lock) {
             WriteBatch last = contents.batches().peekLast();
             if (last == null || last.isClosed() || last.kind() == WriteBatch.Kind.APPENDED) {
@@ -173,7 +173,7 @@ public final class LocalWrites {
     }
 
     /** Returns the uncommitted batches, oldest first. */
-    public List<WriteBatch> batches() {
+    List<WriteBatch> batches() {
         synchronized (lock) {
             return List.copyOf(contents.batches());
         }
@@ -186,7 +186,7 @@ public final class LocalWrites {
     }
 
     /** Start of the oldest uncommitted batch, by the monotonic clock; empty when nothing is dirty. */
-    public OptionalLong dirtySinceNanos() {
+    OptionalLong dirtySinceNanos() {
         synchronized (lock) {
             WriteBatch oldest = contents.batches().peekFirst();
             return oldest == null ? OptionalLong.empty() : OptionalLong.of(oldest.begunNanos());
@@ -194,7 +194,7 @@ public final class LocalWrites {
     }
 
     /** Whether some uncommitted data was appended. */
-    public boolean hasAppended() {
+    boolean hasAppended() {
         synchronized (lock) {
             return contents.batches().stream().anyMatch(batch -> batch.kind() == WriteBatch.Kind.APPENDED);
         }
@@ -227,7 +227,8 @@ public final class LocalWrites {
     }
 
     /** The newest batch: committing up to it commits all earlier writes. Null if everything is committed. */
-    public @Nullable WriteBatch newest() {
+    @Nullable
+    WriteBatch newest() {
         synchronized (lock) {
             return contents.batches().peekLast();
         }
@@ -236,7 +237,8 @@ public final class LocalWrites {
     /**
      * As {@link #newest}, but does not end between the parts of one append, where the data of another mount could then be put.
      */
-    public @Nullable WriteBatch newestComplete() {
+    @Nullable
+    WriteBatch newestComplete() {
         synchronized (lock) {
             if (lastMode == WriteMode.APPEND_FIRST_PART
                     && time.monotonicNanos() - firstPartNanos < REST_OF_APPEND_NANOS) {
@@ -251,14 +253,15 @@ public final class LocalWrites {
     }
 
     /** Closes a batch to further writes. */
-    public void close(WriteBatch batch) {
+    void close(WriteBatch batch) {
         synchronized (lock) {
             batch.close();
         }
     }
 
     /** The newest batch that accepts no more writes. */
-    public @Nullable WriteBatch newestClosed() {
+    @Nullable
+    WriteBatch newestClosed() {
         synchronized (lock) {
             WriteBatch newest = null;
             for (WriteBatch batch : contents.batches()) {

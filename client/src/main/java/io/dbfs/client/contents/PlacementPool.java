@@ -62,8 +62,7 @@ public final class PlacementPool {
     /** A placement, the maximum length of its chunk, and its expiry. */
     private record Offer(ChunkPlacement placement, int bytesMax, long validUntilNanos) {}
 
-    public PlacementPool(
-            ContentsClient cluster, ReclaimableSpace reclaimable, Duration timeout, LongSupplier nanoTime) {
+    PlacementPool(ContentsClient cluster, ReclaimableSpace reclaimable, Duration timeout, LongSupplier nanoTime) {
         this.timeout = timeout;
         this.cluster = cluster;
         this.reclaimable = reclaimable;
@@ -71,7 +70,7 @@ public final class PlacementPool {
     }
 
     /** The chunk size that the cluster asks for now, in bytes. The first call sends a request. */
-    public int chunkSizeBytes() {
+    int chunkSizeBytes() {
         int size = chunkSizeBytes;
         return size > 0 ? size : fetchChunkSize();
     }
@@ -147,12 +146,12 @@ public final class PlacementPool {
     }
 
     /** Minimum number of replicas per chunk, from the cluster's last reply; 0 before the first one. */
-    public int minReplicas() {
+    int minReplicas() {
         return minReplicas;
     }
 
     /** Drops placements on a node that failed or stalled. */
-    public void discard(NodeId node, boolean stalled) {
+    void discard(NodeId node, boolean stalled) {
         lock.lock();
         try {
             long until = nanoTime.getAsLong() + (stalled ? STALLED_NANOS : AVOIDED_NANOS);

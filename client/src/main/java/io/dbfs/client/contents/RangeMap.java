@@ -12,11 +12,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Sorted, non-overlapping extents of a file; a new one replaces what it overlaps. Not thread-safe. */
-public final class RangeMap {
+final class RangeMap {
     private final TreeMap<Long, Extent> pieces = new TreeMap<>();
 
     /** Adds an extent and cuts those it overlaps. */
-    public void put(long offset, long length, ExtentSource source) {
+    void put(long offset, long length, ExtentSource source) {
         cut(offset, offset + length);
         long start = offset;
         long end = offset + length;
@@ -38,7 +38,7 @@ public final class RangeMap {
     }
 
     /** Removes everything in [from, to). */
-    public void cut(long from, long to) {
+    void cut(long from, long to) {
         if (from >= to) {
             return;
         }
@@ -63,7 +63,7 @@ public final class RangeMap {
     }
 
     /** Visits the extents in [from, to) in order, clipped to that range; gaps are skipped. */
-    public void forEach(long from, long to, Consumer<Extent> visitor) {
+    void forEach(long from, long to, Consumer<Extent> visitor) {
         Map.Entry<Long, Extent> entry = pieces.floorEntry(from);
         if (entry == null || entry.getValue().end() <= from) {
             entry = pieces.higherEntry(from);
@@ -76,7 +76,7 @@ public final class RangeMap {
 
     /** The extent that covers all of [from, to), or null. */
     @Nullable
-    public Extent covering(long from, long to) {
+    Extent covering(long from, long to) {
         Map.Entry<Long, Extent> entry = pieces.floorEntry(from);
         return entry != null && entry.getValue().end() >= to ? entry.getValue() : null;
     }
@@ -93,7 +93,7 @@ public final class RangeMap {
     }
 
     /** All extents whose source satisfies {@code wanted}, in order. */
-    public List<Extent> select(Predicate<ExtentSource> wanted) {
+    List<Extent> select(Predicate<ExtentSource> wanted) {
         List<Extent> selected = new ArrayList<>();
         for (Extent piece : pieces.values()) {
             if (wanted.test(piece.source())) {
@@ -103,7 +103,7 @@ public final class RangeMap {
         return selected;
     }
 
-    public void removeIf(Predicate<ExtentSource> unwanted) {
+    void removeIf(Predicate<ExtentSource> unwanted) {
         Iterator<Extent> iterator = pieces.values().iterator();
         while (iterator.hasNext()) {
             if (unwanted.test(iterator.next().source())) {
@@ -112,16 +112,16 @@ public final class RangeMap {
         }
     }
 
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return pieces.isEmpty();
     }
 
-    public int count() {
+    int count() {
         return pieces.size();
     }
 
     /** End of the last extent; 0 when there is none. */
-    public long end() {
+    long end() {
         return pieces.isEmpty() ? 0 : pieces.lastEntry().getValue().end();
     }
 

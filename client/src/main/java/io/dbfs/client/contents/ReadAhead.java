@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadAhead {
     /** Size of one prefetch. */
-    public static final int UNIT_BYTES = 1 << 20;
+    static final int UNIT_BYTES = 1 << 20;
     /** Units per memory allocation: together long enough for huge pages. */
     public static final int UNITS_AT_ONCE = 4;
 
@@ -47,7 +47,7 @@ public final class ReadAhead {
      * @param pool provides buffers of {@link #UNIT_BYTES}
      * @param windowMaxBytes limit of what is prefetched; 0: nothing
      */
-    public ReadAhead(ChunkTransport transport, BufferPool pool, long windowMaxBytes) {
+    ReadAhead(ChunkTransport transport, BufferPool pool, long windowMaxBytes) {
         this.transport = transport;
         this.pool = pool;
         this.windowMaxBytes = windowMaxBytes;

@@ -12,7 +12,7 @@ import java.util.List;
  * @param parts data that is not in memory
  * @param missingFrom if not negative, the extents from here on must be fetched first
  */
-public record ReadPlan(int length, List<Part> parts, long missingFrom) {
+record ReadPlan(int length, List<Part> parts, long missingFrom) {
     static final ReadPlan END_OF_FILE = new ReadPlan(0, List.of(), -1);
 
     static ReadPlan of(int length, List<Part> parts) {
@@ -23,7 +23,7 @@ public record ReadPlan(int length, List<Part> parts, long missingFrom) {
         return new ReadPlan(0, List.of(), from);
     }
 
-    public boolean isMissing() {
+    boolean isMissing() {
         return missingFrom >= 0;
     }
 
@@ -32,5 +32,5 @@ public record ReadPlan(int length, List<Part> parts, long missingFrom) {
     }
 
     /** A part of a chunk, to be read to position {@code at} of the target. */
-    public record Part(ExtentSource.Stored source, int at, int length, long fileOffset) {}
+    record Part(ExtentSource.Stored source, int at, int length, long fileOffset) {}
 }

@@ -26,7 +26,7 @@ import java.util.Set;
  * @param lost chunks without any known node
  * @param extents extents that refer to a wanted chunk
  */
-public record ReferencedChunks(
+record ReferencedChunks(
         ContentsAttributes attributes,
         int minReplicas,
         Map<ChunkId, ChunkPlacement> chunks,
@@ -41,7 +41,7 @@ public record ReferencedChunks(
      *
      * @param wanted chunks whose extents are returned
      */
-    public static ReferencedChunks of(InodeId inode, ContentsClient contents, Set<ChunkId> wanted) {
+    static ReferencedChunks of(InodeId inode, ContentsClient contents, Set<ChunkId> wanted) {
         FileExtents page = ask(inode, contents, 0);
         ReferencedChunks found = new ReferencedChunks(
                 page.attributes(),

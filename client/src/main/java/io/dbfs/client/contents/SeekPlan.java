@@ -9,10 +9,10 @@ import io.dbfs.common.fs.Whence;
  * @param offset the result; {@link #NONE}: no data follows
  * @param missingFrom if not negative, the extents from here on must be fetched first
  */
-public record SeekPlan(long offset, long missingFrom) {
-    public static final long NONE = -1;
+record SeekPlan(long offset, long missingFrom) {
+    static final long NONE = -1;
 
-    public boolean isMissing() {
+    boolean isMissing() {
         return missingFrom >= 0;
     }
 
@@ -25,13 +25,13 @@ public record SeekPlan(long offset, long missingFrom) {
     }
 
     /** Searches committed extents with uncommitted data on top. The caller holds the file's lock. */
-    public static final class Search {
+    static final class Search {
         private final RangeMap overlay;
         private final ExtentCache committed;
         private final ContentsAttributes contents;
         private final long size;
 
-        public Search(RangeMap overlay, ExtentCache committed, ContentsAttributes contents, long size) {
+        Search(RangeMap overlay, ExtentCache committed, ContentsAttributes contents, long size) {
             this.overlay = overlay;
             this.committed = committed;
             this.contents = contents;
@@ -39,7 +39,7 @@ public record SeekPlan(long offset, long missingFrom) {
         }
 
         /** The first byte of data, or of a hole, at or after {@code offset}; the end of the file counts as a hole. */
-        public SeekPlan from(long offset, Whence whence) {
+        SeekPlan from(long offset, Whence whence) {
             boolean data = whence == Whence.SEEK_DATA;
             long position = offset;
             while (position < size) {

@@ -64,7 +64,7 @@ public final class ShortReads {
      *
      * @param contested the file was changed remotely a moment ago, or since the read arrived
      */
-    public static boolean isOrdinary(Read read, long end, boolean contested) {
+    static boolean isOrdinary(Read read, long end, boolean contested) {
         return !contested && !isBeyond(read, end);
     }
 
@@ -79,7 +79,7 @@ public final class ShortReads {
      * @param changes number of remote changes
      * @param pause the current period without notices about the file; 0 if there is none
      */
-    public boolean admits(Read read, long end, int changes, long pause, long nowNanos) {
+    boolean admits(Read read, long end, int changes, long pause, long nowNanos) {
         if (shownChanges == changes && shownEnd <= end) {
             return true;
         }
@@ -99,7 +99,7 @@ public final class ShortReads {
     }
 
     /** Records a refused read. */
-    public void refuse(Read read, int changes, long pause, long nowNanos) {
+    void refuse(Read read, int changes, long pause, long nowNanos) {
         refused.removeIf(before -> before.changes != changes && nowNanos - before.nanos >= REREAD_NANOS);
         if (refused.size() == REFUSED_MAX) {
             refused.remove(0);
@@ -108,7 +108,7 @@ public final class ShortReads {
     }
 
     /** Records a size that is being reported to the kernel. */
-    public void shown(long size) {
+    void shown(long size) {
         shownEnd = Math.max(shownEnd, size);
     }
 

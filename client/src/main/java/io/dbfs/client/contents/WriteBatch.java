@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Writes to one file that are committed together. Guarded by the lock of its {@link FileState}, except for public methods. */
-public final class WriteBatch {
+final class WriteBatch {
     /** A commit has at most about twice as many extents. */
     private static final int WRITES_MAX = 8_192;
     /** Shorter buffers are not uploaded yet, because they may fit inline or be overwritten in place. */
@@ -30,7 +30,7 @@ public final class WriteBatch {
     private static final int EXTENTS_PER_CHARGE = 128;
 
     /** Whether data is written at fixed offsets, or at the end of the file at the time of the commit. */
-    public enum Kind {
+    enum Kind {
         POSITIONED,
         APPENDED
     }
@@ -151,12 +151,12 @@ public final class WriteBatch {
     }
 
     /** The intent under which the batch is committed. Thread-safe. */
-    public Intent commitIntent() {
+    Intent commitIntent() {
         return kept.commit();
     }
 
     /** Completes when the batch is committed or dropped. Thread-safe. */
-    public CompletableFuture<Void> done() {
+    CompletableFuture<Void> done() {
         return done;
     }
 

@@ -3,7 +3,7 @@ package io.dbfs.client.contents;
 import java.util.List;
 
 /** Result of adding a write to a file's open batch. */
-public sealed interface WriteResult {
+sealed interface WriteResult {
     /** Whether this write closed the previous batch, which should be committed soon. */
     boolean isCommitDue();
 

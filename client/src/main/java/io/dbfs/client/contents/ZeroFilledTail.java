@@ -54,7 +54,7 @@ public final class ZeroFilledTail {
     /**
      * Records a read up to {@code wanted} that ended at {@code end}, the end of the file: the kernel fills the rest with zeros.
      */
-    public void made(long end, long wanted) {
+    void made(long end, long wanted) {
         from = Math.min(from, end);
         to = Math.max(to, wanted);
     }

@@ -3,13 +3,13 @@ package io.dbfs.client.contents;
 import java.nio.ByteBuffer;
 
 /** Source of zeros for holes. */
-public final class Zeros {
+final class Zeros {
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 << 10).asReadOnlyBuffer();
 
     private Zeros() {}
 
     /** Fills the remainder of {@code target} with zeros. */
-    public static void fill(ByteBuffer target) {
+    static void fill(ByteBuffer target) {
         while (target.hasRemaining()) {
             int count = Math.min(target.remaining(), ZEROS.capacity());
             target.put(target.position(), ZEROS, 0, count);

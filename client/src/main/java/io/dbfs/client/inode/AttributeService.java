@@ -405,7 +405,8 @@ public final class AttributeService {
     }
 
     /** Returns the directory whose quotas apply to an inode, even if it is open without a name. Null if that is not known. */
-    public @Nullable InodeId directoryOf(Identity identity) {
+    @Nullable
+    InodeId directoryOf(Identity identity) {
         OpenFile file = open.get(identity.inode());
         return file == null ? identity.parent() : file.directory();
     }

@@ -57,13 +57,13 @@ public final class EofPageGuard {
     }
 
     /** Whether another mount has just changed the file. The kernel must not cache its attributes then. */
-    public boolean isContested(InodeId inode) {
+    boolean isContested(InodeId inode) {
         Long changedNanos = changes.getIfPresent(inode);
         return changedNanos != null && nanoTime.getAsLong() - changedNanos < CONTESTED.toNanos();
     }
 
     /** As {@link KernelNotices#cacheableNanos}. */
-    public long cacheableNanos(InodeId inode, long validNanos) {
+    long cacheableNanos(InodeId inode, long validNanos) {
         return kernel.cacheableNanos(inode, isContested(inode) ? 0 : validNanos);
     }
 
@@ -133,7 +133,7 @@ public final class EofPageGuard {
     }
 
     /** The size to report to the kernel for a file of this size. May wait briefly for notices in progress. */
-    public long reportableSize(OpenFile file, long size) {
+    long reportableSize(OpenFile file, long size) {
         dropBefore(file, size);
         long reportable = file.eofPages().reportableSize(size);
         boolean grows = file.eofPages().show(reportable);

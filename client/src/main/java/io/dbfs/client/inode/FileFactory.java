@@ -72,7 +72,7 @@ public final class FileFactory {
         this.store = store;
     }
 
-    public HomeCluster home(Identity identity) {
+    HomeCluster home(Identity identity) {
         return homes.of(identity.home(), identity.replicas());
     }
 

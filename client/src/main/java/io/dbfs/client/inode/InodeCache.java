@@ -146,7 +146,7 @@ public final class InodeCache implements ContentsCache {
     }
 
     /** Caches what the supernode returned to a request made at {@code stamp}. Returns the newest identity. */
-    public Identity update(Identity received, long stamp) {
+    Identity update(Identity received, long stamp) {
         return update(received, stamp, /* indexed= */ false);
     }
 

@@ -44,7 +44,7 @@ public final class LruCache<K, V> {
         segment(key).update(key, change);
     }
 
-    public void remove(K key) {
+    void remove(K key) {
         segment(key).remove(key);
     }
 

@@ -89,7 +89,7 @@ public final class OpenFile {
         identityOutdated = true;
     }
 
-    public boolean isIdentityOutdated() {
+    boolean isIdentityOutdated() {
         return identityOutdated;
     }
 
@@ -117,7 +117,7 @@ public final class OpenFile {
     }
 
     /** Updates the attributes from a cluster's reply. */
-    public void observe(ContentsAttributes received) {
+    void observe(ContentsAttributes received) {
         state.observe(received);
     }
 
@@ -187,7 +187,7 @@ public final class OpenFile {
     }
 
     /** Returns the allocated bytes without those of buffered writes. */
-    public long committedAllocatedBytes() {
+    long committedAllocatedBytes() {
         return state.committed().allocatedBytes();
     }
 }

@@ -12,7 +12,7 @@ public final class OpenFiles {
     private final ConcurrentMap<InodeId, OpenFile> files = new ConcurrentHashMap<>();
 
     /** Adds a handle to the open file. The first one creates it with {@code opened}, which must not block. */
-    public OpenFile acquire(InodeId inode, Supplier<OpenFile> opened) {
+    OpenFile acquire(InodeId inode, Supplier<OpenFile> opened) {
         OpenFile result = files.compute(inode, (key, open) -> {
             OpenFile file = open == null ? opened.get() : open;
             file.addHandle();

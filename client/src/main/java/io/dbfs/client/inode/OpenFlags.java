@@ -48,7 +48,7 @@ public record OpenFlags(int bits) {
     }
 
     /** O_DIRECT: the kernel bypasses its page cache. */
-    public boolean isDirect() {
+    boolean isDirect() {
         return (bits & O_DIRECT) != 0;
     }
 

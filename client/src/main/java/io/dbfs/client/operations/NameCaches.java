@@ -180,7 +180,7 @@ public final class NameCaches {
     }
 
     /** Cached names that referred to the inode. */
-    public List<EntryName> namesOf(InodeId inode) {
+    List<EntryName> namesOf(InodeId inode) {
         return entries.namesOf(inode);
     }
 

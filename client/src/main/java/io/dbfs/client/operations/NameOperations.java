@@ -77,7 +77,7 @@ public final class NameOperations {
     }
 
     /** As {@link NamesClient#syncOf}. */
-    public Runnable syncOf(InodeId inode) {
+    Runnable syncOf(InodeId inode) {
         return names.syncOf(inode);
     }
 
@@ -87,17 +87,18 @@ public final class NameOperations {
     }
 
     /** As {@link NamesClient#beginSync}. */
-    public void beginSync(InodeId file) {
+    void beginSync(InodeId file) {
         names.beginSync(file);
     }
 
     /** As {@link NamesClient#syncOfInherited}. */
-    public Runnable syncOfInherited(InodeId inode, long openedAt) {
+    Runnable syncOfInherited(InodeId inode, long openedAt) {
         return names.syncOfInherited(inode, openedAt);
     }
 
     /** As {@link AttributeService#certainMap}, for a file that is being opened. May fetch it along with those of its neighbours. */
-    public @Nullable FileExtents mapForOpen(Identity file) {
+    @Nullable
+    FileExtents mapForOpen(Identity file) {
         return openAhead.map(file);
     }
 
@@ -141,12 +142,12 @@ public final class NameOperations {
     }
 
     /** The reply for a new inode. It has no contents, so its cluster is not asked. */
-    public FileSystem.Entry made(EntryName entry, Identity inode) {
+    FileSystem.Entry made(EntryName entry, Identity inode) {
         return caches.forKernel(entry, stats.ofNew(inode));
     }
 
     /** The reply for an inode that existed before. */
-    public FileSystem.Entry existing(EntryName entry, Identity inode) {
+    FileSystem.Entry existing(EntryName entry, Identity inode) {
         return caches.forKernel(entry, stats.of(inode));
     }
 

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 /** Serves administrators: begins a pass, describes passes, and verifies single chunks. Thread-safe. */
 public final class ScrubService extends ScrubGrpc.ScrubImplBase {
     /** Largest number of chunks in one request. */
-    public static final int CHUNKS_MAX = 16;
+    static final int CHUNKS_MAX = 16;
 
     private final Supplier<NodeId> self;
     private final ChunkStore store;

@@ -14,11 +14,11 @@ import java.util.List;
  * Records chunks that their writers abandoned and has the nodes delete them. A chunk stays recorded until the low watermark
  * passes it, so that a late commit that refers to it is refused.
  */
-public final class Abandon {
+final class Abandon {
     private Abandon() {}
 
     /** A chunk with a record was committed after all, and is kept. */
-    public static void apply(ContentsState state, AbandonChunks command) {
+    static void apply(ContentsState state, AbandonChunks command) {
         for (ChunkInfo chunk : command.getChunksList()) {
             ChunkId id = new ChunkId(chunk.getId());
             boolean handedOut = Long.compareUnsigned(id.value(), state.cluster().getNextChunkId()) < 0;
@@ -34,7 +34,7 @@ public final class Abandon {
     }
 
     /** Deletes the entries of abandoned chunks below the low watermark, a bounded number. */
-    public static void forget(ContentsState state) {
+    static void forget(ContentsState state) {
         long watermark = state.cluster().getVoidBelow();
         List<ChunkId> passed = new ArrayList<>();
         ContentsTables.ABANDONED.scan(state.changes(), chunk -> {

@@ -16,13 +16,13 @@ import io.dbfs.proto.OpId;
 import java.util.List;
 
 /** One write(2) under O_APPEND: writes at the current end of the file. */
-public final class Append {
+final class Append {
     /** The number of writers whose last append a file remembers. */
     private static final int WRITERS_MAX = 8;
 
     private Append() {}
 
-    public static ContentsOutcome apply(ContentsState state, AppendOperation operation, OpId op) {
+    static ContentsOutcome apply(ContentsState state, AppendOperation operation, OpId op) {
         InodeId inode = Files.requireInode(operation.getInode());
         requireContiguous(operation);
         FileRecord.Builder file = Files.openOrCreate(state, inode, operation.getTimeNanos(), operation.getTimeNanos());

@@ -20,10 +20,10 @@ import java.util.List;
  * copy_file_range(2) without copying data: the target range refers to the source's chunks. A command clones a bounded number of
  * extents; the client continues from there.
  */
-public final class Clone {
+final class Clone {
     private Clone() {}
 
-    public static ContentsOutcome apply(ContentsState state, CloneOperation operation) {
+    static ContentsOutcome apply(ContentsState state, CloneOperation operation) {
         InodeId sourceId = Files.requireInode(operation.getSource());
         InodeId targetId = Files.requireInode(operation.getTarget());
         Files.requireSize(operation.getSourceOffset());

@@ -14,15 +14,15 @@ import io.dbfs.proto.InodeType;
 import io.dbfs.proto.ReleaseExtents;
 
 /** Releases files' contents; for a file with many extents in several steps, so that each command is bounded. */
-public final class Drop {
+final class Drop {
     private Drop() {}
 
-    public static ContentsOutcome apply(ContentsState state, DropOperation operation) {
+    static ContentsOutcome apply(ContentsState state, DropOperation operation) {
         operation.getInodesList().stream().filter(id -> id != 0).forEach(id -> release(state, new InodeId(id)));
         return ContentsOutcome.getDefaultInstance();
     }
 
-    public static void apply(ContentsState state, ReleaseExtents command) {
+    static void apply(ContentsState state, ReleaseExtents command) {
         InodeId inode = InodeId.of(command.getInode());
         if (ContentsTables.RELEASING.contains(state.changes(), inode)) {
             release(state, inode);

@@ -15,10 +15,10 @@ import io.dbfs.proto.FileRecord;
 import io.dbfs.proto.InitializeOperation;
 
 /** Commits a batch of written extents to a file. */
-public final class ExtentCommit {
+final class ExtentCommit {
     private ExtentCommit() {}
 
-    public static ContentsOutcome apply(ContentsState state, CommitOperation operation) {
+    static ContentsOutcome apply(ContentsState state, CommitOperation operation) {
         InodeId inode = Files.requireInode(operation.getInode());
         Files.requireSize(operation.getMinSize());
         NewExtents.accept(state, inode, operation.getNewChunksList(), operation.getExtentsList(), 0);
@@ -51,7 +51,7 @@ public final class ExtentCommit {
     }
 
     /** Commits the first contents of new files. A file that has a record got them from an earlier attempt, and may have changed since. */
-    public static ContentsOutcome apply(ContentsState state, InitializeOperation operation) {
+    static ContentsOutcome apply(ContentsState state, InitializeOperation operation) {
         if (operation.getFilesCount() > ContentsLimits.INITIALIZED_FILES_MAX) {
             throw new FsException(
                     Errno.EINVAL,

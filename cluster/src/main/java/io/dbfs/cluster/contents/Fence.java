@@ -8,11 +8,11 @@ import io.dbfs.proto.ContentsOperation;
 import io.dbfs.proto.LockFence;
 
 /** Fences writes made under expired locks: a partitioned mount may send them much later. */
-public final class Fence {
+final class Fence {
     private Fence() {}
 
     /** Accepts an operation made without locks or under a live lease; otherwise fails with EIO. */
-    public static void check(ContentsState state, ContentsOperation operation) {
+    static void check(ContentsState state, ContentsOperation operation) {
         if (!operation.hasFence()) {
             return;
         }

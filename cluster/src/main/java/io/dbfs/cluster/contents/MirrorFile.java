@@ -34,7 +34,7 @@ public final class MirrorFile {
         return file.hasStamp() ? file.getStamp() : ContentsStamps.implied(file.getVersion(), file.getMirroredVersion());
     }
 
-    public static void apply(ContentsState state, MirrorContents command) {
+    static void apply(ContentsState state, MirrorContents command) {
         requireCopying(state, command.getEpoch());
         FileAttributes source = command.getSource();
         InodeId inode = Files.requireInode(source.getInode());
@@ -88,7 +88,7 @@ public final class MirrorFile {
     }
 
     /** ESTALE if the cluster has another duty by now: a copy must not replace what clients have written since. */
-    public static void requireCopying(ContentsState state, long epoch) {
+    static void requireCopying(ContentsState state, long epoch) {
         ClusterDuty duty = state.cluster().getDuty();
         if (duty.getCopies().isEmpty() || duty.getEpoch() != epoch) {
             throw new FsException(Errno.ESTALE, "epoch " + epoch + " of the mirror has ended");

@@ -18,10 +18,10 @@ import java.nio.ByteBuffer;
  * Sets a version of a file aside before a copy replaces it. The version becomes an internal file that shares the chunks, so repair and
  * compaction treat it like any other.
  */
-public final class Retain {
+final class Retain {
     private Retain() {}
 
-    public static void apply(ContentsState state, RetainContents command) {
+    static void apply(ContentsState state, RetainContents command) {
         MirrorFile.requireCopying(state, command.getEpoch());
         InodeId inode = Files.requireInode(command.getInode());
         // A file that is being released was deleted, and has lost some of its extents already.
@@ -75,7 +75,7 @@ public final class Retain {
                 ByteBuffer.wrap(Sha256.of(stamp.array())).getLong()));
     }
 
-    public static void discard(ContentsState state, DiscardRetainedRequest command) {
+    static void discard(ContentsState state, DiscardRetainedRequest command) {
         InodeId id = Files.requireInode(command.getId());
         ContentsTables.RETAINED.get(state.changes(), id).ifPresent(retained -> {
             ContentsTables.RETAINED.delete(state.changes(), id);

@@ -19,10 +19,10 @@ import java.util.Optional;
  * Replaces extents by equal data that was packed into new chunks. Ranges written after {@code version}, at which the data was
  * read, are skipped. The file's version does not change, because readers see the same data.
  */
-public final class RewriteFile {
+final class RewriteFile {
     private RewriteFile() {}
 
-    public static void apply(ContentsState state, RewriteExtents command) {
+    static void apply(ContentsState state, RewriteExtents command) {
         FileRecord.Builder file = find(state, command)
                 .orElseThrow(() -> new FsException(Errno.ENOENT, "file " + command.getInode() + " is gone"));
         state.setWriterClass(command.getStorageClass());
@@ -30,7 +30,7 @@ public final class RewriteFile {
     }
 
     /** Rewrites many files into one pack. If none of them refers to it afterwards, the pack is deleted. */
-    public static void apply(ContentsState state, CommitPack command) {
+    static void apply(ContentsState state, CommitPack command) {
         ChunkId pack = new ChunkId(command.getPack().getId());
         if (command.getFilesCount() == 0 || state.chunks().find(pack).isPresent()) {
             return;

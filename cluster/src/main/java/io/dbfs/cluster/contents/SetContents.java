@@ -10,10 +10,10 @@ import io.dbfs.proto.FileRecord;
 import io.dbfs.proto.SetContentsOperation;
 
 /** truncate, utimensat, and chattr. */
-public final class SetContents {
+final class SetContents {
     private SetContents() {}
 
-    public static ContentsOutcome apply(ContentsState state, SetContentsOperation operation) {
+    static ContentsOutcome apply(ContentsState state, SetContentsOperation operation) {
         InodeId inode = Files.requireInode(operation.getInode());
         FileRecord.Builder file =
                 Files.openOrCreate(state, inode, operation.getInitialAtimeNanos(), operation.getInitialMtimeNanos());

@@ -10,10 +10,10 @@ import io.dbfs.proto.FileRecord;
 import io.dbfs.proto.TouchOperation;
 
 /** Updates atimes. Contents, version and ctime do not change. */
-public final class Touch {
+final class Touch {
     private Touch() {}
 
-    public static ContentsOutcome apply(ContentsState state, TouchOperation operation) {
+    static ContentsOutcome apply(ContentsState state, TouchOperation operation) {
         if (operation.getAccessesCount() > ContentsLimits.REPLY_ENTRIES_MAX) {
             throw new FsException(
                     Errno.EINVAL,

@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Allocates chunk ids and the nodes to write them to. Thread-safe. */
-public final class Allocator {
+final class Allocator {
     private static final int COUNT_MAX = 64;
     /** Within this time a node has usually reported its deletions. */
     private static final int RETRY_MILLIS = 300;
@@ -41,7 +41,7 @@ public final class Allocator {
      * @param cluster the cluster's record, which has the numbers of replicas
      * @param reclaim starts to reclaim space; returns whether there may be more soon
      */
-    public Allocator(
+    Allocator(
             ReservedIds ids,
             NodeMonitor nodes,
             ChainPolicy policy,
@@ -60,7 +60,7 @@ public final class Allocator {
      * Returns as many placements as fit. Fails with ENOSPC if too few nodes have space for {@code minReplicas} and nothing is
      * left to reclaim, and with EAGAIN if too few nodes are alive, as just after a change of leader.
      */
-    public CompletableFuture<AllocateReply> allocate(AllocateRequest request) {
+    CompletableFuture<AllocateReply> allocate(AllocateRequest request) {
         if (request.getEarlierChainCount() > 0) {
             boolean lost = request.getEarlierChainList().stream()
                     .noneMatch(

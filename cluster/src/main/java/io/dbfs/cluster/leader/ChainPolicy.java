@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
  * Chooses the nodes for a new chunk: distinct, with enough space, in different zones and on different hosts if possible, and at random in proportion to
  * free space and idleness, so that the cluster fills evenly and no node receives all new chunks.
  */
-public final class ChainPolicy {
+final class ChainPolicy {
     /** Minimum weight of a busy node compared with an idle one: its load may have been a short peak. */
     private static final double BUSY_SHARE = 0.25;
     /** A node on the client's host is preferred while it has this share of the average free space. */
@@ -19,7 +19,7 @@ public final class ChainPolicy {
 
     private final RandomGenerator random;
 
-    public ChainPolicy(RandomGenerator random) {
+    ChainPolicy(RandomGenerator random) {
         this.random = random;
     }
 

@@ -20,7 +20,7 @@ import io.dbfs.raft.Replies;
 import io.grpc.stub.StreamObserver;
 
 /** Serves an administrator's checks of the contents. No method blocks. */
-public final class ContentsChecksService extends ContentsChecksGrpc.ContentsChecksImplBase {
+final class ContentsChecksService extends ContentsChecksGrpc.ContentsChecksImplBase {
     private static final int COUNTED_MAX = 10_000;
 
     private final ContentsGroup group;
@@ -30,7 +30,7 @@ public final class ContentsChecksService extends ContentsChecksGrpc.ContentsChec
     private final SettlePolicy settling;
     private final LostChunks lost;
 
-    public ContentsChecksService(
+    ContentsChecksService(
             ContentsGroup group,
             Replies replies,
             NodeMonitor nodes,

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Compares a bounded number of extents with the records of their chunks. Not thread-safe. */
-public final class FileCheck {
+final class FileCheck {
     /** A cluster has records of millions of extents: one request must not keep the leader busy for long. */
     private static final int EXTENTS_MAX = 10_000;
 
@@ -27,7 +27,7 @@ public final class FileCheck {
     private final Set<Integer> living;
     private int extents;
 
-    public FileCheck(ContentsView view, LostChunks lost) {
+    FileCheck(ContentsView view, LostChunks lost) {
         this.view = view;
         living = lost.readableNodes(view);
     }
@@ -90,7 +90,7 @@ public final class FileCheck {
         return done[0];
     }
 
-    public Optional<ContentsFaultKind> fault(Extent extent) {
+    Optional<ContentsFaultKind> fault(Extent extent) {
         Optional<ChunkRecord> chunk = view.chunk(new ChunkId(extent.getChunk().getChunkId()));
         if (chunk.isEmpty()) {
             return Optional.of(ContentsFaultKind.CHUNK_UNKNOWN);

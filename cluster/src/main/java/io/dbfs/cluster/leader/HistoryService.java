@@ -22,12 +22,12 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves the cluster's history of snapshots. */
-public final class HistoryService extends ClusterHistoryGrpc.ClusterHistoryImplBase {
+final class HistoryService extends ClusterHistoryGrpc.ClusterHistoryImplBase {
     private final ContentsGroup group;
     private final Replies replies;
     private final LostChunks lost;
 
-    public HistoryService(ContentsGroup group, Replies replies, LostChunks lost) {
+    HistoryService(ContentsGroup group, Replies replies, LostChunks lost) {
         this.lost = lost;
         this.group = group;
         this.replies = replies;

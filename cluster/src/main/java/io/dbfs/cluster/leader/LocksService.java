@@ -38,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Serves file locks to mounts, and releases those of mounts whose lease has expired. No method blocks. */
-public final class LocksService extends LocksGrpc.LocksImplBase {
+final class LocksService extends LocksGrpc.LocksImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(LocksService.class);
     private static final long HOLD_MILLIS_MAX = 3_000;
     private static final int LISTED_MAX = 1_000;
@@ -50,7 +50,7 @@ public final class LocksService extends LocksGrpc.LocksImplBase {
     private final LockInquiries inquiries = new LockInquiries();
     private final int leaseMillis;
 
-    public LocksService(ContentsGroup group, Replies replies, Duration lease, LongSupplier nanoClock) {
+    LocksService(ContentsGroup group, Replies replies, Duration lease, LongSupplier nanoClock) {
         this.group = group;
         this.replies = replies;
         this.leases = new LockLeases(lease, new RunningClock(nanoClock));
@@ -58,18 +58,18 @@ public final class LocksService extends LocksGrpc.LocksImplBase {
     }
 
     /** Called when leadership begins: every mount gets a full lease. */
-    public void begin() {
+    void begin() {
         leases.clear();
         polls.clear();
     }
 
     /** Completes pending polls, because the server stops. */
-    public void close() {
+    void close() {
         polls.close();
     }
 
     /** Releases the locks of mounts with expired leases; called about once a second by the leader. */
-    public void tick() {
+    void tick() {
         if (group.serving().duty().getServes() && !group.serving().isValid()) {
             // Renewals are refused until the supernode allows this cluster to serve again.
             leases.clear();

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the bytes of extents from packs, with one request for neighboring extents. Blocks; thread-safe. */
-public final class PackReader {
+final class PackReader {
     private static final Logger LOG = LoggerFactory.getLogger(PackReader.class);
 
     /** Nodes read and verify blocks of this size anyway. */
@@ -39,7 +39,7 @@ public final class PackReader {
     private final ObjIntConsumer<ChunkId> suspect;
 
     /** @param suspect is told of a pack and a node whose replica is damaged or missing */
-    public PackReader(ReplicaIo io, NodeMonitor nodes, ObjIntConsumer<ChunkId> suspect) {
+    PackReader(ReplicaIo io, NodeMonitor nodes, ObjIntConsumer<ChunkId> suspect) {
         this.io = io;
         this.nodes = nodes;
         this.suspect = suspect;

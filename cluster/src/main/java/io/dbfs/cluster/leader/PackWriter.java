@@ -23,7 +23,7 @@ import java.util.function.Function;
  * Stores a pack in three steps: it allocates a chunk, writes it durably to all replicas, and commits it. Only the commit changes
  * any file, so a crash at any point leaves at most an unreferenced chunk, which the chunk audit deletes. Blocks; thread-safe.
  */
-public final class PackWriter {
+final class PackWriter {
     private static final long TIMEOUT_SECONDS = 30;
 
     private final ContentsGroup group;
@@ -31,7 +31,7 @@ public final class PackWriter {
     private final PackReader packs;
     private final ReplicaIo io;
 
-    public PackWriter(
+    PackWriter(
             ContentsGroup group,
             Function<AllocateRequest, CompletableFuture<AllocateReply>> allocator,
             PackReader packs,

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * a mount of an export never needs access to a pack. An extent that cannot be read stays in the reply as a chunk slice, so that
  * only reading those bytes fails. Thread-safe; no method blocks.
  */
-public final class PackedReplies {
+final class PackedReplies {
     /** Reading ahead is optional and must not delay the file that is being opened. */
     private static final int READ_AHEAD_REQUESTS_MAX = 16;
 
@@ -31,12 +31,12 @@ public final class PackedReplies {
     private final Executor threads;
 
     /** @param threads may block, and have a bounded queue */
-    public PackedReplies(PackReader packs, Executor threads) {
+    PackedReplies(PackReader packs, Executor threads) {
         this.packs = packs;
         this.threads = threads;
     }
 
-    public CompletableFuture<OpenReply> open(OpenReply reply) {
+    CompletableFuture<OpenReply> open(OpenReply reply) {
         return complete(
                 reply, reply.getExtentsList(), reply.getChunksList(), Integer.MAX_VALUE, inline -> with(reply, inline));
     }
@@ -51,7 +51,7 @@ public final class PackedReplies {
                 .build();
     }
 
-    public CompletableFuture<GetExtentsReply> extents(GetExtentsReply reply) {
+    CompletableFuture<GetExtentsReply> extents(GetExtentsReply reply) {
         return complete(reply, reply.getExtentsList(), reply.getChunksList(), Integer.MAX_VALUE, inline -> {
             List<Extent> extents = reply.getExtentsList().stream().map(inline).toList();
             return reply.toBuilder()
@@ -63,7 +63,7 @@ public final class PackedReplies {
         });
     }
 
-    public CompletableFuture<StatReply> stat(StatReply reply) {
+    CompletableFuture<StatReply> stat(StatReply reply) {
         List<OpenReply> maps = reply.getMapsList();
         return complete(
                 reply,
@@ -77,7 +77,7 @@ public final class PackedReplies {
     }
 
     /** For a mirror, which stores the bytes inline and packs them itself. */
-    public CompletableFuture<ReadFileReply> file(ReadFileReply reply) {
+    CompletableFuture<ReadFileReply> file(ReadFileReply reply) {
         List<Extent> stored =
                 reply.getExtentsList().stream().map(ExtentRecord::getExtent).toList();
         return complete(reply, stored, reply.getChunksList(), Integer.MAX_VALUE, inline -> {

@@ -33,7 +33,7 @@ import org.slf4j.event.Level;
  * this itself, because it has the inline data. It works in passes, so that files that settle one by one still share a pack.
  * Blocks; used by one thread.
  */
-public final class Packer {
+final class Packer {
     private static final Logger LOG = LoggerFactory.getLogger(Packer.class);
     private static final int PACK_BYTES_MAX = 4 << 20;
 
@@ -60,7 +60,7 @@ public final class Packer {
     private boolean hasFailed;
 
     /** @param isActive whether this process leads; it may block to throttle the work */
-    public Packer(
+    Packer(
             ContentsGroup group,
             NodeMonitor nodes,
             SettlePolicy settling,
@@ -77,7 +77,7 @@ public final class Packer {
     }
 
     /** Makes a pass if one is due. Called about once a second; may take hours. */
-    public void tick() {
+    void tick() {
         try {
             if (group.group().featureLevel() < FeatureLevel.RELEASE_0_3 || !isActive.getAsBoolean()) {
                 return;

@@ -29,7 +29,7 @@ public final class FillLevels {
         }
     }
 
-    public FillLevels(Collection<Space> nodes) {
+    FillLevels(Collection<Space> nodes) {
         Map<String, List<Space>> volumes = nodes.stream().collect(Collectors.groupingBy(Space::volume));
         volumes.values().forEach(sharing -> {
             double share = share(used(sharing), free(sharing));

@@ -21,7 +21,7 @@ public record HostedServices(
         Consumer<List<String>> supernodes,
         Supplier<List<EnabledNode>> neighbors) {
     /** No further services. */
-    public static final HostedServices NONE = new HostedServices(List.of(), () -> 0, addresses -> {}, List::of);
+    static final HostedServices NONE = new HostedServices(List.of(), () -> 0, addresses -> {}, List::of);
 
     public HostedServices {
         services = List.copyOf(services);

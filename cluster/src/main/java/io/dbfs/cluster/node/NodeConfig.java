@@ -58,7 +58,7 @@ public record NodeConfig(
     }
 
     /** The same with other numbers of replicas. */
-    public NodeConfig withReplicas(int wanted, int least) {
+    NodeConfig withReplicas(int wanted, int least) {
         return with(self, leading.withReplicas(wanted, least));
     }
 

@@ -185,7 +185,7 @@ public final class NodeServer implements AutoCloseable {
     }
 
     /** Completes when the node has joined its cluster after this start. */
-    public CompletableFuture<Void> joined() {
+    CompletableFuture<Void> joined() {
         return process.node().joined().copy();
     }
 
@@ -208,7 +208,7 @@ public final class NodeServer implements AutoCloseable {
      *
      * @throws io.dbfs.common.FsException if the leader refuses
      */
-    public CompletableFuture<Void> leave() {
+    CompletableFuture<Void> leave() {
         return process.node().leave().copy();
     }
 

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The highest {@link InodeMark} that a node has received from the supernode. Thread-safe. */
-public final class StoredInodeMark {
+final class StoredInodeMark {
     private static final Logger LOG = LoggerFactory.getLogger(StoredInodeMark.class);
     private static final String FILE = "INODES";
     private static final Pattern FORMAT = Pattern.compile("([0-9a-f]{1,16}) ([0-9a-f]{1,16})(?: ([0-9a-f]{1,16}))?\n");
@@ -33,12 +33,12 @@ public final class StoredInodeMark {
     }
 
     /** Returns a mark that is not persisted. */
-    public static StoredInodeMark inMemory() {
+    static StoredInodeMark inMemory() {
         return new StoredInodeMark(null);
     }
 
     /** Loads the mark from a data directory. A damaged file is ignored, since every node has a copy. */
-    public static StoredInodeMark load(Path directory) throws IOException {
+    static StoredInodeMark load(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         StoredInodeMark stored = new StoredInodeMark(file);
         if (Files.exists(file)) {
@@ -57,12 +57,12 @@ public final class StoredInodeMark {
         return stored;
     }
 
-    public synchronized InodeMark get() {
+    synchronized InodeMark get() {
         return mark;
     }
 
     /** Keeps a mark if it is higher. A node with a full disk keeps it in memory only. */
-    public synchronized void raise(InodeMark received) {
+    synchronized void raise(InodeMark received) {
         mark = (received.getLastInode() > mark.getLastInode() ? received : mark)
                 .toBuilder()
                         .setPosition(Math.max(mark.getPosition(), received.getPosition()))
@@ -75,13 +75,13 @@ public final class StoredInodeMark {
     }
 
     /** Forgets the position, because the node's cluster goes back to a backup and then reflects no later namespace. */
-    public synchronized void forgetPosition() {
+    synchronized void forgetPosition() {
         mark = mark.toBuilder().clearPosition().build();
         flush();
     }
 
     /** Writes the mark if it has changed. */
-    public synchronized void flush() {
+    synchronized void flush() {
         if (file == null || mark.equals(written)) {
             return;
         }

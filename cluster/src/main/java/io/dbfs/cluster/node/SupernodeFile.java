@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Keeps the supernode's addresses in a node's data directory, one on each line: a node that starts finds the supernode also when all
  * of the processes in its configuration have been replaced.
  */
-public final class SupernodeFile {
+final class SupernodeFile {
     private static final Logger LOG = LoggerFactory.getLogger(SupernodeFile.class);
     private static final String FILE = "SUPERNODES";
 
@@ -25,8 +25,7 @@ public final class SupernodeFile {
      *
      * @param listener receives all known addresses now and after each change
      */
-    public static void keep(SupernodeAddresses addresses, Path directory, Consumer<List<String>> listener)
-            throws IOException {
+    static void keep(SupernodeAddresses addresses, Path directory, Consumer<List<String>> listener) throws IOException {
         Path file = directory.resolve(FILE);
         if (Files.exists(file)) {
             addresses.learn(Files.readAllLines(file));

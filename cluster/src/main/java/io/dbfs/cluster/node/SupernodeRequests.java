@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The requests of nodes to the supernode, without retries. Blocks. Thread-safe. */
-public final class SupernodeRequests {
+final class SupernodeRequests {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final GroupCalls supernode;
@@ -38,20 +38,20 @@ public final class SupernodeRequests {
     private volatile Optional<SupernodeContact> trouble = Optional.empty();
 
     /** {@code addresses} may be empty; every call fails then. Replies to reports keep them up to date. */
-    public SupernodeRequests(Channels channels, SupernodeAddresses addresses) {
+    SupernodeRequests(Channels channels, SupernodeAddresses addresses) {
         this.supernode = GroupCalls.among("supernode", this::candidates, channels::calls, TIMEOUT);
         this.addresses = addresses;
     }
 
     /** Sends a report. Fails with an FsException if no supernode accepted it. */
-    public NodeReportReply report(NodeReport report) {
+    NodeReportReply report(NodeReport report) {
         NodeReportReply reply = call(RegistryGrpc.getReportNodeMethod(), report);
         addresses.learn(reply.getSupernodesList());
         return reply;
     }
 
     /** The keys of capabilities, the newest last. Fails as {@link #report}. */
-    public List<CapabilityKey> capabilityKeys() {
+    List<CapabilityKey> capabilityKeys() {
         return call(CapabilitiesGrpc.getGetCapabilityKeysMethod(), GetCapabilityKeysRequest.getDefaultInstance())
                 .getKeysList()
                 .stream()
@@ -60,7 +60,7 @@ public final class SupernodeRequests {
     }
 
     /** Whether a file is known to have been deleted. Fails as {@link #report}. */
-    public boolean isDeleted(InodeId inode) {
+    boolean isDeleted(InodeId inode) {
         return call(
                         NamespaceChecksGrpc.getFindDeletedMethod(),
                         FindDeletedRequest.newBuilder().setInode(inode.value()).build())
@@ -68,7 +68,7 @@ public final class SupernodeRequests {
     }
 
     /** Finds a cluster's leader; empty if the cluster is unknown or has none, or if no supernode answers. */
-    public ApiLocator locatorOf(String cluster) {
+    ApiLocator locatorOf(String cluster) {
         GetRoutesRequest request =
                 GetRoutesRequest.newBuilder().setClusterName(cluster).build();
         return () -> {
@@ -88,7 +88,7 @@ public final class SupernodeRequests {
     }
 
     /** "host:port" of a cluster's nodes; empty if the cluster is unknown or no supernode answers. */
-    public List<String> nodesOf(String cluster) {
+    List<String> nodesOf(String cluster) {
         GetRoutesRequest request =
                 GetRoutesRequest.newBuilder().setClusterName(cluster).build();
         try {
@@ -103,12 +103,12 @@ public final class SupernodeRequests {
     }
 
     /** Whether the cluster was unknown to the supernode at the last look-up of its leader. */
-    public boolean isClusterUnknown() {
+    boolean isClusterUnknown() {
         return unknownCluster;
     }
 
     /** Why the last call got no answer; empty if it was answered, even with a refusal. */
-    public Optional<SupernodeContact> trouble() {
+    Optional<SupernodeContact> trouble() {
         return trouble;
     }
 

@@ -40,7 +40,7 @@ public record Run(
     }
 
     /** The same with other supernodes. */
-    public Run withSupernodes(List<String> others) {
+    Run withSupernodes(List<String> others) {
         return new Run(kind, pid, started, mountPoint, others, data, log, keeper);
     }
 

@@ -40,7 +40,7 @@ public final class RunDirectory {
     }
 
     /** Records a daemon, replacing an earlier record of its mount point. */
-    public void put(Run run) throws IOException {
+    void put(Run run) throws IOException {
         Files.createDirectories(
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Path temporary = Files.writeString(folder.resolve(run.pid() + ".new"), format(run));

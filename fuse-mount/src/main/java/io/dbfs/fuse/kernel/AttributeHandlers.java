@@ -11,7 +11,7 @@ import io.dbfs.fuse.Privileges;
 import java.util.Optional;
 
 /** Handles attributes of inodes and of the filesystem. */
-public final class AttributeHandlers {
+final class AttributeHandlers {
     private static final int FUSE_GETATTR_FH = 1;
 
     private static final int STATFS_SPARE_BYTES = 28;
@@ -21,7 +21,7 @@ public final class AttributeHandlers {
     private final Privileges privileges;
     private final ChangedPermissions permissions;
 
-    public AttributeHandlers(
+    AttributeHandlers(
             FileSystem fileSystem, AttributesWire wire, Privileges privileges, ChangedPermissions permissions) {
         this.fileSystem = fileSystem;
         this.wire = wire;
@@ -29,7 +29,7 @@ public final class AttributeHandlers {
         this.permissions = permissions;
     }
 
-    public void register(Dispatcher dispatcher) {
+    void register(Dispatcher dispatcher) {
         dispatcher
                 .on(Opcode.GETATTR, this::getAttributes)
                 .on(Opcode.STATX, this::statx)

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** {@code fuse_attr}, {@code fuse_attr_out}, {@code fuse_entry_out}, {@code fuse_setattr_in}. */
-public final class AttributesWire {
+final class AttributesWire {
     /** {@code struct fuse_entry_out}. */
     static final int ENTRY_BYTES = 128;
 
@@ -27,13 +27,13 @@ public final class AttributesWire {
     private final NodeIds nodes;
 
     /** With timeouts from the mount options that override the filesystem's. */
-    public AttributesWire(OptionalLong attributesValidNanos, OptionalLong entryValidNanos, NodeIds nodes) {
+    AttributesWire(OptionalLong attributesValidNanos, OptionalLong entryValidNanos, NodeIds nodes) {
         this.nodes = nodes;
         this.attributesValidNanos = attributesValidNanos;
         this.entryValidNanos = entryValidNanos;
     }
 
-    public Reply putEntry(Reply reply, Entry entry) {
+    Reply putEntry(Reply reply, Entry entry) {
         long entryNanos = entryValidNanos.orElse(entry.entryValidNanos());
         long attributesNanos = cacheableNanos(entry.attributesValidNanos());
         reply.u64(nodes.node(entry.attributes().inode())).u64(generation(entry.attributes()));
@@ -52,20 +52,20 @@ public final class AttributesWire {
     }
 
     /** Writes a {@code struct fuse_entry_out} without an inode, a negative entry that the kernel may cache for this long. */
-    public Reply putMissing(Reply reply, long validNanos) {
+    Reply putMissing(Reply reply, long validNanos) {
         long nanos = entryValidNanos.orElse(validNanos);
         reply.u64(0).u64(0).u64(nanos / NANOS_IN_SECOND).u64(0);
         return reply.u32((int) (nanos % NANOS_IN_SECOND)).zeros(ENTRY_BYTES - MISSING_BYTES);
     }
 
-    public Reply putAttributes(Reply reply, Attributes attributes, long validNanos) {
+    Reply putAttributes(Reply reply, Attributes attributes, long validNanos) {
         long nanos = cacheableNanos(validNanos);
         reply.u64(nanos / NANOS_IN_SECOND).u32((int) (nanos % NANOS_IN_SECOND)).u32(0);
         return put(reply, attributes);
     }
 
     /** Writes {@code struct fuse_statx_out}. */
-    public Reply putStatx(Reply reply, Attributes attributes, long validNanos) {
+    Reply putStatx(Reply reply, Attributes attributes, long validNanos) {
         long nanos = cacheableNanos(validNanos);
         reply.u64(nanos / NANOS_IN_SECOND)
                 .u32((int) (nanos % NANOS_IN_SECOND))
@@ -109,7 +109,7 @@ public final class AttributesWire {
      * @param empty no field is set: the remainder of a chown(2) to the same owner, or of a write that clears privileges
      * @param clearsPrivileges set-user-id and set-group-id must be cleared, as after every write by a user
      */
-    public record Change(AttributeChange change, Optional<HandleId> handle, boolean clearsPrivileges, boolean empty) {
+    record Change(AttributeChange change, Optional<HandleId> handle, boolean clearsPrivileges, boolean empty) {
         private static final int FATTR_MODE = 1;
         private static final int FATTR_UID = 1 << 1;
         private static final int FATTR_GID = 1 << 2;
@@ -123,7 +123,7 @@ public final class AttributesWire {
         private static final int FATTR_KILL_SUIDGID = 1 << 11;
 
         /** Reads {@code struct fuse_setattr_in}. */
-        public static Change read(Request in) {
+        static Change read(Request in) {
             int valid = in.u32();
             in.skip(4);
             HandleId handle = in.handle();

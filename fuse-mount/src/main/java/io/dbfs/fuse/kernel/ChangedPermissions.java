@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
  * Repeats the kernel's permission check for inodes whose permissions another mount has changed. The kernel decides by the earlier
  * ones if it has discarded the reply with the new ones, which an invalidation or a concurrent local write can cause. Thread-safe.
  */
-public final class ChangedPermissions {
+final class ChangedPermissions {
     /** An inode is remembered until another one needs its slot. */
     private static final int SLOTS = 65_521;
 
@@ -31,12 +31,12 @@ public final class ChangedPermissions {
     private final BooleanSupplier kernelChecks;
 
     /** @param kernelChecks whether the kernel checks permissions on this mount */
-    public ChangedPermissions(FileSystem fileSystem, BooleanSupplier kernelChecks) {
+    ChangedPermissions(FileSystem fileSystem, BooleanSupplier kernelChecks) {
         this.fileSystem = fileSystem;
         this.kernelChecks = kernelChecks;
     }
 
-    public void add(InodeId inode) {
+    void add(InodeId inode) {
         inodes.set(slot(inode), inode.value());
     }
 

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The {@code /dev/fuse} descriptor of one mount. Thread-safe. */
-public final class Device implements Outlet {
+final class Device implements Outlet {
     private static final Logger LOG = LoggerFactory.getLogger(Device.class);
 
     /** Returned by {@link #receive} after the unmount. */
@@ -23,7 +23,7 @@ public final class Device implements Outlet {
 
     private final int descriptor;
 
-    public Device(int descriptor) {
+    Device(int descriptor) {
         this.descriptor = descriptor;
     }
 

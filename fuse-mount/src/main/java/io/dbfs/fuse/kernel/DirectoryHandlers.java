@@ -6,20 +6,20 @@ import io.dbfs.common.fs.FileSystem;
 import io.dbfs.common.fs.HandleId;
 
 /** Handles open directories. */
-public final class DirectoryHandlers {
+final class DirectoryHandlers {
     private static final int FUSE_FSYNC_FDATASYNC = 1;
 
     private final FileSystem fileSystem;
     private final AttributesWire wire;
     private final ChangedPermissions permissions;
 
-    public DirectoryHandlers(FileSystem fileSystem, AttributesWire wire, ChangedPermissions permissions) {
+    DirectoryHandlers(FileSystem fileSystem, AttributesWire wire, ChangedPermissions permissions) {
         this.fileSystem = fileSystem;
         this.wire = wire;
         this.permissions = permissions;
     }
 
-    public void register(Dispatcher dispatcher) {
+    void register(Dispatcher dispatcher) {
         dispatcher
                 .on(Opcode.OPENDIR, this::open)
                 .on(Opcode.READDIR, (in, reply) -> read(in, reply, /* plus= */ false))

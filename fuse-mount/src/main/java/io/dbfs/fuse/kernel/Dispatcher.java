@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes each request to its handler, and ensures that every request gets a reply. */
-public final class Dispatcher {
+final class Dispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
     private record Served(Handler handler, CallTimes.Call operation) {}
@@ -33,7 +33,7 @@ public final class Dispatcher {
     private final OperationLog log;
     private final LongPredicate abandoned;
 
-    public Dispatcher(Requests requests) {
+    Dispatcher(Requests requests) {
         this.requests = requests;
         this.log = new OperationLog(requests.nowNanos());
         this.abandoned = requests::isAbandoned;
@@ -41,19 +41,19 @@ public final class Dispatcher {
     }
 
     /** Adds a handler; must be called before the first request. */
-    public Dispatcher on(Opcode opcode, Handler handler) {
+    Dispatcher on(Opcode opcode, Handler handler) {
         handlers.put(opcode, new Served(handler, requests.operation(opcode)));
         return this;
     }
 
     /** Adds an action for requests of an opcode that runs in the order in which the kernel sent them, before they are served. */
-    public Dispatcher onTaken(Opcode opcode, Consumer<HandleId> registration) {
+    Dispatcher onTaken(Opcode opcode, Consumer<HandleId> registration) {
         registrations.put(opcode, registration);
         return this;
     }
 
     /** Registers a received request; {@link #dispatch} follows. Must not block or fail. */
-    public void register(Request request, int length) {
+    void register(Request request, int length) {
         Opcode opcode = request.peekOpcode(length);
         Consumer<HandleId> registration = opcode == null ? null : registrations.get(opcode);
         if (registration != null) {
@@ -62,13 +62,13 @@ public final class Dispatcher {
     }
 
     /** Fails a request with EIO without serving it. */
-    public void refuse(Request request, Reply reply) {
+    void refuse(Request request, Reply reply) {
         reply.begin(request.peekUnique());
         reply.error(Errno.EIO);
     }
 
     /** Serves a request of this length. */
-    public void dispatch(Intent intent, Request request, int length, Reply reply) {
+    void dispatch(Intent intent, Request request, int length, Reply reply) {
         try {
             request.begin(intent, length);
         } catch (BufferUnderflowException malformed) {
@@ -121,7 +121,7 @@ public final class Dispatcher {
 
     /** Serves the requests of one opcode. An {@link io.dbfs.common.FsException} is sent as the reply. */
     @FunctionalInterface
-    public interface Handler {
+    interface Handler {
         void handle(Request request, Reply reply);
     }
 

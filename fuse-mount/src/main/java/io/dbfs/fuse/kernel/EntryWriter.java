@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * Writes directory entries: {@code struct fuse_dirent}, each preceded by a {@code fuse_entry_out} if attributes are requested.
  */
-public final class EntryWriter implements DirectorySink {
+final class EntryWriter implements DirectorySink {
     private static final int DIRENT_HEADER_BYTES = 24;
     private static final int ALIGNMENT_BYTES = 8;
     private static final int TYPE_SHIFT = 12;
@@ -19,7 +19,7 @@ public final class EntryWriter implements DirectorySink {
     private final int capacityBytes;
     private final boolean plus;
 
-    public EntryWriter(Reply reply, AttributesWire wire, int capacityBytes, boolean plus) {
+    EntryWriter(Reply reply, AttributesWire wire, int capacityBytes, boolean plus) {
         this.reply = reply;
         this.wire = wire;
         this.capacityBytes = capacityBytes;
@@ -59,7 +59,7 @@ public final class EntryWriter implements DirectorySink {
         return name[0] == '.' && (name.length == 1 || (name.length == 2 && name[1] == '.'));
     }
 
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return reply.payloadBytes() == 0;
     }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Handles open files: open, read, write and release. */
-public final class FileHandlers {
+final class FileHandlers {
     private static final int FUSE_FSYNC_FDATASYNC = 1;
     /** The data is written back from the page cache, with a handle chosen by the kernel. */
     private static final int FUSE_WRITE_CACHE = 1;
@@ -38,7 +38,7 @@ public final class FileHandlers {
     private final KernelCache cache;
     private final ChangedPermissions permissions;
 
-    public FileHandlers(
+    FileHandlers(
             FileSystem fileSystem,
             AttributesWire wire,
             Privileges privileges,
@@ -51,7 +51,7 @@ public final class FileHandlers {
         this.permissions = permissions;
     }
 
-    public void register(Dispatcher dispatcher) {
+    void register(Dispatcher dispatcher) {
         dispatcher
                 .on(Opcode.CREATE, this::create)
                 .on(Opcode.TMPFILE, this::createUnnamed)

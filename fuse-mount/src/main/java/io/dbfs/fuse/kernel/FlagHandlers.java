@@ -12,7 +12,7 @@ import io.dbfs.natives.ProcessUser;
  * Handles ioctl(2): inode flags (ioctl_iflags(2)) and {@link MountControl}; everything else is ENOTTY. The kernel checks that the
  * caller is the owner, and has CAP_LINUX_IMMUTABLE for these flags.
  */
-public final class FlagHandlers {
+final class FlagHandlers {
     /** This command of {@code linux/fs.h} and the next one take an int. */
     private static final int FS_IOC_GETFLAGS = 0x80086601;
 
@@ -31,12 +31,12 @@ public final class FlagHandlers {
     private final FileSystem fileSystem;
     private final SessionHandlers session;
 
-    public FlagHandlers(FileSystem fileSystem, SessionHandlers session) {
+    FlagHandlers(FileSystem fileSystem, SessionHandlers session) {
         this.fileSystem = fileSystem;
         this.session = session;
     }
 
-    public void register(Dispatcher dispatcher) {
+    void register(Dispatcher dispatcher) {
         dispatcher.on(Opcode.IOCTL, this::control);
     }
 

@@ -9,10 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A request that an earlier daemon has read but not answered. */
-public record InheritedRequest(RequestSlot slot, Intent intent) {
+record InheritedRequest(RequestSlot slot, Intent intent) {
 
     /** Returns the requests for which the kernel still waits, in the order in which it sent them, and frees all other slots. */
-    public static List<InheritedRequest> claim(KeptStore store, Device device) {
+    static List<InheritedRequest> claim(KeptStore store, Device device) {
         SortedMap<Long, InheritedRequest> waiting = new TreeMap<>();
         for (KeptRecord record : store.claim(RecordKind.REQUEST)) {
             RequestSlot slot = new RequestSlot(record);

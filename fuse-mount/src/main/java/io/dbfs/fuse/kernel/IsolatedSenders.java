@@ -15,14 +15,14 @@ import java.util.concurrent.ThreadFactory;
  *
  * <p>These threads must neither log nor load a class, because both use descriptors. Thread-safe.
  */
-public final class IsolatedSenders implements Outlet, AutoCloseable {
+final class IsolatedSenders implements Outlet, AutoCloseable {
     private final Device device;
 
     /** Unbounded, because no notice may wait for another. Each caller needs one thread at most. */
     private final ExecutorService threads;
 
     /** @param mark another descriptor that the threads keep, or a negative number */
-    public IsolatedSenders(Device device, int mark) {
+    IsolatedSenders(Device device, int mark) {
         this.device = device;
         ThreadFactory names = DaemonThreads.factory("fuse-notice");
         threads = Executors.newCachedThreadPool(loop -> names.newThread(() -> {

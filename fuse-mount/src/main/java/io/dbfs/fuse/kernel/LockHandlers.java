@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Handles locks ({@code struct fuse_lk_in}). A blocking request is answered asynchronously, by the thread that completes the
  * lock.
  */
-public final class LockHandlers {
+final class LockHandlers {
     private static final Logger LOG = LoggerFactory.getLogger(LockHandlers.class);
 
     private static final int F_RDLCK = 0;
@@ -30,11 +30,11 @@ public final class LockHandlers {
 
     private final FileSystem fileSystem;
 
-    public LockHandlers(FileSystem fileSystem) {
+    LockHandlers(FileSystem fileSystem) {
         this.fileSystem = fileSystem;
     }
 
-    public void register(Dispatcher dispatcher) {
+    void register(Dispatcher dispatcher) {
         dispatcher
                 .on(Opcode.GETLK, this::getLock)
                 .on(Opcode.SETLK, (request, reply) -> setLock(request, reply, /* waits= */ false))

@@ -11,7 +11,7 @@ import io.dbfs.common.fs.FileSystem.RenameMode;
 import java.util.Arrays;
 
 /** Handles lookup, creation, renaming and removal of names. */
-public final class NameHandlers {
+final class NameHandlers {
     private static final int RENAME_NOREPLACE = 1;
     private static final int RENAME_EXCHANGE = 2;
     private static final int RENAME_WHITEOUT = 4;
@@ -21,12 +21,12 @@ public final class NameHandlers {
     private final FileSystem fileSystem;
     private final AttributesWire wire;
 
-    public NameHandlers(FileSystem fileSystem, AttributesWire wire) {
+    NameHandlers(FileSystem fileSystem, AttributesWire wire) {
         this.fileSystem = fileSystem;
         this.wire = wire;
     }
 
-    public void register(Dispatcher dispatcher) {
+    void register(Dispatcher dispatcher) {
         dispatcher
                 .on(Opcode.LOOKUP, this::lookup)
                 .on(Opcode.FORGET, this::forget)

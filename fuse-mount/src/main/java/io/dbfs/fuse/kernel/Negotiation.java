@@ -10,11 +10,11 @@ import java.util.Set;
  * @param minor the newest common version, 7.minor
  * @param flags the common features, as 64 bits
  */
-public record Negotiation(int minor, long flags, int maxReadaheadBytes, int maxBackground) {
-    public static final int MAJOR = 7;
+record Negotiation(int minor, long flags, int maxReadaheadBytes, int maxBackground) {
+    static final int MAJOR = 7;
 
     /** The oldest supported kernel: Linux 5.4. */
-    public static final int OLDEST_MINOR = 31;
+    static final int OLDEST_MINOR = 31;
 
     /** The newest version whose structs this adapter was written against. */
     private static final int NEWEST_MINOR = 39;
@@ -27,7 +27,7 @@ public record Negotiation(int minor, long flags, int maxReadaheadBytes, int maxB
     private static final int OUT_UNUSED_BYTES = 28;
 
     /** The supported flags of INIT; the number is the bit. */
-    public enum Flag {
+    enum Flag {
         /** Concurrent reads of a file. */
         FUSE_ASYNC_READ(0),
         /** The filesystem implements fcntl locks. */
@@ -79,8 +79,7 @@ public record Negotiation(int minor, long flags, int maxReadaheadBytes, int maxB
     }
 
     /** Accepts all supported flags that the kernel offers, except for unwanted ones. */
-    public static Negotiation of(
-            int kernelMinor, long offered, int maxReadaheadBytes, int maxBackground, Set<Flag> unwanted) {
+    static Negotiation of(int kernelMinor, long offered, int maxReadaheadBytes, int maxBackground, Set<Flag> unwanted) {
         long wanted =
                 EnumSet.complementOf(unwanted.isEmpty() ? EnumSet.noneOf(Flag.class) : EnumSet.copyOf(unwanted))
                         .stream()
@@ -93,7 +92,7 @@ public record Negotiation(int minor, long flags, int maxReadaheadBytes, int maxB
                 maxBackground);
     }
 
-    public boolean has(Flag flag) {
+    boolean has(Flag flag) {
         return (flags & flag.bit) != 0;
     }
 
@@ -108,7 +107,7 @@ public record Negotiation(int minor, long flags, int maxReadaheadBytes, int maxB
     }
 
     /** Writes {@code struct fuse_init_out}. */
-    public Reply put(Reply reply) {
+    Reply put(Reply reply) {
         return reply.u32(MAJOR)
                 .u32(minor)
                 .u32(maxReadaheadBytes)

@@ -8,19 +8,19 @@ import io.dbfs.common.InodeId;
  *
  * @param root the directory that is mounted
  */
-public record NodeIds(InodeId root) {
+record NodeIds(InodeId root) {
     /** The root directory is mounted. */
-    public static final NodeIds SAME = new NodeIds(InodeId.ROOT);
+    static final NodeIds SAME = new NodeIds(InodeId.ROOT);
 
     private static final long FUSE_ROOT_ID = 1;
 
     /** The inode of a node id. */
-    public InodeId inode(long node) {
+    InodeId inode(long node) {
         return node == FUSE_ROOT_ID ? root : new InodeId(node);
     }
 
     /** The node id of an inode. */
-    public long node(InodeId inode) {
+    long node(InodeId inode) {
         return isRoot(inode) ? FUSE_ROOT_ID : inode.value();
     }
 

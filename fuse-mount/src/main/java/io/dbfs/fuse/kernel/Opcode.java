@@ -3,7 +3,7 @@ package io.dbfs.fuse.kernel;
 import org.jspecify.annotations.Nullable;
 
 /** {@code enum fuse_opcode}. */
-public enum Opcode {
+enum Opcode {
     LOOKUP(1),
     FORGET(2),
     GETATTR(3),
@@ -70,7 +70,7 @@ public enum Opcode {
         this.code = code;
     }
 
-    public int code() {
+    int code() {
         return code;
     }
 

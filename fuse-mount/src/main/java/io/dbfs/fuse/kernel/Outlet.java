@@ -2,7 +2,7 @@ package io.dbfs.fuse.kernel;
 
 /** Sends replies and notices to the kernel. */
 @FunctionalInterface
-public interface Outlet {
+interface Outlet {
     /**
      * Sends a reply or a notice with one write.
      *

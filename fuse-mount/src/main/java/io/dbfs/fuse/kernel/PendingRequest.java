@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A request that gets exactly one reply, from the first thread that claims it. Thread-safe. */
-public final class PendingRequest {
+final class PendingRequest {
     private final long unique;
     private final int pid;
     private final CallTimes.Call operation;
@@ -79,7 +79,7 @@ public final class PendingRequest {
      *
      * @return false if a reply was sent before, or the kernel no longer waits
      */
-    public boolean answer(Optional<Errno> failure) {
+    boolean answer(Optional<Errno> failure) {
         return claim(failure.orElse(null)) && deliver(failure);
     }
 
@@ -107,7 +107,7 @@ public final class PendingRequest {
     }
 
     /** Sets the action to run when a request that is answered later has been answered, or at once if it has been. May run twice. */
-    public void afterAnswer(Runnable action) {
+    void afterAnswer(Runnable action) {
         afterAnswer = action;
         if (delivered) {
             action.run();
@@ -115,7 +115,7 @@ public final class PendingRequest {
     }
 
     /** Sets the action to run before a request of a dying program is aborted. Returns false if it has been aborted already. */
-    public boolean onAbandon(Runnable action) {
+    boolean onAbandon(Runnable action) {
         onAbandon = action;
         return !answered.get();
     }
@@ -131,7 +131,7 @@ public final class PendingRequest {
     }
 
     /** Called when the handler has recorded what must be known once the program is gone. */
-    public void allowAbandon() {
+    void allowAbandon() {
         abandonable = true;
     }
 
@@ -152,7 +152,7 @@ public final class PendingRequest {
     }
 
     /** Sets the action to run when the waiting program gets a signal, or at once if it has already got one. May run twice. */
-    public void onInterrupt(Runnable action) {
+    void onInterrupt(Runnable action) {
         onInterrupt = action;
         if (interrupted) {
             action.run();

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * SIGKILL in each of its threads (kernel/signal.c, complete_signal), except for those that dump core. After its delivery, it
  * is in the thread's exit status.
  */
-public final class ProcSignals implements Signals {
+final class ProcSignals implements Signals {
     private static final long SIGKILL = maskOf(9);
     /** SIGQUIT, SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV, SIGXCPU, SIGXFSZ and SIGSYS. */
     private static final long CORE_SIGNALS = maskOf(3, 4, 5, 6, 7, 8, 11, 24, 25, 31);
@@ -25,7 +25,7 @@ public final class ProcSignals implements Signals {
 
     private final Path proc;
 
-    public ProcSignals() {
+    ProcSignals() {
         this(Path.of("/proc"));
     }
 

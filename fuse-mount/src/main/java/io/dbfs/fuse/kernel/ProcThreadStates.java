@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Thread states from proc(5). */
-public final class ProcThreadStates implements ThreadStates {
+final class ProcThreadStates implements ThreadStates {
     private static final Path TASKS = Path.of("/proc/self/task");
 
     @Override

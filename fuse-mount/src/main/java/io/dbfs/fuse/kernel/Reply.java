@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The reply to one request, written field by field and sent once. */
-public final class Reply {
+final class Reply {
     private final RequestMemory memory;
     private final Outlet outlet;
     private final ByteBuffer bytes;
@@ -14,7 +14,7 @@ public final class Reply {
     private boolean deferred;
     private @Nullable PendingRequest pending;
 
-    public Reply(RequestMemory memory, Outlet outlet) {
+    Reply(RequestMemory memory, Outlet outlet) {
         this.memory = memory;
         this.outlet = outlet;
         this.bytes = memory.reply();
@@ -36,7 +36,7 @@ public final class Reply {
     }
 
     /** The request, for other threads that may answer it first. */
-    public PendingRequest pending() {
+    PendingRequest pending() {
         PendingRequest request = pending;
         if (request == null) {
             throw new IllegalStateException("request " + unique + " cannot be interrupted");
@@ -45,7 +45,7 @@ public final class Reply {
     }
 
     /** The request will be answered asynchronously, without a payload, through the returned object. */
-    public PendingRequest later() {
+    PendingRequest later() {
         PendingRequest request = pending;
         if (sent || request == null) {
             throw new IllegalStateException("request " + unique + " cannot be answered later");
@@ -56,7 +56,8 @@ public final class Reply {
     }
 
     /** The request, if its handler has left the answer for {@link #later}. */
-    public @Nullable PendingRequest deferred() {
+    @Nullable
+    PendingRequest deferred() {
         return deferred ? pending : null;
     }
 
@@ -75,39 +76,39 @@ public final class Reply {
         return this;
     }
 
-    public Reply u32(int value) {
+    Reply u32(int value) {
         bytes.putInt(value);
         return this;
     }
 
-    public Reply u64(long value) {
+    Reply u64(long value) {
         bytes.putLong(value);
         return this;
     }
 
-    public Reply zeros(int count) {
+    Reply zeros(int count) {
         for (int i = 0; i < count; i++) {
             bytes.put((byte) 0);
         }
         return this;
     }
 
-    public Reply raw(byte[] data) {
+    Reply raw(byte[] data) {
         bytes.put(data);
         return this;
     }
 
     /** Number of payload bytes written so far. */
-    public int payloadBytes() {
+    int payloadBytes() {
         return bytes.position() - RequestMemory.REPLY_HEADER_BYTES;
     }
 
     /** A buffer for the payload; {@link #filled} sets how much of it was used. */
-    public ByteBuffer payload(int length) {
+    ByteBuffer payload(int length) {
         return bytes.slice(RequestMemory.REPLY_HEADER_BYTES, length);
     }
 
-    public Reply filled(int length) {
+    Reply filled(int length) {
         bytes.position(RequestMemory.REPLY_HEADER_BYTES + length);
         return this;
     }
@@ -117,12 +118,12 @@ public final class Reply {
      *
      * @return false if the kernel no longer waits for it: the operation's references must then be undone
      */
-    public boolean send() {
+    boolean send() {
         return transmit(null);
     }
 
     /** Sends a failure and discards the payload. */
-    public void error(Errno errno) {
+    void error(Errno errno) {
         bytes.position(RequestMemory.REPLY_HEADER_BYTES);
         transmit(errno);
     }

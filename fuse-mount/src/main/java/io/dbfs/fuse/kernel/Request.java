@@ -11,9 +11,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A request, read field by field. Reading beyond its end throws a {@link BufferUnderflowException}: it is malformed. */
-public final class Request {
+final class Request {
     /** {@code struct fuse_in_header}. */
-    public static final int HEADER_BYTES = 40;
+    static final int HEADER_BYTES = 40;
 
     private static final int OPCODE_AT = 4;
     static final int UNIQUE_AT = 8;
@@ -25,7 +25,7 @@ public final class Request {
     private long node;
     private Caller caller = Caller.ROOT;
 
-    public Request(ByteBuffer bytes, NodeIds nodes) {
+    Request(ByteBuffer bytes, NodeIds nodes) {
         this.bytes = bytes;
         this.nodes = nodes;
     }
@@ -55,7 +55,7 @@ public final class Request {
     }
 
     /** Whether a request that is not started yet asks for a file lock, and so depends on other programs. */
-    public boolean isForLock(int length) {
+    boolean isForLock(int length) {
         Opcode kind = peekOpcode(length);
         return kind == Opcode.GETLK || kind == Opcode.SETLK || kind == Opcode.SETLKW;
     }
@@ -67,7 +67,7 @@ public final class Request {
     }
 
     /** The kernel's number of a request that is not started yet. */
-    public long peekUnique() {
+    long peekUnique() {
         return bytes.clear().getLong(UNIQUE_AT);
     }
 
@@ -91,42 +91,42 @@ public final class Request {
     }
 
     /** The inode that the request is about. */
-    public InodeId inode() {
+    InodeId inode() {
         return nodes.inode(node);
     }
 
     /** Another inode, which the next field names. */
-    public InodeId otherInode() {
+    InodeId otherInode() {
         return nodes.inode(u64());
     }
 
     /** Returns the requesting process, with the intent of this request. */
-    public Caller caller() {
+    Caller caller() {
         return caller;
     }
 
     /** The caller, with the umask in the next field. If the kernel has already applied it, applying it again has no effect. */
-    public Caller callerWithUmask() {
+    Caller callerWithUmask() {
         return caller().withUmask(u32());
     }
 
-    public int u32() {
+    int u32() {
         return bytes.getInt();
     }
 
-    public long u64() {
+    long u64() {
         return bytes.getLong();
     }
 
-    public HandleId handle() {
+    HandleId handle() {
         return new HandleId(u64());
     }
 
-    public int remaining() {
+    int remaining() {
         return bytes.remaining();
     }
 
-    public void skip(int count) {
+    void skip(int count) {
         if (count > bytes.remaining()) {
             throw new BufferUnderflowException();
         }
@@ -134,12 +134,12 @@ public final class Request {
     }
 
     /** A name, terminated by NUL. */
-    public Name name() {
+    Name name() {
         return Name.of(text());
     }
 
     /** Bytes up to a NUL, which is skipped. */
-    public byte[] text() {
+    byte[] text() {
         int start = bytes.position();
         int end = start;
         while (end < bytes.limit() && bytes.get(end) != 0) {
@@ -155,7 +155,7 @@ public final class Request {
     }
 
     /** The next bytes without a copy: valid until the reply is written. */
-    public ByteBuffer data(int length) {
+    ByteBuffer data(int length) {
         if (length < 0 || length > bytes.remaining()) {
             throw new BufferUnderflowException();
         }

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * that one write(2) sends both without a copy. Unless the request is in a {@link RequestSlot}, it starts at 0 and is overwritten by
  * its reply. Handlers must therefore read all they need from the request before they write the reply.
  */
-public final class RequestMemory implements AutoCloseable {
+final class RequestMemory implements AutoCloseable {
     /** The largest write or read in one request. */
-    public static final int MAX_DATA_BYTES = 1 << 20;
+    static final int MAX_DATA_BYTES = 1 << 20;
 
-    public static final int PAGE_BYTES = 4096;
+    static final int PAGE_BYTES = 4096;
 
     /** {@code struct fuse_out_header}. */
     static final int REPLY_HEADER_BYTES = 16;
@@ -32,34 +32,34 @@ public final class RequestMemory implements AutoCloseable {
     private final @Nullable RequestSlot slot;
 
     /** Creates memory whose requests end with this process. */
-    public RequestMemory() {
+    RequestMemory() {
         this.slot = null;
     }
 
     /** Creates memory that receives its requests in a slot, and closes the slot. */
-    public RequestMemory(RequestSlot slot) {
+    RequestMemory(RequestSlot slot) {
         this.slot = slot;
     }
 
     /** Must precede each read of a request from the kernel. */
-    public void prepare() {
+    void prepare() {
         if (slot != null) {
             slot.prepare();
         }
     }
 
     /** Called when the request has been served. */
-    public void vacate() {
+    void vacate() {
         if (slot != null) {
             slot.vacate();
         }
     }
 
-    public long requestAddress() {
+    long requestAddress() {
         return slot == null ? address : slot.address();
     }
 
-    public int requestCapacity() {
+    int requestCapacity() {
         return SIZE_BYTES;
     }
 
@@ -68,7 +68,7 @@ public final class RequestMemory implements AutoCloseable {
     }
 
     /** The request's bytes. */
-    public ByteBuffer request() {
+    ByteBuffer request() {
         return slot == null ? memory.duplicate().order(ByteOrder.nativeOrder()) : slot.bytes();
     }
 
@@ -78,7 +78,7 @@ public final class RequestMemory implements AutoCloseable {
     }
 
     /** Releases the memory until the next request. */
-    public void clear() {
+    void clear() {
         LibC.clear(address, SIZE_BYTES);
         if (slot != null) {
             slot.clear();

@@ -12,7 +12,7 @@ import java.nio.ByteOrder;
  * Shared memory that holds one request of the kernel. The kernel copies a request straight into its slot, so there is no moment at which
  * a request has left the kernel's queue and a successor could not find it. Used by one thread at a time.
  */
-public final class RequestSlot implements AutoCloseable {
+final class RequestSlot implements AutoCloseable {
     private static final int LENGTH_AT = 0;
 
     private final KeptRecord record;
@@ -21,19 +21,19 @@ public final class RequestSlot implements AutoCloseable {
     private boolean resident;
 
     /** Wraps a {@link RecordKind#REQUEST}, and becomes its holder. */
-    public RequestSlot(KeptRecord record) {
+    RequestSlot(KeptRecord record) {
         this.record = record;
         this.bytes = record.payload().order(ByteOrder.nativeOrder());
         this.address = MemoryIO.getInstance().getDirectBufferAddress(bytes);
     }
 
     /** Creates an empty slot for requests of any size. */
-    public static RequestSlot create(KeptStore store) {
+    static RequestSlot create(KeptStore store) {
         return new RequestSlot(store.addRaw(RecordKind.REQUEST, 0, 0, RequestMemory.SIZE_BYTES));
     }
 
     /** Creates a slot with a copy of a request that is answered later, because its thread needs its own slot again. */
-    public static RequestSlot copyOf(KeptStore store, ByteBuffer request, int length) {
+    static RequestSlot copyOf(KeptStore store, ByteBuffer request, int length) {
         RequestSlot slot = new RequestSlot(store.addRaw(RecordKind.REQUEST, 0, 0, length));
         slot.bytes.put(Integer.BYTES, request, Integer.BYTES, length - Integer.BYTES);
         VarHandle.storeStoreFence();
@@ -50,17 +50,17 @@ public final class RequestSlot implements AutoCloseable {
     }
 
     /** The length of the request, or 0 if the slot is empty. */
-    public int length() {
+    int length() {
         return bytes.getInt(LENGTH_AT);
     }
 
     /** The kernel's number of the request. */
-    public long unique() {
+    long unique() {
         return bytes.getLong(Request.UNIQUE_AT);
     }
 
     /** Records that a successor begins to serve the request, and returns how many have begun before. */
-    public long countAttempt() {
+    long countAttempt() {
         long before = record.key();
         record.setKey(before + 1);
         return before;

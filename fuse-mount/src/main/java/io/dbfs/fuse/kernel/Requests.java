@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>The kernel closes the files of a program after it has delivered the fatal signal, and need not interrupt these FLUSH
  * requests. Therefore slow ones are polled too.
  */
-public final class Requests {
+final class Requests {
     private static final long LOOK_MILLIS = 100;
     /** How long a terminated program waits for each file, so that its data is normally committed when it has exited. */
     private static final long EXIT_FLUSH_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -56,8 +56,7 @@ public final class Requests {
      * @param operations measures the requests
      * @param firstId of the mount's operations in log lines; random, so that those of two mounts differ
      */
-    public Requests(
-            Outlet outlet, Signals signals, ScheduledExecutorService timer, CallTimes operations, long firstId) {
+    Requests(Outlet outlet, Signals signals, ScheduledExecutorService timer, CallTimes operations, long firstId) {
         this.outlet = outlet;
         this.signals = signals;
         this.operations = operations;
@@ -85,7 +84,7 @@ public final class Requests {
     }
 
     /** Follows the reply to the request that the calling thread is serving. */
-    public ReplyReceipt currentReply() {
+    ReplyReceipt currentReply() {
         PendingRequest request = SERVED.get();
         return request == null ? ReplyReceipt.NONE : request.receipt();
     }
@@ -181,7 +180,7 @@ public final class Requests {
     }
 
     /** Stops sending: the descriptor's number may be reused. */
-    public synchronized void close() {
+    synchronized void close() {
         closed = true;
         timer.shutdownNow();
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the start and end of a connection: INIT and DESTROY. */
-public final class SessionHandlers {
+final class SessionHandlers {
     private static final int MIN_INIT_BYTES_WITH_FLAGS2 = 4;
 
     private final FileSystem fileSystem;
@@ -19,7 +19,7 @@ public final class SessionHandlers {
     private final CompletableFuture<Negotiation> negotiated = new CompletableFuture<>();
 
     /** ACLs require the kernel's permission checks; if the filesystem does not support locks, the kernel handles them. */
-    public SessionHandlers(MountOptions options, FileSystem fileSystem) {
+    SessionHandlers(MountOptions options, FileSystem fileSystem) {
         this.fileSystem = fileSystem;
         this.maxBackground = options.maxBackground();
         Set<Negotiation.Flag> refused = EnumSet.noneOf(Negotiation.Flag.class);
@@ -34,11 +34,11 @@ public final class SessionHandlers {
     }
 
     /** Continues a connection that an earlier daemon has negotiated. */
-    public void resume(int minor, long flags) {
+    void resume(int minor, long flags) {
         negotiated.complete(new Negotiation(minor, flags, RequestMemory.MAX_DATA_BYTES, maxBackground));
     }
 
-    public void register(Dispatcher dispatcher) {
+    void register(Dispatcher dispatcher) {
         dispatcher
                 .on(Opcode.INIT, this::init)
                 .on(Opcode.DESTROY, (request, reply) -> reply.send())
@@ -46,12 +46,12 @@ public final class SessionHandlers {
     }
 
     /** Completes with the kernel's INIT request. */
-    public CompletableFuture<Negotiation> negotiated() {
+    CompletableFuture<Negotiation> negotiated() {
         return negotiated;
     }
 
     /** Whether a flag was negotiated; false before INIT. */
-    public boolean agreed(Negotiation.Flag flag) {
+    boolean agreed(Negotiation.Flag flag) {
         Negotiation agreement = agreement();
         return agreement != null && agreement.has(flag);
     }

@@ -2,7 +2,7 @@ package io.dbfs.fuse.kernel;
 
 /** Detects fatal signals of threads. Thread-safe. */
 @FunctionalInterface
-public interface Signals {
+interface Signals {
     /** How far a fatal signal has got with a thread. */
     enum State {
         /** The thread has no fatal signal, or its state is unknown. */

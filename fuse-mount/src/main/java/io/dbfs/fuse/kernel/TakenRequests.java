@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * kernel can distinguish such a thread from one that waits for a request. It is queried only when the order matters, so that
  * reading a request costs just two atomic increments. Thread-safe.
  */
-public final class TakenRequests implements RequestOrder {
+final class TakenRequests implements RequestOrder {
     private static final Logger LOG = LoggerFactory.getLogger(TakenRequests.class);
 
     /** After this timeout a thread is assumed to have no request; a lock that has just been released may then be refused. */
@@ -31,7 +31,7 @@ public final class TakenRequests implements RequestOrder {
     private final LongSupplier nanoTime;
     private final Set<Reader> readers = ConcurrentHashMap.newKeySet();
 
-    public TakenRequests(ThreadStates states, int descriptor, LongSupplier nanoTime) {
+    TakenRequests(ThreadStates states, int descriptor, LongSupplier nanoTime) {
         this.states = states;
         this.descriptor = descriptor;
         this.nanoTime = nanoTime;

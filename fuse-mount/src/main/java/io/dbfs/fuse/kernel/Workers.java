@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * The threads that read and serve requests. If all are busy, another one is started, so that requests waiting for a slow server
  * do not block others; surplus threads end.
  */
-public final class Workers {
+final class Workers {
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
 
     /** How long an idle thread keeps its memory. */
@@ -42,8 +42,7 @@ public final class Workers {
     private final CountDownLatch disconnected = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
 
-    public Workers(
-            Device device, TakenRequests taken, Dispatcher dispatcher, NodeIds nodes, KeptStore store, int maxThreads) {
+    Workers(Device device, TakenRequests taken, Dispatcher dispatcher, NodeIds nodes, KeptStore store, int maxThreads) {
         this.device = device;
         this.taken = taken;
         this.dispatcher = dispatcher;
@@ -53,7 +52,7 @@ public final class Workers {
     }
 
     /** Starts another thread unless the maximum is reached. */
-    public void start() {
+    void start() {
         int before = threads.get();
         if (before >= maxThreads || !threads.compareAndSet(before, before + 1)) {
             return;
@@ -68,7 +67,7 @@ public final class Workers {
     }
 
     /** Serves the requests of an earlier daemon, and starts to read new ones. Each gets a thread, because one may wait for another. */
-    public void resume(List<InheritedRequest> inherited) {
+    void resume(List<InheritedRequest> inherited) {
         for (InheritedRequest request : inherited) {
             RequestMemory memory = new RequestMemory(request.slot());
             dispatcher.register(
@@ -100,17 +99,17 @@ public final class Workers {
     }
 
     /** Leaves all further requests to a successor, and waits for those that are being served. Returns false on timeout. */
-    public boolean pause(Duration timeout) throws InterruptedException {
+    boolean pause(Duration timeout) throws InterruptedException {
         return serving.close(timeout);
     }
 
     /** Waits until the kernel has closed the connection; false on timeout. */
-    public boolean awaitDisconnected(Duration timeout) throws InterruptedException {
+    boolean awaitDisconnected(Duration timeout) throws InterruptedException {
         return disconnected.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Waits until all threads have ended as well. */
-    public boolean awaitEnd(Duration timeout) throws InterruptedException {
+    boolean awaitEnd(Duration timeout) throws InterruptedException {
         return ended.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -10,20 +10,20 @@ import io.dbfs.fuse.Xattrs;
 import io.dbfs.fuse.kernel.Negotiation.Flag;
 
 /** Handles extended attributes. */
-public final class XattrHandlers {
+final class XattrHandlers {
     private static final int FUSE_SETXATTR_ACL_KILL_SGID = 1;
 
     private final FileSystem fileSystem;
     private final Privileges privileges;
     private final SessionHandlers session;
 
-    public XattrHandlers(FileSystem fileSystem, Privileges privileges, SessionHandlers session) {
+    XattrHandlers(FileSystem fileSystem, Privileges privileges, SessionHandlers session) {
         this.fileSystem = fileSystem;
         this.privileges = privileges;
         this.session = session;
     }
 
-    public void register(Dispatcher dispatcher) {
+    void register(Dispatcher dispatcher) {
         dispatcher
                 .on(Opcode.GETXATTR, this::get)
                 .on(Opcode.LISTXATTR, this::list)

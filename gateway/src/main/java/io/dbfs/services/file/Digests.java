@@ -14,7 +14,7 @@ public final class Digests {
     }
 
     /** For messages. */
-    public static String hex(ByteString digest) {
+    static String hex(ByteString digest) {
         return HexFormat.of().formatHex(digest.toByteArray());
     }
 }

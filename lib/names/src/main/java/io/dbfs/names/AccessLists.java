@@ -17,16 +17,16 @@ import java.util.Optional;
  * Keeps access control lists, stored as extended attributes, and mode bits consistent with each other, and applies a directory's
  * default list to new inodes (acl(5), "object creation and default ACLs").
  */
-public final class AccessLists {
-    public static final ByteString ACCESS = XattrRules.ACCESS_ACL;
-    public static final ByteString DEFAULT = XattrRules.DEFAULT_ACL;
+final class AccessLists {
+    static final ByteString ACCESS = XattrRules.ACCESS_ACL;
+    static final ByteString DEFAULT = XattrRules.DEFAULT_ACL;
 
     private static final int PERMISSIONS = 0777;
 
     private AccessLists() {}
 
     /** Whether this is the name of an access control list's xattr. */
-    public static boolean isName(ByteString name) {
+    static boolean isName(ByteString name) {
         return name.equals(ACCESS) || name.equals(DEFAULT);
     }
 
@@ -37,7 +37,7 @@ public final class AccessLists {
      * @throws FsException EINVAL for an invalid list, EOPNOTSUPP on a symlink, EACCES for a default list on anything but a
      *     directory
      */
-    public static Optional<ByteString> accept(Inode.Builder inode, ByteString name, ByteString value) {
+    static Optional<ByteString> accept(Inode.Builder inode, ByteString name, ByteString value) {
         if (inode.getType() == InodeType.SYMLINK) {
             throw new FsException(Errno.EOPNOTSUPP, "ACL of a symlink");
         }
@@ -56,7 +56,7 @@ public final class AccessLists {
     }
 
     /** Sets the mode and updates the access list to match, as chmod(2) does. */
-    public static void changeMode(NamesTransaction transaction, Inode.Builder inode, int mode) {
+    static void changeMode(NamesTransaction transaction, Inode.Builder inode, int mode) {
         inode.setMode(mode);
         if (inode.getHasXattrs()) {
             transaction
@@ -71,7 +71,7 @@ public final class AccessLists {
      * Sets a new inode's mode and lists from the parent's default list or, without one, from the umask. {@code inode} has the
      * mode that the program requested.
      */
-    public static void inherit(NamesTransaction transaction, Inode.Builder parent, Inode.Builder inode, int umask) {
+    static void inherit(NamesTransaction transaction, Inode.Builder parent, Inode.Builder inode, int umask) {
         Optional<PosixAcl> defaults = parent.getHasXattrs()
                 ? transaction
                         .reader()

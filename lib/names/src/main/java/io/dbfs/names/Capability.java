@@ -20,12 +20,12 @@ public final class Capability {
     private Capability() {}
 
     /** Updates the inode's flags after a change of its xattrs. */
-    public static void updateFlags(Inode.Builder inode, Map<ByteString, ByteString> xattrs) {
+    static void updateFlags(Inode.Builder inode, Map<ByteString, ByteString> xattrs) {
         inode.setHasXattrs(!xattrs.isEmpty()).setHasCapability(xattrs.containsKey(NAME));
     }
 
     /** Removes the capabilities of an inode whose owner changes; directories keep theirs. */
-    public static void drop(NamesTransaction transaction, Inode.Builder inode) {
+    static void drop(NamesTransaction transaction, Inode.Builder inode) {
         if (inode.getHasCapability() && inode.getType() != InodeType.DIRECTORY) {
             Map<ByteString, ByteString> xattrs = transaction.reader().xattrs(new InodeId(inode.getId()));
             xattrs.remove(NAME);

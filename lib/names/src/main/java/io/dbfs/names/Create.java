@@ -18,7 +18,7 @@ import io.dbfs.proto.InodeType;
 import java.util.Optional;
 
 /** open(O_CREAT), mkdir, mknod, symlink. */
-public record Create(CreateOperation request, Caller caller, HomeChoice home) implements Operation {
+record Create(CreateOperation request, Caller caller, HomeChoice home) implements Operation {
     private static final int PERMISSIONS = 07777;
     private static final int SYMLINK_MODE = 0777;
     private static final int SET_GID = 02000;

@@ -12,7 +12,7 @@ import io.dbfs.proto.InodeType;
 import io.dbfs.proto.StampedNameOperation;
 
 /** open(O_TMPFILE). */
-public record CreateUnnamed(StampedNameOperation stamped, HomeChoice home) implements Operation {
+record CreateUnnamed(StampedNameOperation stamped, HomeChoice home) implements Operation {
     private static final int PERMISSIONS = 07777;
 
     @Override

@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Detects the settings that would be lost if a directory were removed and created again. */
-public final class DirectorySettings {
+final class DirectorySettings {
     private static final int USUAL_MODE = 0755;
     private static final int SET_GID = 02000;
 
     private DirectorySettings() {}
 
     /** Whether a directory is no S3 marker, and has only what it inherits from its parent, its creator, the caller or the source of a copy. */
-    public static boolean isPlain(NamesReader names, InodeId id, Caller caller) {
+    static boolean isPlain(NamesReader names, InodeId id, Caller caller) {
         Inode directory = names.directory(id);
         Inode parent = names.directory(new InodeId(directory.getParent()));
         S3ObjectRecord record = names.xattr(id, ByteString.copyFromUtf8(ObjectAccess.RECORD_XATTR))

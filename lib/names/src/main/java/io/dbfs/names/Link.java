@@ -13,7 +13,7 @@ import io.dbfs.proto.InodeType;
 import io.dbfs.proto.LinkOperation;
 
 /** link(2). Also gives an inode created by O_TMPFILE its first name. */
-public record Link(LinkOperation request) implements Operation {
+record Link(LinkOperation request) implements Operation {
     @Override
     public Result apply(NamesTransaction transaction) {
         ByteString name = Names.checked(request.getName());

@@ -10,20 +10,20 @@ import io.dbfs.proto.SetIdentityOperation;
 import java.util.Optional;
 
 /** Refuses with EPERM the changes of names and attributes that inode flags forbid, as Linux does in fs/namei.c and fs/attr.c. */
-public final class Protection {
+final class Protection {
     private Protection() {}
 
-    public static InodeFlags of(InodeOrBuilder inode) {
+    static InodeFlags of(InodeOrBuilder inode) {
         return new InodeFlags(inode.getFlags());
     }
 
     /** Checks that an entry may be removed or replaced. */
-    public static void requireRemovable(NamesTransaction transaction, InodeId directory, EntryRecord entry) {
+    static void requireRemovable(NamesTransaction transaction, InodeId directory, EntryRecord entry) {
         of(transaction.get(directory)).requireNone();
         of(transaction.get(new InodeId(entry.getInode()))).requireNone();
     }
 
-    public static void requireRenamable(
+    static void requireRenamable(
             NamesTransaction transaction, RenameOperation request, EntryRecord source, Optional<EntryRecord> target) {
         requireRemovable(transaction, InodeId.of(request.getParent()), source);
         if (target.isPresent()) {
@@ -34,7 +34,7 @@ public final class Protection {
     }
 
     /** Checks that attributes may be changed. An append-only inode permits only setting times to now, as a write does. */
-    public static void requireChangeable(InodeOrBuilder inode, SetIdentityOperation request) {
+    static void requireChangeable(InodeOrBuilder inode, SetIdentityOperation request) {
         boolean touches = !request.hasMode()
                 && !request.hasUid()
                 && !request.hasGid()

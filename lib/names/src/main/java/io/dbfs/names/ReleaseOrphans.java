@@ -8,7 +8,7 @@ import io.dbfs.proto.ReleaseOrphansOperation;
 import java.util.LinkedHashSet;
 
 /** A session no longer holds these inodes open. Ignores ids that the session does not hold, which makes it idempotent. */
-public record ReleaseOrphans(ReleaseOrphansOperation request) implements Operation {
+record ReleaseOrphans(ReleaseOrphansOperation request) implements Operation {
     @Override
     public Result apply(NamesTransaction transaction) {
         SessionId session = new SessionId(request.getSession());

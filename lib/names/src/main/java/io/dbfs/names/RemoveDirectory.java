@@ -16,7 +16,7 @@ import io.dbfs.proto.RemoveDirectoryOperation;
 /**
  * rmdir(2). Entries can no longer be looked up or created in the directory; its attributes remain while a program has it open.
  */
-public record RemoveDirectory(RemoveDirectoryOperation request, Caller caller) implements Operation {
+record RemoveDirectory(RemoveDirectoryOperation request, Caller caller) implements Operation {
     @Override
     public Result apply(NamesTransaction transaction) {
         InodeId directory = InodeId.of(request.getParent());

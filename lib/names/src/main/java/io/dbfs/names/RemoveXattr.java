@@ -13,7 +13,7 @@ import io.dbfs.proto.RemoveXattrOperation;
 import java.util.Map;
 
 /** removexattr(2). */
-public record RemoveXattr(RemoveXattrOperation request) implements Operation {
+record RemoveXattr(RemoveXattrOperation request) implements Operation {
     @Override
     public Result apply(NamesTransaction transaction) {
         ByteString name = SetXattr.checkedName(request.getName());

@@ -17,7 +17,7 @@ import io.dbfs.proto.RenameOperation;
 import java.util.Optional;
 
 /** renameat2(2) with all flags; checks errors in the same order as Linux. */
-public record Rename(RenameOperation request, Caller caller) implements Operation {
+record Rename(RenameOperation request, Caller caller) implements Operation {
     @Override
     public Result apply(NamesTransaction transaction) {
         if (request.getExchange() && (request.getNoReplace() || request.getWhiteout())) {

@@ -9,7 +9,7 @@ import io.dbfs.proto.InodeType;
 import io.dbfs.proto.SetPolicyCommand;
 
 /** Sets which home cluster new files in some directories get; no time changes. What is gone, or no directory, is ignored. */
-public record SetPolicy(SetPolicyCommand request) implements Operation {
+record SetPolicy(SetPolicyCommand request) implements Operation {
     @Override
     public Result apply(NamesTransaction transaction) {
         if (request.getDirectoriesCount() > NamesLimits.POLICY_DIRECTORIES_MAX) {

@@ -13,7 +13,7 @@ import io.dbfs.proto.SetStorageClassRequest;
 import io.dbfs.proto.StorageClass;
 
 /** Sets the storage class of directories and regular files; no time changes. Other inodes and those that are gone are ignored. */
-public record SetStorageClass(SetStorageClassRequest request) implements Operation {
+record SetStorageClass(SetStorageClassRequest request) implements Operation {
     @Override
     public Result apply(NamesTransaction transaction) {
         if (request.getInodesCount() > NamesLimits.POLICY_DIRECTORIES_MAX) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** setxattr(2). */
-public record SetXattr(SetXattrOperation request) implements Operation {
+record SetXattr(SetXattrOperation request) implements Operation {
     @Override
     public Result apply(NamesTransaction transaction) {
         ByteString name = checkedName(request.getName());

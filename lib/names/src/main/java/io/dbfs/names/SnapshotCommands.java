@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Changes the list of snapshots and their schedule. */
-public final class SnapshotCommands {
+final class SnapshotCommands {
     /** Bounds the lists in replies and node reports, and the work of a command. */
-    public static final int SNAPSHOTS_MAX = 2000;
+    static final int SNAPSHOTS_MAX = 2000;
 
     private SnapshotCommands() {}
 
-    public static CreateSnapshotReply apply(Transaction state, SnapshotCommand command) {
+    static CreateSnapshotReply apply(Transaction state, SnapshotCommand command) {
         CreateSnapshotReply.Builder outcome = CreateSnapshotReply.newBuilder();
         SnapshotsRecord.Builder settings = new SnapshotCatalog(state).settings().toBuilder();
         switch (command.getCommandCase()) {
@@ -92,7 +92,7 @@ public final class SnapshotCommands {
     }
 
     /** Keeps the snapshots of backups in a restored state, because they may have the only complete copy of some files. */
-    public static void restored(Transaction state) {
+    static void restored(Transaction state) {
         for (Snapshot snapshot : new SnapshotCatalog(state).all()) {
             if (snapshot.getKind() == SnapshotKind.SNAPSHOT_BACKUP) {
                 NamesTables.SNAPSHOTS.put(

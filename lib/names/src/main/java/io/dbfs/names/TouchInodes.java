@@ -8,7 +8,7 @@ import io.dbfs.names.state.NamesTransaction;
 import io.dbfs.proto.TouchInodesOperation;
 
 /** Updates the atimes of directories and symlinks; nothing else changes. */
-public record TouchInodes(TouchInodesOperation request) implements Operation {
+record TouchInodes(TouchInodesOperation request) implements Operation {
     @Override
     public Result apply(NamesTransaction transaction) {
         if (request.getAccessesCount() > NamesLimits.TOUCHED_INODES_MAX) {

@@ -12,7 +12,7 @@ import io.dbfs.proto.InodeType;
 import io.dbfs.proto.UnlinkOperation;
 
 /** unlink(2). */
-public record Unlink(UnlinkOperation request) implements Operation {
+record Unlink(UnlinkOperation request) implements Operation {
     @Override
     public Result apply(NamesTransaction transaction) {
         InodeId directory = InodeId.of(request.getParent());

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnixSocket implements AutoCloseable {
     /** The longest message: room for a checksum of each 4 KiB of the largest chunk. */
-    public static final int MESSAGE_BYTES_MAX = 72 << 10;
+    static final int MESSAGE_BYTES_MAX = 72 << 10;
 
     private static final int SOL_SOCKET = 1;
     private static final int SO_PEERCRED = 17;

@@ -63,7 +63,7 @@ public final class RecheckedStream<Q, A> {
     }
 
     /** Whether a call can outlast its first authorization. */
-    public static boolean isStream(ServerCall<?, ?> call) {
+    static boolean isStream(ServerCall<?, ?> call) {
         return call.getMethodDescriptor().getType() != MethodType.UNARY;
     }
 

@@ -21,14 +21,14 @@ import org.slf4j.LoggerFactory;
  * Measures the unary calls that a process serves, and notes them while it works on them. Failures are those of the transport: refusals
  * travel in replies. Streams last as long as their clients and are left out. Thread-safe.
  */
-public final class ServedCalls implements ServerInterceptor {
+final class ServedCalls implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(ServedCalls.class);
     private static final long LOGGED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final CallTimes times;
     private final RequestsInFlight requests;
 
-    public ServedCalls(CallTimes times, RequestsInFlight requests) {
+    ServedCalls(CallTimes times, RequestsInFlight requests) {
         this.times = times;
         this.requests = requests;
     }

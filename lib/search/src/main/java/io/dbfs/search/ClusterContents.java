@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterContents {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterContents.class);
     /** Of one request. */
-    public static final int FILES_MAX = 1000;
+    static final int FILES_MAX = 1000;
 
     private static final long TIMEOUT_SECONDS = 5;
     private static final long PAUSE_MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -45,7 +45,7 @@ public final class ClusterContents {
     /** host:port of each cluster's leader, as the last answer suggests. */
     private final Map<Integer, String> leaders = new HashMap<>();
 
-    public ClusterContents(GroupLogs groups, Channels channels, LongSupplier nanoTime) {
+    ClusterContents(GroupLogs groups, Channels channels, LongSupplier nanoTime) {
         this.groups = groups;
         this.channels = channels;
         this.nanoTime = nanoTime;

@@ -25,8 +25,8 @@ import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.search.TopFieldDocs;
 
 /** Answers one request from the index. Used by one thread. */
-public final class Finder {
-    public static final int LIMIT_MAX = 1000;
+final class Finder {
+    static final int LIMIT_MAX = 1000;
 
     private final NamesReader names;
     private final FindRequest request;
@@ -38,7 +38,7 @@ public final class Finder {
      * @param nowNanos the time of the wall clock
      * @param isOver whether it has taken too long
      */
-    public Finder(NamesReader names, FindRequest request, long nowNanos, BooleanSupplier isOver) {
+    Finder(NamesReader names, FindRequest request, long nowNanos, BooleanSupplier isOver) {
         this.names = names;
         this.request = request;
         this.nowNanos = nowNanos;
@@ -50,7 +50,7 @@ public final class Finder {
      *
      * @throws FsException EINVAL if the request makes no sense, or takes too long
      */
-    public FindReply find(DirectoryReader reader) throws IOException {
+    FindReply find(DirectoryReader reader) throws IOException {
         int limit = request.getLimit();
         if (limit < 1 || limit > LIMIT_MAX) {
             throw new FsException(

@@ -11,7 +11,7 @@ import java.util.function.IntPredicate;
  * next character. As with {@code find -name}, a star also matches a leading dot. Matching takes at most the product of both lengths.
  * Immutable.
  */
-public final class Glob {
+final class Glob {
     private static final int STAR = -1;
     private static final int ANY = -2;
     private static final int SET = -3;
@@ -30,7 +30,7 @@ public final class Glob {
      *
      * @throws FsException EINVAL for a set or a backslash without an end
      */
-    public Glob(byte[] pattern, boolean ignoresCase) {
+    Glob(byte[] pattern, boolean ignoresCase) {
         this.ignoresCase = ignoresCase;
         int[] symbols = NameText.symbols(pattern);
         int at = 0;
@@ -96,7 +96,7 @@ public final class Glob {
     }
 
     /** Whether the whole name matches. */
-    public boolean matches(byte[] name) {
+    boolean matches(byte[] name) {
         int[] symbols = NameText.symbols(name);
         if (ignoresCase) {
             symbols = NameText.fold(symbols);
@@ -124,7 +124,7 @@ public final class Glob {
     }
 
     /** Parts that every matching name has, with small letters. */
-    public List<Literal> literals() {
+    List<Literal> literals() {
         List<Literal> literals = new ArrayList<>();
         int begin = 0;
         for (int end = 0; end <= parts.size(); end++) {
@@ -146,5 +146,5 @@ public final class Glob {
      *
      * @param isEnd the name ends with it
      */
-    public record Literal(byte[] folded, boolean isEnd) {}
+    record Literal(byte[] folded, boolean isEnd) {}
 }

@@ -15,14 +15,14 @@ import org.apache.lucene.util.BytesRef;
  * The three bytes from each position of a name on, with small letters. Two zero bytes follow the name, so that shorter parts are the
  * beginning of a gram, too.
  */
-public final class Grams {
+final class Grams {
     /** Bytes. */
-    public static final int LENGTH = 3;
+    static final int LENGTH = 3;
 
     private Grams() {}
 
     /** The grams of a folded name, one for each byte. */
-    public static List<BytesRef> of(byte[] folded) {
+    static List<BytesRef> of(byte[] folded) {
         return cut(Arrays.copyOf(folded, folded.length + LENGTH - 1));
     }
 
@@ -33,7 +33,7 @@ public final class Grams {
     }
 
     /** Finds the names that may have this part: all that have it, and some others. */
-    public static Query query(String field, Glob.Literal part) {
+    static Query query(String field, Glob.Literal part) {
         byte[] text = part.isEnd() ? Arrays.copyOf(part.folded(), part.folded().length + LENGTH - 1) : part.folded();
         if (text.length < LENGTH) {
             return new PrefixQuery(new Term(field, new BytesRef(text)));

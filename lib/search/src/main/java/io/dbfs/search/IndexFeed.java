@@ -73,7 +73,7 @@ public final class IndexFeed implements AutoCloseable {
      * @param name such as "search index", for messages
      * @param stops whether to give up building
      */
-    public IndexFeed(
+    IndexFeed(
             ReplicatedGroup names,
             GroupLogs groups,
             ClusterContents contents,
@@ -141,7 +141,7 @@ public final class IndexFeed implements AutoCloseable {
      *
      * @throws FsException if the index has missed changes, and has to be built anew: ERANGE, ESTALE
      */
-    public boolean step() throws IOException {
+    boolean step() throws IOException {
         Optional<Positions> before = reached();
         if (before.isEmpty()) {
             build();
@@ -292,7 +292,7 @@ public final class IndexFeed implements AutoCloseable {
     }
 
     /** Whether a query waits for the next {@link #step}. */
-    public synchronized boolean isAwaited() {
+    synchronized boolean isAwaited() {
         return waiting > 0;
     }
 

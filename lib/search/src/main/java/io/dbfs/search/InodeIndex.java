@@ -11,7 +11,7 @@ import java.util.Optional;
  * Data that is derived from the current state of inodes, and that an {@link IndexFeed} keeps up to date. Indexing an inode may be
  * repeated, and the order of inodes does not matter. These methods are called by one thread.
  */
-public interface InodeIndex extends Closeable {
+interface InodeIndex extends Closeable {
     /** Writes these inodes, at most {@link ClusterContents#FILES_MAX}, and removes those that no longer exist. */
     void index(Collection<Long> inodes) throws IOException;
 

@@ -33,7 +33,7 @@ public final class InodeIndexer implements InodeIndex {
     private final NameStore store;
 
     /** Takes ownership of the store. */
-    public InodeIndexer(ReplicatedGroup names, ClusterContents contents, NameStore store) {
+    InodeIndexer(ReplicatedGroup names, ClusterContents contents, NameStore store) {
         this.names = names;
         this.contents = contents;
         this.store = store;

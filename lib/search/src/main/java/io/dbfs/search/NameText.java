@@ -8,7 +8,7 @@ import java.util.Arrays;
  * A name as a sequence of characters. Names are bytes, as a rule UTF-8; a byte that belongs to no character is kept as a symbol of its
  * own, so that each name has one sequence and each sequence one name.
  */
-public final class NameText {
+final class NameText {
     /** Added to a byte that is not part of a character: a range that no character is in. */
     private static final int LONE_BYTE = 0xDC00;
 
@@ -17,7 +17,7 @@ public final class NameText {
     private NameText() {}
 
     /** The characters of a name, and its lone bytes as 0xDC80 to 0xDCFF. */
-    public static int[] symbols(byte[] name) {
+    static int[] symbols(byte[] name) {
         int[] symbols = new int[name.length];
         int count = 0;
         int at = 0;
@@ -30,12 +30,12 @@ public final class NameText {
     }
 
     /** The same name with small letters. */
-    public static byte[] fold(byte[] name) {
+    static byte[] fold(byte[] name) {
         return isAscii(name) ? foldAscii(name) : bytes(fold(symbols(name)));
     }
 
     /** The same symbols with small letters. */
-    public static int[] fold(int[] symbols) {
+    static int[] fold(int[] symbols) {
         return Arrays.stream(symbols).map(NameText::fold).toArray();
     }
 

@@ -24,7 +24,7 @@ import org.eclipse.jetty.server.Request;
  * <p>The values of headers are bytes, each held in one character (ISO 8859-1), so that signatures and metadata get them unchanged.
  */
 public final class S3Request {
-    public static final String AMZ = "x-amz-";
+    static final String AMZ = "x-amz-";
 
     /** The parameters that carry the signature of a presigned URL, in versions 4 and 2. */
     private static final Set<String> SIGNATURE_PARAMETERS = Set.of(
@@ -122,7 +122,7 @@ public final class S3Request {
     }
 
     /** The path as it was sent, preceded by the bucket if the host names it. */
-    public String rawResource() {
+    String rawResource() {
         return hostBucket.map(name -> "/" + name).orElse("") + http.getHttpURI().getPath();
     }
 
@@ -147,7 +147,7 @@ public final class S3Request {
     }
 
     /** The query without the signature and without headers. */
-    public Map<String, String> parameters() {
+    Map<String, String> parameters() {
         return parameters;
     }
 
@@ -165,7 +165,7 @@ public final class S3Request {
     }
 
     /** The HTTP headers by their names in lower case, for signatures. */
-    public SortedMap<String, String> sentHeaders() {
+    SortedMap<String, String> sentHeaders() {
         return sentHeaders;
     }
 

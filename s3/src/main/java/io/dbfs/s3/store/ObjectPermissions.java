@@ -65,7 +65,7 @@ public record ObjectPermissions(int uid, int gid, int mode, Optional<PosixAcl> a
     }
 
     /** Removes the permissions of everyone but the owner. */
-    public ObjectPermissions ownerOnly() {
+    ObjectPermissions ownerOnly() {
         return withMode(mode & OWNER);
     }
 

@@ -14,7 +14,7 @@ public final class NamePattern {
     private final Pattern expression;
     private boolean literal = true;
 
-    public NamePattern(String text) {
+    NamePattern(String text) {
         this.text = text;
         try {
             this.expression = Pattern.compile(translate(), Pattern.DOTALL);
@@ -30,7 +30,7 @@ public final class NamePattern {
     }
 
     /** Whether it matches one name alone, {@link #name}. */
-    public boolean isLiteral() {
+    boolean isLiteral() {
         return literal;
     }
 
@@ -39,7 +39,7 @@ public final class NamePattern {
         return text.replaceAll("(?s)\\\\(.)", "$1");
     }
 
-    public boolean matches(String name) {
+    boolean matches(String name) {
         return (!name.startsWith(".") || text.startsWith("."))
                 && expression.matcher(name).matches();
     }

@@ -8,13 +8,13 @@ import java.io.InputStream;
  * Bytes that can be read only once, such as a pipe's. The last ones are kept, so that an upload goes on when a gateway is restarted. Used
  * by one thread.
  */
-public final class ReplayedInput implements UploadSource {
+final class ReplayedInput implements UploadSource {
     private final InputStream input;
     private final byte[] kept;
     private long end;
 
     /** @param keptBytes how many of the last bytes can be read again */
-    public ReplayedInput(InputStream input, int keptBytes) {
+    ReplayedInput(InputStream input, int keptBytes) {
         this.input = input;
         this.kept = new byte[keptBytes];
     }

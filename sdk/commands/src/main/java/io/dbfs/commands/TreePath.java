@@ -30,7 +30,7 @@ public final class TreePath {
     }
 
     /** Returns the path of an entry of this directory; {@code inode} is that of the directory in DBFS, or 0 for a local one. */
-    public TreePath child(ByteString entry, long inode) {
+    TreePath child(ByteString entry, long inode) {
         return new TreePath(this, entry, inode);
     }
 
@@ -40,7 +40,7 @@ public final class TreePath {
     }
 
     /** Returns the address of the file for a gateway. */
-    public FileLocation location() {
+    FileLocation location() {
         return new FileLocation(length <= FilePath.BYTES_MAX ? toBytes() : name, parentInode);
     }
 

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports a data directory to the supernode every few seconds, and applies the replies. */
-public final class DirectoryReporter implements AutoCloseable {
+final class DirectoryReporter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryReporter.class);
     private static final long PERIOD_SECONDS = 3;
 

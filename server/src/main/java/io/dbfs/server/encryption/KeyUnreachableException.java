@@ -3,7 +3,7 @@ package io.dbfs.server.encryption;
 import java.io.IOException;
 
 /** The supernode, which has the key of a node, does not respond. */
-public final class KeyUnreachableException extends IOException {
+final class KeyUnreachableException extends IOException {
     private static final long serialVersionUID = 1;
 
     KeyUnreachableException(String message, Throwable cause) {

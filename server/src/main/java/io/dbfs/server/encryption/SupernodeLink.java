@@ -32,7 +32,7 @@ public final class SupernodeLink implements AutoCloseable {
     }
 
     /** Uses the addresses that a running server knows. */
-    public void follow(Supplier<List<String>> addresses) {
+    void follow(Supplier<List<String>> addresses) {
         supernodes = addresses;
     }
 

@@ -10,13 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** An administrator's request for a new CA and a new capability key. */
-public record CaRotation(SystemAuthority authority, SharedSecrets secrets) {
+record CaRotation(SystemAuthority authority, SharedSecrets secrets) {
     /**
      * Replaces a CA, unless that has already happened.
      *
      * @param certificate that of the CA, or empty for the current one
      */
-    public CompletableFuture<Trust> replace(ByteString certificate) {
+    CompletableFuture<Trust> replace(ByteString certificate) {
         return unlessReplaced(
                 certificate,
                 before -> rotate(before)

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Gives certificates, takes them back and lists them. Thread-safe. Requests that make no sense throw EINVAL. */
-public final class CertificateRequests {
+final class CertificateRequests {
     private static final int PAGE = 1000;
 
     /** A console session lasts at most 12 hours. The rest allows for clocks that differ. */
@@ -34,15 +34,15 @@ public final class CertificateRequests {
 
     private final SystemAuthority authority;
 
-    public CertificateRequests(SystemAuthority authority) {
+    CertificateRequests(SystemAuthority authority) {
         this.authority = authority;
     }
 
     /** A certificate, and whether its token still offers the role supernode. */
-    public record Joined(Issued issued, boolean offersSupernode) {}
+    record Joined(Issued issued, boolean offersSupernode) {}
 
     /** Certifies the holder of a token. */
-    public CompletableFuture<Joined> join(JoinSystemRequest request) {
+    CompletableFuture<Joined> join(JoinSystemRequest request) {
         String role = RequestChecks.role(request.getRole()).text();
         if (!request.getName().isEmpty()) {
             RequestChecks.requireName(request.getName());
@@ -79,7 +79,7 @@ public final class CertificateRequests {
     }
 
     /** Certifies somebody again. */
-    public CompletableFuture<Issued> renew(PeerIdentity holder, ByteString publicKey) {
+    CompletableFuture<Issued> renew(PeerIdentity holder, ByteString publicKey) {
         PublicKey key = Der.publicKey(publicKey);
         return authority.certify(
                 key,
@@ -92,7 +92,7 @@ public final class CertificateRequests {
     }
 
     /** Revokes all certificates of an identity, and completes with their serial numbers; ENOENT. */
-    public CompletableFuture<List<Long>> revoke(String role, String name) {
+    CompletableFuture<List<Long>> revoke(String role, String name) {
         return authority
                 .apply(SecurityCommand.newBuilder()
                         .setRevokeIdentity(
@@ -101,7 +101,7 @@ public final class CertificateRequests {
     }
 
     /** As {@link #revoke(String, String)}, of the identity that a request names. */
-    public CompletableFuture<List<Long>> revoke(RevokeCertificateRequest request) {
+    CompletableFuture<List<Long>> revoke(RevokeCertificateRequest request) {
         if (request.getSerial() == 0) {
             return revoke(RequestChecks.role(request.getRole()).text(), request.getName());
         }
@@ -127,7 +127,7 @@ public final class CertificateRequests {
     }
 
     /** One page of the certificates. */
-    public CompletableFuture<ListCertificatesReply> list(ListCertificatesRequest request) {
+    CompletableFuture<ListCertificatesReply> list(ListCertificatesRequest request) {
         return authority.read(security -> {
             authority.require(security);
             ListCertificatesReply.Builder page = ListCertificatesReply.newBuilder();

@@ -33,26 +33,26 @@ import java.util.concurrent.CompletableFuture;
  * Replaces the unusable certificate of a member that proves possession of its key. The presented certificate only names the
  * member and the key. The member's rights come from the replicated state. Thread-safe.
  */
-public final class Recertification {
+final class Recertification {
     private static final int CERTIFICATE_BYTES_MAX = 4096;
     private static final long TOKEN_SECONDS = 3600;
 
     private final SystemAuthority authority;
     private final CertificateRequests certificates;
 
-    public Recertification(SystemAuthority authority, CertificateRequests certificates) {
+    Recertification(SystemAuthority authority, CertificateRequests certificates) {
         this.authority = authority;
         this.certificates = certificates;
     }
 
     /** What a caller claims to be. */
-    public record Claim(X509Certificate certificate, PeerIdentity identity) {
+    record Claim(X509Certificate certificate, PeerIdentity identity) {
         /**
          * Reads a request and checks its signature.
          *
          * @throws FsException EINVAL if it has no DBFS certificate, EACCES if the signature is wrong
          */
-        public static Claim of(RecertifyRequest request) {
+        static Claim of(RecertifyRequest request) {
             X509Certificate certificate = decode(request.getCertificate());
             PeerIdentity identity = Certificates.identity(certificate).orElseThrow(Claim::invalid);
             PublicKey key =
@@ -83,7 +83,7 @@ public final class Recertification {
     private record Standing(CertificateRecord newest, Trust trust) {}
 
     /** Issues a new certificate unless the presented one is usable. Fails with EACCES if the caller is not a member. */
-    public CompletableFuture<RecertifyReply> recertify(Claim claim) {
+    CompletableFuture<RecertifyReply> recertify(Claim claim) {
         return authority
                 .read(security -> new Standing(requireMember(security, claim), authority.trust(security)))
                 .thenCompose(standing -> isUsable(claim.certificate(), standing.trust())

@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
  * Creates and revokes S3 keys, and serves S3 endpoints. A hash cannot verify a signature, so unlike tokens the secrets are stored
  * encrypted, as the CA's key is. Thread-safe. Invalid requests throw EINVAL.
  */
-public final class S3Requests {
+final class S3Requests {
     private static final int ID_BYTES = 8;
     /** In Base64, these are the 40 characters that some clients expect. */
     private static final int SECRET_BYTES = 30;
@@ -38,13 +38,13 @@ public final class S3Requests {
     private final SystemAuthority authority;
     private final AuthorityKeys keys;
 
-    public S3Requests(SystemAuthority authority, AuthorityKeys keys) {
+    S3Requests(SystemAuthority authority, AuthorityKeys keys) {
         this.authority = authority;
         this.keys = keys;
     }
 
     /** Creates a key; ENOENT, EUSERS. */
-    public CompletableFuture<CreateS3KeyReply> createKey(String user) {
+    CompletableFuture<CreateS3KeyReply> createKey(String user) {
         RequestChecks.requireName(user);
         String id = "DBFS" + HexFormat.of().withUpperCase().formatHex(SecretBox.random(ID_BYTES));
         // With only letters and digits, a secret can be pasted into any command line or URL.
@@ -65,7 +65,7 @@ public final class S3Requests {
     }
 
     /** Revokes a key; ENOENT. */
-    public CompletableFuture<SecurityOutcome> revokeKey(String user, String id) {
+    CompletableFuture<SecurityOutcome> revokeKey(String user, String id) {
         RequestChecks.requireName(user);
         RequestChecks.require(id.matches("DBFS[0-9A-F]{16}"), "S3 key: " + id, "an access key ID, as listed");
         return change(ChangeS3KeysCommand.newBuilder().setName(user).setRemove(id));
@@ -79,7 +79,7 @@ public final class S3Requests {
     }
 
     /** Decrypts the secret of a key; ENOENT. */
-    public CompletableFuture<String> secret(String user, String id) {
+    CompletableFuture<String> secret(String user, String id) {
         RequestChecks.requireName(user);
         return authority.read(security -> security.user(user).stream()
                 .flatMap(found -> found.getS3KeysList().stream())
@@ -96,7 +96,7 @@ public final class S3Requests {
     }
 
     /** Issues the certificate of an endpoint, and completes with its chain. */
-    public CompletableFuture<List<ByteString>> certify(CertifyS3EndpointRequest request) {
+    CompletableFuture<List<ByteString>> certify(CertifyS3EndpointRequest request) {
         List<String> names = request.getNamesList();
         RequestChecks.require(
                 !names.isEmpty() && names.size() <= NAMES_MAX, names.size() + " names", "1 to " + NAMES_MAX);

@@ -74,7 +74,7 @@ public final class SharedSecrets {
     }
 
     /** The command that adds the next key; EIO without the group key. */
-    public SecurityCommand.Builder successor(SecurityReader security) {
+    SecurityCommand.Builder successor(SecurityReader security) {
         int number = newest(security) + 1;
         ByteString secret = authority.sealSecret(SecretBox.random(CapabilityKey.SECRET_BYTES), owner(number));
         return SecurityCommand.newBuilder()

@@ -65,7 +65,7 @@ public final class SystemAuthority {
     }
 
     /** Has the state machine decide a command that certifies, and signs what it has allowed. */
-    public CompletableFuture<Issued> certify(PublicKey holder, SecurityCommand.Builder command) {
+    CompletableFuture<Issued> certify(PublicKey holder, SecurityCommand.Builder command) {
         return authorities()
                 // First, so that no use of a token is taken by a process that cannot sign.
                 .thenApply(authorities -> keys.open(authorities.getAuthorities(0)))
@@ -105,7 +105,7 @@ public final class SystemAuthority {
     }
 
     /** The authorities, the one that issues first. */
-    public CompletableFuture<SecurityRecord> authorities() {
+    CompletableFuture<SecurityRecord> authorities() {
         return read(this::require);
     }
 
@@ -129,7 +129,7 @@ public final class SystemAuthority {
      * Returns the trust for storage nodes, which do not know exports. It lists the certificates of a removed export as revoked
      * until the export is created again, so that their capabilities cannot be used.
      */
-    public CompletableFuture<Trust> trustForNodes() {
+    CompletableFuture<Trust> trustForNodes() {
         return read(security -> trust(security).toBuilder()
                 .addAllRevokedSerials(serialsWithoutExport(security))
                 .build());
@@ -162,7 +162,7 @@ public final class SystemAuthority {
     }
 
     /** Makes a new authority, which issues from now on; EBUSY. */
-    public CompletableFuture<Trust> rotate() {
+    CompletableFuture<Trust> rotate() {
         return authorities().thenCompose(this::rotate);
     }
 
@@ -227,12 +227,12 @@ public final class SystemAuthority {
     }
 
     /** A public key as the state knows it. */
-    public static ByteString keyHash(PublicKey key) {
+    static ByteString keyHash(PublicKey key) {
         return ByteString.copyFrom(Sha256.of(key.getEncoded()));
     }
 
     /** Says whether processes without certificates are served; returns whom to trust then. */
-    public CompletableFuture<Trust> allowPlain(boolean allowed) {
+    CompletableFuture<Trust> allowPlain(boolean allowed) {
         return state.security(SecurityCommand.newBuilder()
                         .setAllowPlain(AllowPlainCommand.newBuilder().setAllowed(allowed)))
                 .thenCompose(done -> trust());
@@ -244,12 +244,12 @@ public final class SystemAuthority {
     }
 
     /** Applies a command that certifies nobody. */
-    public CompletableFuture<SecurityOutcome> apply(SecurityCommand.Builder command) {
+    CompletableFuture<SecurityOutcome> apply(SecurityCommand.Builder command) {
         return state.security(command);
     }
 
     /** Reads what includes everything acknowledged before. */
-    public <R> CompletableFuture<R> read(Function<SecurityReader, R> question) {
+    <R> CompletableFuture<R> read(Function<SecurityReader, R> question) {
         return state.read(names -> question.apply(names.security()));
     }
 }

@@ -45,12 +45,12 @@ public final class TokenRequests {
     }
 
     /** Returns "host:port" of all supernode processes. */
-    public List<String> servers() {
+    List<String> servers() {
         return servers.get();
     }
 
     /** The hash of a token's secret, which alone is stored: the secret has too many random bits for anybody to try. */
-    public static ByteString secretHash(String secret) {
+    static ByteString secretHash(String secret) {
         return ByteString.copyFrom(Sha256.of(secret.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -132,7 +132,7 @@ public final class TokenRequests {
     }
 
     /** A token without its secret. */
-    public static TokenInfo describe(TokenRecord token) {
+    static TokenInfo describe(TokenRecord token) {
         return TokenInfo.newBuilder()
                 .setId(idText(SecurityTables.tokenId(token.getSecretHash())))
                 .addAllRoles(token.getRolesList())
@@ -153,13 +153,13 @@ public final class TokenRequests {
     }
 
     /** Ends a token; ENOENT. */
-    public CompletableFuture<SecurityOutcome> revoke(String id) {
+    CompletableFuture<SecurityOutcome> revoke(String id) {
         return authority.apply(SecurityCommand.newBuilder()
                 .setRemoveToken(RemoveTokenCommand.newBuilder().setId(RequestChecks.tokenId(id))));
     }
 
     /** All that have not expired. */
-    public CompletableFuture<List<TokenInfo>> list() {
+    CompletableFuture<List<TokenInfo>> list() {
         return authority.read(security -> {
             authority.require(security);
             return security.tokens().stream()

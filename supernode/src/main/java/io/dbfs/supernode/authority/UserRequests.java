@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /** Adds, removes and lists users of the file services, and makes their tokens. Thread-safe. Requests that make no sense throw EINVAL. */
-public final class UserRequests {
+final class UserRequests {
     /** A user with all its groups and tokens has some 5 KiB. */
     private static final int PAGE = 500;
 
@@ -38,13 +38,13 @@ public final class UserRequests {
     private final SystemAuthority authority;
     private final Predicate<SecurityReader> isEncrypted;
 
-    public UserRequests(SystemAuthority authority, Predicate<SecurityReader> isEncrypted) {
+    UserRequests(SystemAuthority authority, Predicate<SecurityReader> isEncrypted) {
         this.authority = authority;
         this.isEncrypted = isEncrypted;
     }
 
     /** Adds a user, or changes one; EEXIST, EUSERS. */
-    public CompletableFuture<SecurityOutcome> add(AddUserRequest request) {
+    CompletableFuture<SecurityOutcome> add(AddUserRequest request) {
         UserInfo user = request.getUser();
         RequestChecks.requireName(user.getName());
         RequestChecks.require(
@@ -67,14 +67,14 @@ public final class UserRequests {
     }
 
     /** Removes a user with its tokens; ENOENT. */
-    public CompletableFuture<SecurityOutcome> remove(String name) {
+    CompletableFuture<SecurityOutcome> remove(String name) {
         RequestChecks.requireName(name);
         return authority.apply(SecurityCommand.newBuilder()
                 .setRemoveUser(RemoveUserCommand.newBuilder().setName(name)));
     }
 
     /** One page of the users; none if the caller has them all. */
-    public CompletableFuture<ListUsersReply> list(ListUsersRequest request) {
+    CompletableFuture<ListUsersReply> list(ListUsersRequest request) {
         return authority.read(security -> {
             authority.require(security);
             return page(security, request);
@@ -100,7 +100,7 @@ public final class UserRequests {
     }
 
     /** Makes a token; ENOENT, EUSERS. */
-    public CompletableFuture<CreateUserTokenReply> createToken(CreateUserTokenRequest request) {
+    CompletableFuture<CreateUserTokenReply> createToken(CreateUserTokenRequest request) {
         RequestChecks.requireName(request.getName());
         long lifetime = RequestChecks.lifetime(request.getLifetimeSeconds(), DEFAULT_LIFETIME_SECONDS);
         String secret = HexFormat.of().formatHex(SecretBox.random(JoinToken.SECRET_BYTES));
@@ -127,7 +127,7 @@ public final class UserRequests {
     }
 
     /** Ends a token; ENOENT. */
-    public CompletableFuture<SecurityOutcome> revokeToken(String name, String id) {
+    CompletableFuture<SecurityOutcome> revokeToken(String name, String id) {
         RequestChecks.requireName(name);
         return authority.apply(SecurityCommand.newBuilder()
                 .setChangeUserTokens(

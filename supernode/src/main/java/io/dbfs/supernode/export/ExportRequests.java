@@ -28,18 +28,18 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, lists and removes exports. Thread-safe. Requests that make no sense throw EINVAL. */
-public final class ExportRequests {
+final class ExportRequests {
     private static final byte SEPARATOR = '/';
     private static final int RANGES_MAX = 100;
 
     private final SupernodeState state;
 
-    public ExportRequests(SupernodeState state) {
+    ExportRequests(SupernodeState state) {
         this.state = state;
     }
 
     /** Makes an export. */
-    public CompletableFuture<SecurityOutcome> create(@Nullable PeerIdentity caller, CreateExportRequest request) {
+    CompletableFuture<SecurityOutcome> create(@Nullable PeerIdentity caller, CreateExportRequest request) {
         RequestChecks.requireName(request.getName());
         VolumeExportPolicy.requireRight(caller, request.getName());
         RequestChecks.require(
@@ -108,7 +108,7 @@ public final class ExportRequests {
     }
 
     /** Removes an export; ENOENT. */
-    public CompletableFuture<SecurityOutcome> remove(@Nullable PeerIdentity caller, String name) {
+    CompletableFuture<SecurityOutcome> remove(@Nullable PeerIdentity caller, String name) {
         RequestChecks.requireName(name);
         VolumeExportPolicy.requireRight(caller, name);
         return state.security(SecurityCommand.newBuilder()
@@ -116,7 +116,7 @@ public final class ExportRequests {
     }
 
     /** All exports with the paths that their directories have now. */
-    public CompletableFuture<List<ExportInfo>> list() {
+    CompletableFuture<List<ExportInfo>> list() {
         return state.read(names -> names.security().exports().entrySet().stream()
                 .map(export -> ExportInfo.newBuilder()
                         .setName(export.getKey())

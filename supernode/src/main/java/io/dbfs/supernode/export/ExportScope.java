@@ -86,7 +86,7 @@ public final class ExportScope {
     }
 
     /** What is allowed within. */
-    public ExportRules rules() {
+    ExportRules rules() {
         return export.getRules();
     }
 
@@ -97,7 +97,7 @@ public final class ExportScope {
     }
 
     /** What the mount may do with a file's contents: as much as any user that it may have, because the mount alone tells them apart. */
-    public FileRight right(InodeId file) {
+    FileRight right(InodeId file) {
         if (!contains(file)) {
             return FileRight.NONE;
         }

@@ -222,7 +222,7 @@ public final class SupernodeState {
     }
 
     /** Changes the list of the supernode's processes. From {@link FeatureLevel#LOCAL_DECISIONS} on. */
-    public CompletableFuture<Void> changeSupernodes(ChangeSupernodesCommand change) {
+    CompletableFuture<Void> changeSupernodes(ChangeSupernodesCommand change) {
         return propose(NamesCommand.newBuilder().setChangeSupernodes(change), NameOutcome.getDefaultInstance())
                 .thenAccept(nothing -> {});
     }

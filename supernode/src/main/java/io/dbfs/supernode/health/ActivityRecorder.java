@@ -88,7 +88,7 @@ public final class ActivityRecorder {
     }
 
     /** Returns the system's periods that begin after this second since the epoch. */
-    public synchronized GetActivityHistoryReply after(long second) {
+    synchronized GetActivityHistoryReply after(long second) {
         return GetActivityHistoryReply.newBuilder()
                 .addAllRecent(recent.after(second))
                 .addAllDay(day.after(second))
@@ -97,7 +97,7 @@ public final class ActivityRecorder {
     }
 
     /** The same for one node. The result is empty if the node has no history. */
-    public synchronized GetActivityHistoryReply after(long second, String cluster, String node) {
+    synchronized GetActivityHistoryReply after(long second, String cluster, String node) {
         NodeHistory history = nodes.get(new NodeName(cluster, node));
         return history == null
                 ? GetActivityHistoryReply.getDefaultInstance()

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Derives events from the differences between the leader's successive views of the system. They are not stored. Thread-safe. */
-public final class EventLog {
+final class EventLog {
     static final int EVENTS_MAX = 1000;
 
     private final Deque<SystemEvent> events = new ArrayDeque<>();
@@ -36,7 +36,7 @@ public final class EventLog {
     private record Fact(String subject, long id, String begun, String ended) {}
 
     /** Adds the changes since the previous call. */
-    public synchronized void add(Instant now, GetStatusReply status, List<HealthFinding> found) {
+    synchronized void add(Instant now, GetStatusReply status, List<HealthFinding> found) {
         Set<Fact> current = facts(status);
         Set<Fact> before = facts;
         if (before == null) {
@@ -74,7 +74,7 @@ public final class EventLog {
     }
 
     /** Forgets the previous view, because this process is not the leader and misses changes. */
-    public synchronized void interrupt() {
+    synchronized void interrupt() {
         facts = null;
         findings = Map.of();
     }
@@ -128,7 +128,7 @@ public final class EventLog {
     }
 
     /** Returns the events, the newest first. */
-    public synchronized List<SystemEvent> list() {
+    synchronized List<SystemEvent> list() {
         return List.copyOf(events);
     }
 }

@@ -51,7 +51,7 @@ public final class HealthMonitor {
     }
 
     /** Returns the changes that the checks have seen, the newest first. */
-    public List<SystemEvent> events() {
+    List<SystemEvent> events() {
         return events.list();
     }
 

@@ -41,7 +41,7 @@ public final class SystemActivity {
      *
      * @throws FsException EINVAL if the grouping is not known here
      */
-    public List<ActivityRow> busiest(NamesReader names, ActivityGrouping grouping) {
+    List<ActivityRow> busiest(NamesReader names, ActivityGrouping grouping) {
         return switch (grouping) {
             case BY_MOUNT -> mounts(names);
             case BY_USER -> users(names);

@@ -91,7 +91,7 @@ public final class SystemStatus {
     }
 
     /** Operations that have waited for longer than a second, by mount. */
-    public List<SlowMount> slowOperations(NamesReader names) {
+    List<SlowMount> slowOperations(NamesReader names) {
         Map<SessionId, SessionRecord> sessions = names.sessions();
         List<SlowMount> slow = new ArrayList<>();
         sessions.forEach((id, session) -> {

@@ -37,7 +37,7 @@ public final class MissedDeletions {
     }
 
     /** An inode was deleted if this namespace has issued its ID, no longer has it, and has not gone back in time. */
-    public static boolean isDeleted(NamesReader names, RollbackStatus rollback, InodeId inode) {
+    static boolean isDeleted(NamesReader names, RollbackStatus rollback, InodeId inode) {
         return !hasGoneBack(rollback)
                 && inode.value() <= names.namespace().getLastInode()
                 && names.inode(inode).isEmpty()

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReleaseWorker implements ReleasePause {
     /** Files in one batch. */
-    public static final int BATCH_MAX = 500;
+    static final int BATCH_MAX = 500;
 
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseWorker.class);
 
@@ -105,7 +105,7 @@ public final class ReleaseWorker implements ReleasePause {
      *
      * @param inodes at most {@link #BATCH_MAX}, to which nothing refers
      */
-    public CompletableFuture<Void> drop(ClusterId cluster, List<InodeId> inodes) {
+    CompletableFuture<Void> drop(ClusterId cluster, List<InodeId> inodes) {
         String leader = leader(cluster);
         if (leader.isEmpty() || isPaused()) {
             return CompletableFuture.failedFuture(new FsException(

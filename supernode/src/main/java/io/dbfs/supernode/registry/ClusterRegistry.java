@@ -98,7 +98,7 @@ public final class ClusterRegistry {
     }
 
     /** The feature level that all reachable nodes of a cluster know; at most its current level while such a node may not have reported. */
-    public synchronized int knownLevel(ClusterId cluster) {
+    synchronized int knownLevel(ClusterId cluster) {
         ClusterState state = state(cluster, "");
         boolean mayLackReports = state.expectsReports() || isPartial(List.of(cluster));
         return mayLackReports ? Math.min(state.reachedLevel(), state.knownLevel()) : state.knownLevel();

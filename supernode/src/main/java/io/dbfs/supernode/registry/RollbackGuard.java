@@ -118,7 +118,7 @@ public final class RollbackGuard {
     }
 
     /** Returns the mark for nodes to store. A suspected state withholds its position, so that the newer one can return unsuspected. */
-    public synchronized InodeMark mark() {
+    synchronized InodeMark mark() {
         return InodeMark.newBuilder()
                 .setLastInode(lastInode())
                 .setIssuer(issuer)

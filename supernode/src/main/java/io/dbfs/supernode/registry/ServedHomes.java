@@ -13,7 +13,7 @@ import java.util.Set;
 /** Which cluster serves the files of each home cluster, itself or its mirror after a fail-over, and which homes have a mirror. Immutable. */
 public final class ServedHomes {
     /** Every cluster serves its own files. */
-    public static final ServedHomes OWN = new ServedHomes(Map.of(), Set.of());
+    static final ServedHomes OWN = new ServedHomes(Map.of(), Set.of());
 
     /** Of clusters in pairs, the home whose files they serve; empty: none. */
     private final Map<ClusterId, Optional<ClusterId>> homes;

@@ -33,7 +33,7 @@ public final class SystemIdAssigner {
     }
 
     /** The identity of this process. */
-    public SystemIdentity identity() {
+    SystemIdentity identity() {
         return identity;
     }
 
@@ -56,7 +56,7 @@ public final class SystemIdAssigner {
     }
 
     /** Returns the id, after assigning one if necessary; empty before the upgrade is finalized. Only for the leader. */
-    public CompletableFuture<String> id() {
+    CompletableFuture<String> id() {
         String id = load();
         return id.isEmpty() && state.featureLevel() >= FeatureLevel.RELEASE_0_3
                 ? state.assignSystemId(state.readHere(this::choose)).thenApply(assigned -> load())

@@ -56,7 +56,7 @@ public final class MountProfiles {
     }
 
     /** A mount has renewed its session with this report; returns the profile that is wanted of it. */
-    public synchronized Optional<ProfileRequest> renewed(SessionId mount, ProfileReport report) {
+    synchronized Optional<ProfileRequest> renewed(SessionId mount, ProfileReport report) {
         Profile profile = profiles.get(mount);
         if (profile == null || nanoTime.getAsLong() - profile.endNanos > 0) {
             return Optional.empty();

@@ -47,7 +47,7 @@ public final class OrphanHolders {
     }
 
     /** Returns at most {@code limit} orphans for the reply to a renewal of the session's lease. */
-    public synchronized List<InodeId> askToRelease(NamesReader names, SessionId session, int limit) {
+    synchronized List<InodeId> askToRelease(NamesReader names, SessionId session, int limit) {
         return open.ask(session, heldBy(names, session, limit + open.count(session)), limit);
     }
 

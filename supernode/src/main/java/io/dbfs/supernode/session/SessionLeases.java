@@ -28,17 +28,17 @@ public final class SessionLeases {
     }
 
     /** Session timeout. */
-    public int leaseMillis() {
+    int leaseMillis() {
         return (int) TimeUnit.NANOSECONDS.toMillis(leaseNanos);
     }
 
     /** Renews a session's lease. */
-    public void renew(SessionId session) {
+    void renew(SessionId session) {
         renew(session, MountReport.NONE);
     }
 
     /** Renews a session's lease, and remembers what its mount has reported. */
-    public synchronized void renew(SessionId session, MountReport report) {
+    synchronized void renew(SessionId session, MountReport report) {
         renewals.put(session, new Renewal(nanoTime.getAsLong(), report));
     }
 

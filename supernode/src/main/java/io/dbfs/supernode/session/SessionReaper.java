@@ -55,7 +55,7 @@ public final class SessionReaper {
     }
 
     /** Ends a session completely. */
-    public CompletableFuture<Void> end(SessionId id) {
+    CompletableFuture<Void> end(SessionId id) {
         return state.endSession(id)
                 .thenCompose(outcome -> outcome.getMore() ? end(id) : CompletableFuture.completedFuture(null));
     }

@@ -72,7 +72,7 @@ public final class LoopbackSystem {
     }
 
     /** Adds a supernode process that waits to be added to the group. */
-    public Server addJoiningSupernode(String name) throws IOException {
+    Server addJoiningSupernode(String name) throws IOException {
         Server server = server("supernode", name);
         configure(server, "supernode", "join: true");
         supernodes.add(server);

@@ -49,7 +49,7 @@ public final class ContentsTables {
     /** Chunks with a replica on a node. */
     public static final KeySet<NodeChunk> ON_NODE = new KeySet<>(6, NODE_CHUNK);
     /** Under-replicated chunks, sorted by urgency. */
-    public static final KeySet<BelowCopies> BELOW_COPIES = new KeySet<>(
+    static final KeySet<BelowCopies> BELOW_COPIES = new KeySet<>(
             7,
             KeyCodec.of(
                     KeyCodec.<Integer>ofByte(copies -> copies, copies -> copies),
@@ -64,14 +64,14 @@ public final class ContentsTables {
     /** Chunks a node is to delete. */
     public static final KeySet<NodeChunk> DROPS = new KeySet<>(10, NODE_CHUNK);
     /** Chunks of which few bytes are live, below feature level 2. */
-    public static final KeySet<ChunkId> SPARSE = new KeySet<>(11, CHUNK);
+    static final KeySet<ChunkId> SPARSE = new KeySet<>(11, CHUNK);
     /** Files that refer to a chunk without owning it, with how many of its live bytes each refers to. */
     public static final Table<Sharer, Long> SHARERS =
             new Table<>(12, KeyCodec.of(CHUNK, Sharer::chunk, ID, Sharer::inode, Sharer::new), Codec.LONG);
     /** The data of inline extents that is stored separately, see {@link InlineBytes}. */
     public static final Table<ExtentKey, ByteString> INLINE_BYTES = new Table<>(13, EXTENT, Codec.BYTES);
     /** Chunks with enough replicas on too few hosts. */
-    public static final KeySet<ChunkId> MISPLACED = new KeySet<>(20, CHUNK);
+    static final KeySet<ChunkId> MISPLACED = new KeySet<>(20, CHUNK);
     /** Abandoned chunks at or above the low watermark. */
     public static final KeySet<ChunkId> ABANDONED = new KeySet<>(21, CHUNK);
 
@@ -85,15 +85,15 @@ public final class ContentsTables {
     public static final KeySet<InodeId> PACKABLE = new KeySet<>(23, INODE);
 
     /** Chunks other than packs that are worth compacting, the sparsest first. */
-    public static final KeySet<RankedChunk> WASTEFUL_CHUNKS = new KeySet<>(24, RANKED_CHUNK);
+    static final KeySet<RankedChunk> WASTEFUL_CHUNKS = new KeySet<>(24, RANKED_CHUNK);
 
     /** Packs that are worth rewriting, the sparsest first. */
-    public static final KeySet<RankedChunk> WASTEFUL_PACKS = new KeySet<>(25, RANKED_CHUNK);
+    static final KeySet<RankedChunk> WASTEFUL_PACKS = new KeySet<>(25, RANKED_CHUNK);
 
     /** Chunks that need more replicas because their target was raised. */
-    public static final KeySet<ChunkId> GROWING = new KeySet<>(45, CHUNK);
+    static final KeySet<ChunkId> GROWING = new KeySet<>(45, CHUNK);
     /** Files with a new storage class, each with the offset up to which its extents have it. */
-    public static final Table<InodeId, Long> RECLASSIFYING = new Table<>(46, INODE, Codec.LONG);
+    static final Table<InodeId, Long> RECLASSIFYING = new Table<>(46, INODE, Codec.LONG);
 
     public static final Table<InodeId, FileLocksRecord> LOCKS =
             new Table<>(30, INODE, Codec.of(FileLocksRecord.parser()));

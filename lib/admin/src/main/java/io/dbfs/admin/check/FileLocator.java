@@ -20,14 +20,14 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /** Asks the supernode, a file's cluster and its nodes where the file is. */
-public record FileLocator(SystemAccess system) {
+record FileLocator(SystemAccess system) {
     /**
      * Locates a regular file.
      *
      * @param path from the root of the system
      * @throws CommandFailure if there is none, or its cluster does not answer
      */
-    public FileCopyReport locate(String path) {
+    FileCopyReport locate(String path) {
         FileChunks file = FileChunks.of(system, path);
         Map<Integer, NodeScrub> nodes = new HashMap<>();
         NodeScrub.ask(system, system.nodes(file.cluster()))

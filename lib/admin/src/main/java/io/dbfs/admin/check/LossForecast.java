@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Asks clusters what the loss of some nodes would do. */
-public record LossForecast(SystemAccess system, Progress progress) {
+record LossForecast(SystemAccess system, Progress progress) {
     /**
      * Predicts the effect of losing all of these at once.
      *
@@ -65,7 +65,7 @@ public record LossForecast(SystemAccess system, Progress progress) {
     }
 
     /** What a node's removal would do, if nothing was copied before. It may be dead: the files that it alone has are lost then. */
-    public LossReport ofRemoval(ClusterNode node) {
+    LossReport ofRemoval(ClusterNode node) {
         return report(
                 node.cluster(),
                 List.of(node),

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Queries clusters for lost chunks, and the supernode for the paths of their files. */
-public final class LostClient {
+final class LostClient {
     /** Maximum number of files reported at once: these should be restored first. */
     static final int FILES_MAX = 10_000;
 
@@ -38,7 +38,7 @@ public final class LostClient {
      *
      * @throws CommandFailure if the leader of a cluster or of the supernode does not answer
      */
-    public static LostReport ask(SystemAccess system, List<ClusterStatus> clusters, Progress progress) {
+    static LostReport ask(SystemAccess system, List<ClusterStatus> clusters, Progress progress) {
         LostClient client = new LostClient(system);
         long known = clusters.stream()
                 .mapToLong(cluster -> cluster.getFigures().getChunksLost())

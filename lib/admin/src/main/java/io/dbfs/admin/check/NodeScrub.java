@@ -19,9 +19,9 @@ import java.util.Optional;
  *
  * @param reply empty if the node has not answered
  */
-public record NodeScrub(ListedNode node, Optional<GetScrubReply> reply) {
+record NodeScrub(ListedNode node, Optional<GetScrubReply> reply) {
     /** Asks all of these nodes at once. */
-    public static List<NodeScrub> ask(SystemAccess system, List<ListedNode> nodes) {
+    static List<NodeScrub> ask(SystemAccess system, List<ListedNode> nodes) {
         Map<ListedNode, GetScrubRequest> requests = new LinkedHashMap<>();
         nodes.forEach(node -> requests.put(
                 node,
@@ -35,7 +35,7 @@ public record NodeScrub(ListedNode node, Optional<GetScrubReply> reply) {
     }
 
     /** Whether the node has found its copy of a chunk damaged, and not replaced it yet. */
-    public boolean isDamaged(ChunkId chunk) {
+    boolean isDamaged(ChunkId chunk) {
         return reply.filter(known -> known.getWaitingList().contains(chunk.value()))
                 .isPresent();
     }
@@ -44,7 +44,7 @@ public record NodeScrub(ListedNode node, Optional<GetScrubReply> reply) {
      * Returns the start of the scrub that has verified the node's replica of a chunk. It is empty if the node does not respond, or no scrub
      * that began after the write has reached the chunk.
      */
-    public Optional<Instant> verifiedSince(ChunkId chunk, Instant written) {
+    Optional<Instant> verifiedSince(ChunkId chunk, Instant written) {
         return reply.flatMap(known -> passOf(chunk, known))
                 .map(pass -> Instant.ofEpochMilli(pass.getBeganMillis()))
                 .filter(began -> !began.isBefore(written.truncatedTo(ChronoUnit.MILLIS)))

@@ -21,7 +21,7 @@ public record ClusterNode(ClusterStatus cluster, ListedNode listed) {
     }
 
     /** Returns the name of the node in the status of encryption. */
-    public String member() {
+    String member() {
         return EncryptionMembers.node(cluster.getName(), name());
     }
 }

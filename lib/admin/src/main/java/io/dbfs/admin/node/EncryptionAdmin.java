@@ -174,12 +174,12 @@ public record EncryptionAdmin(SystemAccess access) {
     }
 
     /** Marks the keys of a node for destruction after it has left its cluster. Does nothing if the system is not encrypted. */
-    public void retire(ClusterNode node) {
+    void retire(ClusterNode node) {
         sendRetirement(RetireNodeKeysRequest.newBuilder().setMember(node.member()));
     }
 
     /** Removes the mark that {@link #retire} has set. */
-    public void cancelRetirement(ClusterNode node) {
+    void cancelRetirement(ClusterNode node) {
         sendRetirement(
                 RetireNodeKeysRequest.newBuilder().setMember(node.member()).setUndo(true));
     }

@@ -34,7 +34,7 @@ public record FindingView(
         return Instant.ofEpochMilli(epochMillis).toString();
     }
 
-    public boolean isError() {
+    boolean isError() {
         return severity.equals("error");
     }
 

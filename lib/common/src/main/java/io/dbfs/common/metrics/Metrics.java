@@ -103,7 +103,7 @@ public final class Metrics {
     }
 
     /** Registers histograms that differ by labels. */
-    public void histograms(String name, String help, Reader reader) {
+    void histograms(String name, String help, Reader reader) {
         register(name, help, Type.HISTOGRAM, reader);
     }
 

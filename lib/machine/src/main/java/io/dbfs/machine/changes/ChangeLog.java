@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ChangeLog {
     /** Three days and 256 MiB, about two million changes. */
-    public static final ChangeRetention DEFAULT_RETENTION = ChangeRetention.newBuilder()
+    static final ChangeRetention DEFAULT_RETENTION = ChangeRetention.newBuilder()
             .setMinutes((int) TimeUnit.DAYS.toMinutes(3))
             .setBytes(256L << 20)
             .build();

@@ -124,7 +124,7 @@ public final class LeaseJournal {
     }
 
     /** Whether further operations have to wait for a batch. */
-    public boolean isFull() {
+    boolean isFull() {
         return entries.size() >= ENTRIES_MAX || bytes >= BYTES_MAX;
     }
 

@@ -8,13 +8,13 @@ public final class LeaseTimes {
     public static final Duration POLL = Duration.ofMillis(400);
 
     /** A holder uses its leases for this long after it sent the last renewal that was answered. */
-    public static final Duration HOLD = Duration.ofSeconds(2);
+    static final Duration HOLD = Duration.ofSeconds(2);
 
     /** A holder that was silent for this long can be revoked: {@link #HOLD}, and a margin for clocks that differ in rate. */
-    public static final Duration REVOKE = Duration.ofSeconds(3);
+    static final Duration REVOKE = Duration.ofSeconds(3);
 
     /** Replaces {@link #REVOKE} for a holder whose daemon is being restarted on a host that is alive. */
-    public static final Duration RESTART = Duration.ofSeconds(10);
+    static final Duration RESTART = Duration.ofSeconds(10);
 
     private LeaseTimes() {}
 }

@@ -23,7 +23,7 @@ public final class LeaseTable {
     public static final long NOBODY = 0;
 
     /** Limits the journals that a mount leaves behind if it crashes repeatedly. */
-    public static final int REVOKED_MAX = 1_000;
+    static final int REVOKED_MAX = 1_000;
 
     private final StateReader state;
 
@@ -32,7 +32,7 @@ public final class LeaseTable {
     }
 
     /** Whether the lease of the inode's directory covers it, unless it has one of its own. */
-    public static boolean followsParent(Inode inode) {
+    static boolean followsParent(Inode inode) {
         return inode.getType() != InodeType.DIRECTORY && inode.getLinkCount() == 1 && inode.getParent() != 0;
     }
 

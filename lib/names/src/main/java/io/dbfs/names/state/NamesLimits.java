@@ -21,7 +21,7 @@ public final class NamesLimits {
     /** Directories whose policy one command sets. */
     public static final int POLICY_DIRECTORIES_MAX = 1000;
     /** Names of an earlier release that one command indexes. */
-    public static final int INDEXED_NAMES_MAX = 1000;
+    static final int INDEXED_NAMES_MAX = 1000;
 
     private NamesLimits() {}
 }

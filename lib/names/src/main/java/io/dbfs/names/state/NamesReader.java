@@ -257,7 +257,7 @@ public final class NamesReader {
     }
 
     /** Visits the orphans with ids above {@code after}, in order, until {@code visitor} returns false. */
-    public void orphansAfter(long after, BiPredicate<InodeId, OrphanRecord> visitor) {
+    void orphansAfter(long after, BiPredicate<InodeId, OrphanRecord> visitor) {
         if (after != -1) {
             NamesTables.ORPHANS.scan(state, new InodeId(after + 1), 0, visitor::test);
         }

@@ -63,7 +63,7 @@ public final class NamesTables {
     public static final Table<InodeId, ByteString> SYMLINKS = new Table<>(11, INODE, Codec.BYTES);
 
     /** Owner and inode: inodes with a name, see {@link NameIndex}. */
-    public static final KeySet<Pair> OWNED = new KeySet<>(12, PAIR);
+    static final KeySet<Pair> OWNED = new KeySet<>(12, PAIR);
     /** Inode, directory and cookie: names of a file other than that in its record. */
     public static final KeySet<Link> LINKS = new KeySet<>(
             13, KeyCodec.of(ID, Link::inode, PAIR, link -> new Pair(link.directory, link.cookie), Link::of));

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Forwards all calls to another store; the base class of decorators. */
-public abstract class ForwardingKvStore implements DurableKvStore {
+abstract class ForwardingKvStore implements DurableKvStore {
     protected final DurableKvStore store;
 
     protected ForwardingKvStore(DurableKvStore store) {

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>Durability is not affected. The underlying store keeps its latest writes in memory too, and the Raft log replays both after a
  * crash.
  */
-public final class WriteBehindKvStore extends ForwardingKvStore {
+final class WriteBehindKvStore extends ForwardingKvStore {
     private static final Logger LOG = LoggerFactory.getLogger(WriteBehindKvStore.class);
 
     /** The usual time between writes. A commit after a pause is written at once, which detects a failed disk. */
@@ -44,7 +44,7 @@ public final class WriteBehindKvStore extends ForwardingKvStore {
     private volatile boolean closed;
 
     /** Takes ownership of a store. */
-    public WriteBehindKvStore(DurableKvStore store, LongSupplier nanoTime) {
+    WriteBehindKvStore(DurableKvStore store, LongSupplier nanoTime) {
         super(store);
         this.nanoTime = nanoTime;
         this.live = new LiveView(store.live());
@@ -100,7 +100,7 @@ public final class WriteBehindKvStore extends ForwardingKvStore {
     }
 
     /** Writes the pending commits if they are old or large enough. Thread-safe. */
-    public synchronized void writeIfDue() {
+    synchronized void writeIfDue() {
         long now = nanoTime.getAsLong();
         if (now - writtenNanos >= GATHER_NANOS || pending.bytes() >= PENDING_BYTES_MAX) {
             write();

@@ -4,7 +4,7 @@ package io.dbfs.rpc.bulk;
  * The CRC32C of bytes whose parts have known ones. A CRC is linear: the one of a part shifted by as many zero bytes as follow it,
  * and the one of those that follow, add up to that of both (zlib's crc32_combine).
  */
-public final class Crc32cSums {
+final class Crc32cSums {
     private static final int POLYNOMIAL = 0x82f6_3b78;
     private static final int BITS = Integer.SIZE;
     /** SHIFTS[k] has, for each bit of a CRC, what becomes of it after 2^k zero bytes. */
@@ -13,7 +13,7 @@ public final class Crc32cSums {
     private Crc32cSums() {}
 
     /** The CRC32C of {@code first} followed by {@code second}, which has this many bytes. */
-    public static int concat(int first, int second, int secondBytes) {
+    static int concat(int first, int second, int secondBytes) {
         int shifted = first;
         for (int rest = secondBytes; rest != 0; rest &= rest - 1) {
             shifted = times(SHIFTS[Integer.numberOfTrailingZeros(rest)], shifted);

@@ -45,7 +45,7 @@ public final class SupernodeContact implements Misses {
     }
 
     /** Whether only supernode processes of another system answered. */
-    public boolean isForeign() {
+    boolean isForeign() {
         return !foreign.isEmpty() && leaderless.isEmpty();
     }
 

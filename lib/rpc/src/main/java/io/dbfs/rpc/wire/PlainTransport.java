@@ -7,7 +7,7 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 
 /** The socket itself. */
-public record PlainTransport(SocketChannel channel) implements WireTransport {
+record PlainTransport(SocketChannel channel) implements WireTransport {
     @Override
     public int read(ByteBuffer target) throws IOException {
         return channel.read(target);

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * TLS over a socket, on the threads that read and write. The end of a connection is not announced by an alert: frames have
  * lengths, so a connection that was cut is noticed.
  */
-public final class TlsTransport implements WireTransport {
+final class TlsTransport implements WireTransport {
     private static final Logger LOG = LoggerFactory.getLogger(TlsTransport.class);
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -45,14 +45,14 @@ public final class TlsTransport implements WireTransport {
     private @Nullable ByteBuffer unsent;
 
     /** @param engine is released with this transport */
-    public TlsTransport(SocketChannel channel, SSLEngine engine) throws SSLException {
+    TlsTransport(SocketChannel channel, SSLEngine engine) throws SSLException {
         this.channel = channel;
         this.engine = engine;
         engine.beginHandshake();
     }
 
     /** The client's handshake, on a socket that blocks. */
-    public void connect() throws IOException {
+    void connect() throws IOException {
         continueHandshake();
         while (!established) {
             if (read(NOTHING) < 0) {
@@ -62,7 +62,7 @@ public final class TlsTransport implements WireTransport {
     }
 
     /** Continues with what was read before it was clear that the peer encrypts. */
-    public void begin(ByteBuffer first) {
+    void begin(ByteBuffer first) {
         incomplete = copyOf(first);
     }
 

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WireConnection implements Closeable {
     /** The longest header: the status in the reply of a call. */
-    public static final int HEADER_BYTES_MAX = 64 << 10;
+    static final int HEADER_BYTES_MAX = 64 << 10;
     /** The longest payload: entries of a Raft log, the last of which may have the maximum command size. */
-    public static final int PAYLOAD_BYTES_MAX = 16 << 20;
+    static final int PAYLOAD_BYTES_MAX = 16 << 20;
 
     private static final int VERSION = 1;
     /** The preface continues with the client's system id. Systems have an id only when all their servers know this version. */
@@ -344,7 +344,7 @@ public final class WireConnection implements Closeable {
     }
 
     /** The received payload is no longer needed. Thread-safe; the next {@link #receive} does the same. */
-    public void releasePayload() {
+    void releasePayload() {
         socket.release();
     }
 
@@ -392,7 +392,7 @@ public final class WireConnection implements Closeable {
     }
 
     /** The owner of the peer's socket, if the server has authenticated the peer by it. */
-    public Optional<LocalUser> localUser() {
+    Optional<LocalUser> localUser() {
         return transport.localUser();
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
  * Carries a connection's bytes over its socket, as they are or encrypted. Blocks if the socket does. Reading and writing may
  * happen at the same time, by one thread each; the other methods are thread-safe.
  */
-public interface WireTransport {
+interface WireTransport {
     /**
      * Maximum size of one read or write with heap memory. The JDK copies it through a direct buffer of that size, and keeps that
      * buffer for the thread.

@@ -81,7 +81,7 @@ public final class Certificates {
     }
 
     /** Returns the serial number under which the system records and revokes a certificate. */
-    public static BigInteger recordedSerial(X509Certificate certificate) {
+    static BigInteger recordedSerial(X509Certificate certificate) {
         return BigInteger.valueOf(certificate.getSerialNumber().longValue());
     }
 

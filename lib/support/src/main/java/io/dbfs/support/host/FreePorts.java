@@ -28,7 +28,7 @@ public final class FreePorts {
      *
      * @throws IOException if none is free
      */
-    public synchronized int next() throws IOException {
+    synchronized int next() throws IOException {
         while (given.size() < PORT_END - PORT_MIN) {
             int port = random.nextInt(PORT_MIN, PORT_END);
             if (given.add(port) && isFree(port)) {

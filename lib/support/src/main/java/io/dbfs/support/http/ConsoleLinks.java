@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * only in memory, so a link is worthless anywhere else. Thread-safe.
  */
 public final class ConsoleLinks {
-    public static final Duration LIFETIME = Duration.ofHours(1);
+    static final Duration LIFETIME = Duration.ofHours(1);
 
     /** A further link replaces the oldest one. */
     static final int LINKS_MAX = 100;

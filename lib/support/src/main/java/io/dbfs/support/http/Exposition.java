@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The text that Prometheus reads: the metrics of DBFS, and of the Java process. Thread-safe. */
-public final class Exposition {
+final class Exposition {
     private static final Logger LOG = LoggerFactory.getLogger(Exposition.class);
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -36,19 +36,19 @@ public final class Exposition {
     private final ExpositionFormats formats = ExpositionFormats.init();
     private final Metrics metrics;
 
-    public Exposition(Metrics metrics) {
+    Exposition(Metrics metrics) {
         this.metrics = metrics;
         JvmMetrics.builder().register(registry);
         registry.register(this::collect);
     }
 
     /** The media type of the answer to a request with this header {@code Accept}. */
-    public String contentType(@Nullable String accept) {
+    String contentType(@Nullable String accept) {
         return writer(accept).getContentType();
     }
 
     /** Reads all metrics and writes them in the format of {@link #contentType}. */
-    public void write(@Nullable String accept, OutputStream out) throws IOException {
+    void write(@Nullable String accept, OutputStream out) throws IOException {
         writer(accept).write(out, registry.scrape());
     }
 

@@ -13,12 +13,12 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** The length and CRC32C of a file in a Raft snapshot. Together with the file's name, they identify its contents. */
-public record FileChecksum(long bytes, long crc) {
+record FileChecksum(long bytes, long crc) {
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,15})-([0-9a-f]{1,8})");
     private static final int BUFFER_BYTES = 64 << 10;
 
     /** Reads the whole file. */
-    public static FileChecksum of(Path file) throws IOException {
+    static FileChecksum of(Path file) throws IOException {
         CRC32C crc = new CRC32C();
         byte[] buffer = new byte[BUFFER_BYTES];
         long bytes = 0;
@@ -32,7 +32,7 @@ public record FileChecksum(long bytes, long crc) {
     }
 
     /** The checksum in a snapshot's list of files. It is empty if an earlier release took the snapshot. */
-    public static Optional<FileChecksum> in(@Nullable Message fileMeta) {
+    static Optional<FileChecksum> in(@Nullable Message fileMeta) {
         Matcher text = TEXT.matcher(fileMeta instanceof LocalFileMeta meta ? meta.getChecksum() : "");
         return text.matches()
                 ? Optional.of(new FileChecksum(Long.parseLong(text.group(1)), Long.parseLong(text.group(2), 16)))
@@ -40,7 +40,7 @@ public record FileChecksum(long bytes, long crc) {
     }
 
     /** The entry for a snapshot's list of files. */
-    public LocalFileMeta toMeta() {
+    LocalFileMeta toMeta() {
         return LocalFileMeta.newBuilder().setChecksum(toString()).build();
     }
 

@@ -23,7 +23,7 @@ public final class RaftSnapshotFiles {
     }
 
     /** Whether a name in a peer's list of files is that of a file directly in the checkpoint. */
-    public static boolean isValidName(String name) {
+    static boolean isValidName(String name) {
         return NAME.matcher(name).matches();
     }
 
@@ -33,7 +33,7 @@ public final class RaftSnapshotFiles {
      *
      * @param previous files that the checkpoint shares with this snapshot are not read again
      */
-    public static void addTo(SnapshotWriter writer, @Nullable Snapshot previous) throws IOException {
+    static void addTo(SnapshotWriter writer, @Nullable Snapshot previous) throws IOException {
         Path root = Path.of(writer.getPath());
         Path checkpoint = checkpoint(writer.getPath());
         for (Path file : list(checkpoint)) {
