@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
  * @param level the group's feature level, see {@link FeatureLevel}
  */
 public record ApplyContext(long index, int position, long timeNanos, long elapsedNanos, int level) {
-    /** Commands of one log entry. */
+    /** The maximum number of commands in one log entry. */
     public static final int COMMANDS_MAX = 1 << 12;
 
     /** Differences up to this are normal between the clocks of hosts, and are hidden by keeping the later time. */
     private static final long CLOCK_STEP_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-    /** For a group whose clocks have always been right. */
+    /** Creates the context for a group whose clocks have never been corrected. */
     public ApplyContext(long index, int position, long timeNanos, int level) {
         this(index, position, timeNanos, timeNanos, level);
     }
@@ -43,9 +43,9 @@ public record ApplyContext(long index, int position, long timeNanos, long elapse
     }
 
     /**
-     * A number that no other command of the group has; later commands have higher ones.
+     * Returns a number that is unique among the commands of the group, and that increases with each command.
      *
-     * <p>Level 0 knows no batches and used the index. A number of a later level is higher than all of those.
+     * <p>Level 0 has no batches and uses the index. The numbers of later levels are higher than all of those.
      */
     public long number() {
         return level == FeatureLevel.FIRST ? index : index * COMMANDS_MAX + position;

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Commands in one log entry. Each is decided over the state that those before it left, and may fail by itself. They take effect in
- * one commit.
+ * Several commands in one log entry. Each sees the changes of the preceding ones, and can fail individually. They take
+ * effect in one commit.
  */
 public record BatchCommand<O>(List<Item<O>> items) {
     public BatchCommand {
@@ -16,7 +16,7 @@ public record BatchCommand<O>(List<Item<O>> items) {
         }
     }
 
-    /** All of these commands, whatever their outcomes. */
+    /** Returns a batch that applies all of these commands, regardless of their outcomes. */
     public static <O> BatchCommand<O> of(List<Proposal<O>> proposals) {
         return new BatchCommand<>(proposals.stream()
                 .map(proposal -> new Item<>(proposal, 0, Optional.empty()))

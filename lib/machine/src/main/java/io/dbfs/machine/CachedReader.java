@@ -6,7 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads each key of a state once, also one that does not exist. The state must not change meanwhile. Unbounded; used by one thread. */
+/**
+ * Caches the reads of a state, including those of missing keys. The state must not change meanwhile. The cache is
+ * unbounded, and is used by one thread.
+ */
 public final class CachedReader implements StateReader {
     private final StateReader state;
     private final Map<ByteString, Optional<byte[]>> values = new HashMap<>();

@@ -1,16 +1,16 @@
 package io.dbfs.machine;
 
 /**
- * What a group's members have agreed to use. The level is part of the replicated state: commands and formats of a level are used
- * only after all members know them and the level was raised. Until then, members can return to the previous release.
+ * The commands and formats that the members of a group have agreed to use. The level is part of the replicated state,
+ * and is raised only after all members support the new one. Until then, members can return to the previous release.
  */
 public final class FeatureLevel {
     /** Release 0.1. */
     public static final int FIRST = 0;
 
     /**
-     * Release 0.2: batches in the log; names are decided without global counters, so that others than the leader can decide them
-     * too.
+     * Release 0.2: the log has batches, and namespace operations need no global counters, so that a lease holder can
+     * apply them too.
      */
     public static final int LOCAL_DECISIONS = 1;
 

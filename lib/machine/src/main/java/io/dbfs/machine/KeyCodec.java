@@ -49,7 +49,10 @@ public final class KeyCodec<K> {
                 (in, at) -> key.apply((long) LONG.get(in, at)));
     }
 
-    /** Two unsigned 64-bit numbers: {@link #of} of two {@link #ofLong}, without an object for each. */
+    /**
+     * Encodes two unsigned 64-bit numbers. It equals {@link #of} with two {@link #ofLong} codecs, but does not box
+     * them.
+     */
     public static <K> KeyCodec<K> ofLongs(ToLongFunction<K> first, ToLongFunction<K> second, LongPairFunction<K> key) {
         return new KeyCodec<>(
                 new int[] {Long.BYTES, Long.BYTES},

@@ -2,11 +2,11 @@ package io.dbfs.machine;
 
 import io.dbfs.proto.LogPosition;
 
-/** Where in the log a group answers, for clients that record histories. */
+/** Returns the log positions of replies, for clients that record their operations for consistency checks. */
 public final class LogPositions {
     private LogPositions() {}
 
-    /** Of a command that is being applied. */
+    /** Returns the position of a command that is being applied. */
     public static LogPosition of(ApplyContext at) {
         return LogPosition.newBuilder()
                 .setIndex(at.index())
@@ -14,7 +14,7 @@ public final class LogPositions {
                 .build();
     }
 
-    /** Of an answer that is read from this state. */
+    /** Returns the position of a reply that is read from this state. */
     public static LogPosition of(StateView view) {
         return LogPosition.newBuilder().setIndex(view.index()).build();
     }

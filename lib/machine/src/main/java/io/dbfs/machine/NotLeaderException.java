@@ -6,7 +6,7 @@ public final class NotLeaderException extends RuntimeException {
 
     private final String leaderRaftAddress;
 
-    /** With "host:port" of the leader's Raft endpoint, empty if unknown. */
+    /** Takes "host:port" of the leader's Raft endpoint, or an empty string if it is unknown. */
     public NotLeaderException(String leaderRaftAddress) {
         super(
                 "not the leader; leader: " + (leaderRaftAddress.isEmpty() ? "unknown" : leaderRaftAddress),

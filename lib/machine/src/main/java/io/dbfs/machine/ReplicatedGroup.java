@@ -28,8 +28,8 @@ public interface ReplicatedGroup extends AutoCloseable {
     int featureLevel();
 
     /**
-     * Raises the feature level, which cannot be lowered again. All members must know the new one: others halt. Completes with the
-     * level from now on; fails as {@link #propose}.
+     * Raises the feature level, which cannot be lowered again. Members that do not support the new level halt.
+     * Completes with the resulting level, and fails like {@link #propose}.
      */
     CompletableFuture<Integer> raiseFeatureLevel(int level);
 
@@ -61,10 +61,12 @@ public interface ReplicatedGroup extends AutoCloseable {
     List<Member> members();
 
     /**
-     * Makes these the members; completes when new voters have caught up and all voters have changed at once. Leader only, which may
-     * remove itself; one change at a time (otherwise fails with {@code FsException} EBUSY). A change that fails may have been done in
-     * part: learners that were to become voters, or voters that were to become learners, may be no members. If new voters
-     * do not catch up within some seconds, the change fails with EAGAIN and they continue as learners.
+     * Replaces the members, and completes when new voters have caught up and all voters have changed atomically. Only
+     * the leader can do this, and it may remove itself. A concurrent change fails with {@code FsException} EBUSY.
+     *
+     * <p>A failed change may be partly applied: a member that was changing between learner and voter may be left out of
+     * the group. If new voters do not catch up within a few seconds, the change fails with EAGAIN and they remain
+     * learners.
      */
     CompletableFuture<Void> setMembers(List<Member> members);
 
@@ -85,9 +87,9 @@ public interface ReplicatedGroup extends AutoCloseable {
     }
 
     /**
-     * Makes this replica, also a learner, the only member without asking the others, and so the leader. For when a majority of the
-     * voters is lost for good: what they had acknowledged and not yet sent to this replica is lost, and if one of them ran again, there
-     * would be two groups. Completes when the replica has taken note; it leads some time later.
+     * Forces this replica, even if it is a learner, to become the only member and therefore the leader. Use it only if
+     * quorum is permanently lost. Acknowledged entries that have not reached this replica are lost, and restarting the
+     * other voters would create a second group. Completes when the change is recorded; the election follows.
      */
     CompletableFuture<Void> becomeOnlyMember();
 
@@ -109,9 +111,9 @@ public interface ReplicatedGroup extends AutoCloseable {
     }
 
     /**
-     * Reads this replica's stored state and verifies its checksums. Blocks, for minutes if the state is large. Damage is not thrown: it
-     * stops this replica alone, which the others then refill. Does nothing where they could not: a replica that nothing replaces had
-     * better go on, without a part that may never be read.
+     * Reads this replica's stored state and verifies its checksums. Blocks, for minutes if the state is large. Damage
+     * stops only this replica, which is then rebuilt from its peers; no exception is thrown. Does nothing if the peers
+     * could not rebuild it, because the damaged part may never be read.
      */
     default void verifyState() {}
 
@@ -127,7 +129,10 @@ public interface ReplicatedGroup extends AutoCloseable {
     /** As {@link #stepDown}, to the voter with this Raft address. */
     void stepDownFor(String raftAddress);
 
-    /** Takes a snapshot and truncates the log. Completes when a snapshot contains all that could be read before the call. */
+    /**
+     * Takes a Raft snapshot and truncates the log. Completes when a Raft snapshot contains everything that could be
+     * read before the call.
+     */
     CompletableFuture<Void> snapshot();
 
     @Override

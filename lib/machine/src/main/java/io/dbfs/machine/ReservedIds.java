@@ -42,7 +42,7 @@ public final class ReservedIds {
         return more.thenCompose(ignored -> take(count));
     }
 
-    /** All ids below this are handed out or will never be; 0 before the first reservation. */
+    /** Returns the lowest ID that can still be allocated, or 0 before the first reservation. */
     public synchronized long next() {
         return next;
     }

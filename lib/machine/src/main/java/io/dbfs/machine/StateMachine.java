@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
  * <p>Keys whose first byte is 0 or at least {@link #RESERVED_FROM} are reserved for the runtime (applied index, stored outcomes, change log). Tags 120 to 123 belong to the history of snapshots.
  */
 public interface StateMachine {
-    /** First of the tags that tables of a machine do not have. */
+    /** The lowest of the tags that the tables of a machine must not use. */
     int RESERVED_FROM = 124;
 
     /** Ids that are skipped in a restored state: more than were handed out after the backup. */
@@ -41,8 +41,8 @@ public interface StateMachine {
     default void upgrade(Transaction state, int previousLevel) {}
 
     /**
-     * Changes a state that was restored from a backup, before its first command: what the group handed out after the backup must not be
-     * handed out again. Takes constant time.
+     * Prepares a state that was restored from a backup for its first command, so that IDs issued after the backup are
+     * not issued again. Takes constant time.
      */
     default void restored(Transaction state) {}
 

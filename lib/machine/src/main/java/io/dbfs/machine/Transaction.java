@@ -22,7 +22,7 @@ public final class Transaction implements StateReader {
     private final NavigableMap<byte[], Optional<byte[]>> changed = new TreeMap<>(Arrays::compareUnsigned);
     /** Prefixes whose keys in {@link #base} are deleted. */
     private final List<byte[]> deletedPrefixes = new ArrayList<>(0);
-    /** For the group's change log. */
+    /** The events for the group's change log. */
     private final List<Change> published = new ArrayList<>(1);
 
     /** @param base the state before the command: a view, or the transaction of the commands before it */
@@ -68,7 +68,7 @@ public final class Transaction implements StateReader {
         }
     }
 
-    /** What was published, in order. */
+    /** Returns the published events, in order. */
     public List<Change> published() {
         return published;
     }

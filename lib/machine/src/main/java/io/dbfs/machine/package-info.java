@@ -1,6 +1,7 @@
 /**
- * Interfaces of a replicated state machine: commands, state, and the replicating group. The whole module is free of I/O: no
- * network, files or clock except those passed in.
+ * The interfaces and typed tables from which replicated state machines are built. Nothing in this module performs I/O
+ * or reads the system clock. Start with {@link StateMachine}, and then {@link Transaction}, {@link Table} and
+ * {@link ReplicatedGroup}.
  */
 @NullMarked
 package io.dbfs.machine;

@@ -11,7 +11,7 @@ public final class KernelClock {
 
     private KernelClock() {}
 
-    /** Whether a time service, such as chrony, keeps the clock. */
+    /** Returns whether a time service, such as chrony, synchronizes the clock. */
     public static boolean isSynchronized() {
         int state = SystemCalls.C.adjtimex(Memory.allocateDirect(SystemCalls.RUNTIME, TIMEX_BYTES, true));
         return state >= 0 && state != NOT_SYNCHRONIZED;

@@ -1,4 +1,7 @@
-/** System calls that Java 17 lacks, through jnr: the process's user, and passing open files between processes. */
+/**
+ * The system calls that Java 17 lacks, such as descriptor passing, shared memory and fscrypt. {@link SystemCalls}
+ * declares the C functions, and each public class wraps a few of them. Start with {@link LocalFile} for an example.
+ */
 @NullMarked
 package io.dbfs.natives;
 

@@ -31,19 +31,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the change log of a group, from this replica. One thread reads for all followers, each as fast as its client takes it: a slow
- * one costs a position, and no memory. Thread-safe.
+ * Serves the change log of a group from this replica. One thread reads for all followers, at the pace of each client,
+ * so nothing is buffered for a slow one. Thread-safe.
  */
 public final class ChangeLogService extends ChangeLogGrpc.ChangeLogImplBase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLogService.class);
-    /** Of one replica; each costs a stream. */
+    /** The limit for one replica. Each follower needs a stream. */
     static final int FOLLOWERS_MAX = 1000;
 
     static final long ROUND_MILLIS = 10;
     /** Three seconds: an election takes less. */
     private static final int LEADERLESS_ROUNDS_MAX = 300;
 
-    /** After a second in which there was nothing to tell, this many rounds become one: programs follow for days. */
+    /** After a second without changes, polling slows down by this factor, because programs follow the log for days. */
     private static final int ROUNDS_WHEN_QUIET = 20;
 
     private static final int QUIET_ROUNDS = 100;
@@ -60,7 +60,7 @@ public final class ChangeLogService extends ChangeLogGrpc.ChangeLogImplBase impl
     /** Used by the reader. */
     private int leaderlessRounds;
 
-    /** Since a follower was told something. Used by the reader. */
+    /** The rounds since the last reply to any follower. Used by the reader. */
     private int quietRounds;
 
     private volatile boolean closed;
@@ -96,7 +96,7 @@ public final class ChangeLogService extends ChangeLogGrpc.ChangeLogImplBase impl
         }
     }
 
-    /** Sends to each follower what is new. A view is taken once for all. */
+    /** Sends the new changes to each follower, from one shared view. */
     private void round(int rounds) {
         quietRounds = read(rounds) ? 0 : quietRounds + rounds;
         long untilDue =
@@ -111,16 +111,15 @@ public final class ChangeLogService extends ChangeLogGrpc.ChangeLogImplBase impl
     }
 
     /**
-     * Sends what is new.
+     * Sends the new changes, and returns whether there were any.
      *
-     * @param rounds that have passed since the last time
-     * @return whether there was anything
+     * @param rounds the number of rounds since the previous call
      */
     private boolean read(int rounds) {
         boolean[] told = new boolean[1];
         leaderlessRounds = group.leadership().leaderRaftAddress().isEmpty() ? leaderlessRounds + rounds : 0;
         if (leaderlessRounds > LEADERLESS_ROUNDS_MAX) {
-            // It may be cut off, while the group goes on elsewhere.
+            // This replica may be partitioned from a group that is still working.
             followers.forEach(follower -> follower.refuse(unavailable()));
             return false;
         }

@@ -17,12 +17,12 @@ import java.util.Set;
 
 /** One client that follows the log. {@link #send} is called by one thread; {@link #refuse} by any. */
 final class Follower {
-    /** Changes of one reply, where log entries do not have more. */
+    /** The maximum number of changes in one reply, unless a single log entry has more. */
     private static final int REPLY_CHANGES = 1000;
-    /** Log entries that are looked at for one reply: a filter may match none. */
+    /** The maximum number of log entries that are scanned for one reply, because a filter may match none. */
     private static final int REPLY_ENTRIES = 10_000;
 
-    /** One minute. Then the position is sent without changes: the client's last one would expire with the retention. */
+    /** After one minute without changes, the position is sent anyway, so that the client's position does not expire. */
     private static final int QUIET_ROUNDS_MAX = 6000;
     /** Five seconds. */
     private static final int ROUNDS_WITHOUT_LOG_MAX = 500;
@@ -31,14 +31,14 @@ final class Follower {
     private final ServerCallStreamObserver<FollowReply> client;
     private final Set<ChangeKind> kinds = EnumSet.noneOf(ChangeKind.class);
     private Runnable atEnd = () -> {};
-    /** Where the client is; empty before the first round. */
+    /** The position of the client, which is empty before the first round. */
     private Optional<ChangePosition> position = Optional.empty();
 
-    /** That have passed since this follower was looked at. */
+    /** The rounds since this follower was last polled. */
     private int rounds;
 
     private int roundsWithoutLog;
-    /** Since the last reply. */
+    /** The rounds since the last reply. */
     private int quietRounds;
 
     private boolean isCurrent;
@@ -50,16 +50,16 @@ final class Follower {
         kinds.addAll(request.getKindsList());
     }
 
-    /** Called by the method of the call, before it returns. */
+    /** Registers a task for the end of the call. The gRPC method must do this before it returns. */
     void onEnd(Runnable task) {
         atEnd = task;
         client.setOnCancelHandler(this::end);
     }
 
     /**
-     * This replica has no log. One that was just made gets it from the others.
+     * Handles a round in which this replica has no change log. A new replica has yet to receive it from its peers.
      *
-     * @param applied index of the replica's state; 0: it has none
+     * @param applied the index of the replica's state, or 0 if it has none
      */
     synchronized void missLog(long applied) {
         roundsWithoutLog += rounds;
@@ -76,7 +76,7 @@ final class Follower {
                         + " upgrade finalize)");
     }
 
-    /** Called in each round, with the number of those that it stands for. Returns whether the client may get something now. */
+    /** Counts the rounds that have passed, and returns whether a reply to the client is due. */
     synchronized boolean isDue(int passed) {
         rounds += passed;
         return position.isEmpty()
@@ -90,7 +90,7 @@ final class Follower {
         return position.isEmpty() ? 1 : Math.max(1, interval - quietRounds - rounds);
     }
 
-    /** Sends what is new, as much as the client takes. Returns whether something was sent. */
+    /** Sends as many new changes as the client accepts, and returns whether anything was sent. */
     synchronized boolean send(ChangeLogReader log) {
         quietRounds += rounds;
         rounds = 0;
@@ -104,7 +104,7 @@ final class Follower {
         return quietRounds == 0;
     }
 
-    /** Sends one reply; false if there is nothing to tell. */
+    /** Sends one reply, or returns false if there is nothing to send. */
     private boolean sendPart(ChangeLogReader log) {
         boolean first = position.isEmpty();
         ChangePosition from = position.orElseGet(() -> start(log));

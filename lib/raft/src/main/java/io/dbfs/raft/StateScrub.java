@@ -10,15 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies the stored state of a replica once in an interval. Each member has its own minutes for it by the clock, so that two voters do
- * not find damage, and stop, at the same time: the rest might be no majority. Used by one thread.
+ * Periodically verifies the stored state of a replica. Each member has its own time slot, because quorum could be lost
+ * if two voters found damage and stopped at the same time. Used by one thread.
  */
 public final class StateScrub {
     /** The default interval. */
     public static final Duration DEFAULT_INTERVAL = Duration.ofDays(14);
 
     private static final Logger LOG = LoggerFactory.getLogger(StateScrub.class);
-    /** Enough to verify a state and to refill it, and for clocks that differ. */
+    /** The length of a time slot, which allows for verifying a state, rebuilding it, and clock skew. */
     static final Duration TURN = Duration.ofMinutes(20);
 
     private final ReplicatedGroup group;
@@ -51,7 +51,9 @@ public final class StateScrub {
         LOG.debug("the state of replica {} was verified", self.get());
     }
 
-    /** Whether the member with this address verifies in this turn. Each of them has one turn in each interval, of its own. */
+    /**
+     * Returns whether a time slot belongs to the member with this address. Each member has one slot in each interval.
+     */
     static boolean isTurnOf(String address, List<Member> members, long turn, long intervalTurns) {
         List<String> addresses =
                 members.stream().map(Member::raftAddress).sorted().toList();

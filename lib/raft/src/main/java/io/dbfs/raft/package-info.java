@@ -1,4 +1,8 @@
-/** The durable store of a replica, which supports checkpoints and restores, and the report of damaged storage. */
+/**
+ * The parts that the supernode and the clusters share around a Raft group: replies, the change log service and
+ * maintenance. Start with {@link Replies}, which maps failures to refusals, and {@link DurableKvStore}, the contract of
+ * a replica's stored state.
+ */
 @NullMarked
 package io.dbfs.raft;
 

@@ -31,7 +31,7 @@ final class ClusterChanges implements AutoCloseable {
     @GuardedBy("this")
     private final Set<Long> files = new LinkedHashSet<>();
 
-    /** Where the logs are with {@link #files}. */
+    /** The log positions that correspond to {@link #files}. */
     @GuardedBy("this")
     private final Map<Integer, ChangePosition> positions = new HashMap<>();
 
@@ -72,7 +72,7 @@ final class ClusterChanges implements AutoCloseable {
     }
 
     private static FollowRequest from(Positions start, int cluster) {
-        // Of all kinds: where the index is in the log must include whatever came last.
+        // Request all kinds of changes, because the position of the index must include the latest one.
         FollowRequest.Builder request = FollowRequest.newBuilder().setIntervalMillis(INTERVAL_MILLIS);
         start.of(cluster).ifPresentOrElse(request::setAfter, () -> request.setSinceNanos(start.sinceNanos()));
         return request.build();
@@ -108,7 +108,7 @@ final class ClusterChanges implements AutoCloseable {
         public void onEnd(FsException reason) {
             synchronized (ClusterChanges.this) {
                 if (reason.errno() == Errno.EOPNOTSUPP) {
-                    // It is still of the previous release; tried again with the next followAll.
+                    // The cluster still runs the previous release. The next followAll tries again.
                     followers.remove(cluster);
                     return;
                 }

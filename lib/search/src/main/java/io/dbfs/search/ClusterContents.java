@@ -25,12 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks clusters for sizes and times of files. A cluster that does not answer is left alone for a while. Used by one thread, except
- * for {@link #expectAnswer}.
+ * Asks clusters for the sizes and times of files, and backs off from a cluster that does not respond. Used by one
+ * thread, except for {@link #expectAnswer}.
  */
 public final class ClusterContents {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterContents.class);
-    /** Of one request. */
+    /** The maximum number of files in one request. */
     static final int FILES_MAX = 1000;
 
     private static final long TIMEOUT_SECONDS = 5;
@@ -110,7 +110,7 @@ public final class ClusterContents {
             }
         }
         LOG.debug("cluster {} does not tell sizes now", cluster);
-        // The longer it took, the less often.
+        // The longer the failed attempt took, the longer the backoff.
         long now = nanoTime.getAsLong();
         silentUntil.put(cluster, now + Math.max(PAUSE_MIN_NANOS, 2 * (now - begin)));
         return Optional.empty();

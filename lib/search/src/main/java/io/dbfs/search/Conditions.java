@@ -25,7 +25,7 @@ final class Conditions {
     private static final int TEXT_MAX = 255;
     private static final int GLOB_MAX = 1024;
     private static final int TAGS_MAX = 16;
-    /** Of comparing a name, and of finding a directory that may not be known yet. */
+    /** The relative costs of comparing a name, and of looking up a directory that may not be cached. */
     private static final float NAME_COST = 100;
 
     private static final float PLACE_COST = 1000;
@@ -34,7 +34,7 @@ final class Conditions {
 
     private Conditions() {}
 
-    /** @throws FsException EINVAL if the query makes no sense */
+    /** @throws FsException EINVAL if the query is invalid */
     static Query of(FindQuery query, Places places) {
         Conditions conditions = new Conditions();
         conditions.addText(query.getText());

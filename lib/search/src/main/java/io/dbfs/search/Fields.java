@@ -20,34 +20,34 @@ import org.apache.lucene.util.BytesRef;
 
 /** The fields of the index. Each name of an inode is a document. A change of them needs another {@link #VERSION}. */
 final class Fields {
-    /** An index of another version is built anew. */
+    /** An index with a different version is rebuilt. */
     static final String VERSION = "1";
 
-    /** As term, and as value {@link #ID}. */
+    /** The inode number as a term. {@link #ID} has it as a value. */
     static final String INODE = "inode";
 
     static final String ID = "id";
-    /** As bytes; for sorting, and to check what the grams have found. */
+    /** The name as bytes, for sorting and for verifying the matches of trigrams. */
     static final String NAME = "name";
 
     static final String GRAM = "gram";
     static final String DIRECTORY = "directory";
-    /** Of the directory's entry; with inode and directory it identifies a name. */
+    /** The cookie of the directory entry. Together with the inode and the directory, it identifies a name. */
     static final String COOKIE = "cookie";
 
     static final String TYPE = "type";
     static final String UID = "uid";
     static final String GID = "gid";
-    /** Of regular files. */
+    /** Only regular files have a size. */
     static final String SIZE = "size";
 
     static final String MTIME = "mtime";
 
     /** Missing from documents of release 0.3. They need no rebuild, because any change of a file replaces its documents. */
     static final String CTIME = "ctime";
-    /** Key alone, and key with value. */
+    /** Each tag is indexed by its key, and by its key and value. */
     static final String TAG = "tag";
-    /** The file's cluster, while it has not told size and time. */
+    /** The file's cluster, until that has reported the size and times. */
     static final String UNSIZED = "unsized";
 
     /** Longer values are indexed by their SHA-256: a term of the index has at most 32 KiB. */

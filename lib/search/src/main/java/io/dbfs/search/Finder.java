@@ -46,9 +46,9 @@ final class Finder {
     }
 
     /**
-     * Searches what an index has now.
+     * Searches the current contents of an index.
      *
-     * @throws FsException EINVAL if the request makes no sense, or takes too long
+     * @throws FsException EINVAL if the request is invalid or takes too long
      */
     FindReply find(DirectoryReader reader) throws IOException {
         int limit = request.getLimit();

@@ -58,7 +58,7 @@ public final class Freshness {
     }
 
     /**
-     * Blocks until then.
+     * Blocks until the index has caught up.
      *
      * @param deadlineNanos by the clock of this object
      * @throws FsException ETIMEDOUT if a group does not answer, or the index does not catch up
@@ -201,7 +201,7 @@ public final class Freshness {
                 : query(group, position, now + LEADER_NANOS, CALL_NANOS);
     }
 
-    /** Has mounts ship what they have done under directory leases. */
+    /** Asks mounts to flush the changes that they have made under directory leases. */
     private void awaitJournals(long deadlineNanos) throws InterruptedException {
         try (LeaderCalls.Call<AwaitJournalsRequest, JournalReply> call = leaders.start(
                 GroupLogs.NAMES,

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * A pattern for whole names as in glob(7): {@code *}, {@code ?}, {@code [a-z]}, {@code [!a-z]}; a backslash takes away the meaning of the
- * next character. As with {@code find -name}, a star also matches a leading dot. Matching takes at most the product of both lengths.
- * Immutable.
+ * A pattern for whole names as in glob(7): {@code *}, {@code ?}, {@code [a-z]} and {@code [!a-z]}. A backslash escapes
+ * the next character. As with {@code find -name}, a star also matches a leading dot. Matching takes at most the product
+ * of both lengths. Immutable.
  */
 final class Glob {
     private static final int STAR = -1;
@@ -26,9 +26,9 @@ final class Glob {
     private record Part(int symbol, IntPredicate members) {}
 
     /**
-     * Reads a pattern.
+     * Parses a pattern.
      *
-     * @throws FsException EINVAL for a set or a backslash without an end
+     * @throws FsException EINVAL for an unterminated set or a trailing backslash
      */
     Glob(byte[] pattern, boolean ignoresCase) {
         this.ignoresCase = ignoresCase;
@@ -113,7 +113,7 @@ final class Glob {
                 part++;
                 at++;
             } else if (star >= 0) {
-                // The last star takes one more; earlier ones need not be tried again.
+                // The last star consumes one more character. Earlier stars need no backtracking.
                 part = star + 1;
                 at = ++starAt;
             } else {
@@ -123,7 +123,7 @@ final class Glob {
         return part == parts.size() || (part == parts.size() - 1 && last().symbol == STAR);
     }
 
-    /** Parts that every matching name has, with small letters. */
+    /** Returns the substrings that every matching name contains, in lower case. */
     List<Literal> literals() {
         List<Literal> literals = new ArrayList<>();
         int begin = 0;

@@ -12,11 +12,11 @@ import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.util.BytesRef;
 
 /**
- * The three bytes from each position of a name on, with small letters. Two zero bytes follow the name, so that shorter parts are the
- * beginning of a gram, too.
+ * The trigrams of a name in lower case. Two zero bytes are appended to the name, so that every shorter substring is the
+ * prefix of a trigram.
  */
 final class Grams {
-    /** Bytes. */
+    /** The length of a trigram in bytes. */
     static final int LENGTH = 3;
 
     private Grams() {}
@@ -32,7 +32,7 @@ final class Grams {
                 .toList();
     }
 
-    /** Finds the names that may have this part: all that have it, and some others. */
+    /** Returns a query for the names that contain this substring. It can have false positives. */
     static Query query(String field, Glob.Literal part) {
         byte[] text = part.isEnd() ? Arrays.copyOf(part.folded(), part.folded().length + LENGTH - 1) : part.folded();
         if (text.length < LENGTH) {

@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class IndexFeed implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IndexFeed.class);
-    /** Clocks of leaders differ: writes from this long before the index was begun are looked at again. */
+    /** The clocks of leaders differ, so writes from this long before the start of the build are indexed again. */
     private static final long CLOCK_DIFFERENCE_NANOS = TimeUnit.MINUTES.toNanos(10);
-    /** Changes that are taken in before any of them can be found. */
+    /** The maximum number of changes that are indexed before they become visible. */
     private static final int BATCH = 10_000;
 
     private static final long COMMIT_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -50,7 +50,7 @@ public final class IndexFeed implements AutoCloseable {
     /** Taken from the logs and not indexed yet: a step that fails must not lose them. Used by the thread that steps. */
     private final Set<Long> changed = new LinkedHashSet<>();
 
-    /** Where the logs are with {@link #changed}. */
+    /** The log positions that correspond to {@link #changed}. */
     private final Map<Integer, ChangePosition> positions = new HashMap<>();
 
     private long committedAt;
@@ -68,10 +68,10 @@ public final class IndexFeed implements AutoCloseable {
     private int waiting;
 
     /**
-     * Goes on with what the store was committed with.
+     * Resumes from the positions of the store's last commit.
      *
      * @param name such as "search index", for messages
-     * @param stops whether to give up building
+     * @param stops whether to cancel a build
      */
     IndexFeed(
             ReplicatedGroup names,
@@ -96,7 +96,7 @@ public final class IndexFeed implements AutoCloseable {
         reached = committed.isEmpty() ? Optional.empty() : Optional.of(Positions.parse(committed));
     }
 
-    /** How far the index is; empty while it is being built. */
+    /** Returns the log positions of the index, or nothing while it is being built. */
     synchronized Optional<Positions> reached() {
         return reached;
     }
@@ -121,7 +121,7 @@ public final class IndexFeed implements AutoCloseable {
                 .isPresent();
     }
 
-    /** Whether a cluster has told the sizes of all its files. */
+    /** Returns whether a cluster has reported the sizes of all its files. */
     boolean isSized(int cluster) throws IOException {
         return store.unsized(cluster, 1).isEmpty();
     }
@@ -137,9 +137,10 @@ public final class IndexFeed implements AutoCloseable {
     }
 
     /**
-     * Takes in what has changed since the last call; the first one builds the index, if there is none. Returns whether there is more.
+     * Indexes the changes since the last call, and returns whether more are pending. The first call builds the index if
+     * there is none.
      *
-     * @throws FsException if the index has missed changes, and has to be built anew: ERANGE, ESTALE
+     * @throws FsException ERANGE or ESTALE if the index has missed changes and must be rebuilt
      */
     boolean step() throws IOException {
         Optional<Positions> before = reached();
@@ -248,7 +249,10 @@ public final class IndexFeed implements AutoCloseable {
         LOG.info("the {} is complete", name);
     }
 
-    /** Where the log of names is before the index is built; empty while the names of an earlier release are not indexed. */
+    /**
+     * Returns the position of the namespace's log before a build, or nothing while the names of an earlier release are
+     * not indexed.
+     */
     private Optional<ChangePosition> beginning() {
         try (StateView view = names.view(KvStore.NEWEST)) {
             boolean complete = new NamesReader(view).index().progress().getComplete();

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps an index of this process open and up to date, on a thread of its own. Whatever goes wrong, nobody else notices: the index is
- * opened again later, and built anew if it is damaged or has missed something. Thread-safe.
+ * Keeps an index of this process open and up to date, on its own thread. A failure does not affect the rest of the
+ * process: the index is reopened later, and is rebuilt if it is damaged or has missed changes. Thread-safe.
  */
 public final class IndexRunner<I extends InodeIndex> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IndexRunner.class);
@@ -94,7 +94,6 @@ public final class IndexRunner<I extends InodeIndex> implements AutoCloseable {
         contents = new ClusterContents(groups, channels, time.monotonic());
     }
 
-    /** Begins to work. */
     public void start() {
         Future<?> unused = thread.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -204,7 +203,7 @@ public final class IndexRunner<I extends InodeIndex> implements AutoCloseable {
         }
     }
 
-    /** Ends the work. What has not been committed is read again from the change logs by the next process. */
+    /** Stops indexing. The next process reads uncommitted changes from the change logs again. */
     @Override
     public void close() {
         if (closed) {

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the index stores of an inode.
+ * The data that the index stores for an inode.
  *
- * @param names all of them; none: it is not found
- * @param tags xattrs user.tag.*, without that prefix
- * @param contents of a regular file; empty if its cluster has not said yet
+ * @param names all its names; an inode without names is not found
+ * @param tags the extended attributes user.tag.*, without that prefix
+ * @param contents the size and times of a regular file, once its cluster has reported them
  */
 public record IndexedInode(
         Inode inode, List<NamedInode> names, Map<ByteString, ByteString> tags, Optional<Contents> contents) {
@@ -21,7 +21,7 @@ public record IndexedInode(
         tags = Map.copyOf(tags);
     }
 
-    /** The same with what its cluster has said. */
+    /** Returns a copy with the size and times that the cluster has reported. */
     public IndexedInode with(Optional<Contents> newer) {
         return new IndexedInode(inode, names, tags, newer);
     }

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Writes inodes to the index as they are now. Whatever has happened to an inode, this is the answer; it may be repeated, and changes that
- * come in another order end the same. Used by one thread.
+ * Writes the current state of inodes to the index. This handles every kind of change, is idempotent, and does not
+ * depend on the order of changes. Used by one thread.
  */
 public final class InodeIndexer implements InodeIndex {
     /** Further hard links of one inode are not found. */

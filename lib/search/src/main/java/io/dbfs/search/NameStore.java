@@ -47,7 +47,7 @@ public final class NameStore implements AutoCloseable {
             }
             readers = new ReaderManager(writer);
         } catch (IOException | RuntimeException e) {
-            // Otherwise nobody could open it again.
+            // Otherwise, the directory would stay locked.
             IOUtils.closeWhileHandlingException(opened, directory);
             throw e;
         }
@@ -87,7 +87,7 @@ public final class NameStore implements AutoCloseable {
         writer.deleteDocuments(Fields.inode(inode));
     }
 
-    /** At most {@code limit} files of a cluster that had not told their sizes when they were written here. */
+    /** Returns at most {@code limit} files that were indexed before their cluster had reported their sizes. */
     public List<Long> unsized(int cluster, int limit) throws IOException {
         return read(reader -> {
             List<Long> files = new ArrayList<>();
@@ -110,7 +110,7 @@ public final class NameStore implements AutoCloseable {
         readers.maybeRefreshBlocking();
     }
 
-    /** Writes everything to the disk, with a few words to go on from. */
+    /** Makes the index durable, together with the data that is needed to resume. */
     public void commit(Map<String, String> data) throws IOException {
         Map<String, String> versioned = new HashMap<>(data);
         versioned.put(VERSION_KEY, Fields.VERSION);
@@ -118,7 +118,7 @@ public final class NameStore implements AutoCloseable {
         writer.commit();
     }
 
-    /** Runs a query on what can be seen now. */
+    /** Runs a query on the index as of the last refresh. */
     public <R> R read(Reading<R> query) throws IOException {
         DirectoryReader reader = readers.acquire();
         try {
@@ -135,12 +135,12 @@ public final class NameStore implements AutoCloseable {
         R on(DirectoryReader reader) throws IOException;
     }
 
-    /** Names that can be seen. */
+    /** Returns the number of names as of the last refresh. */
     public long names() throws IOException {
         return read(DirectoryReader::numDocs);
     }
 
-    /** Of the files on the disk. */
+    /** Returns the size of the index on disk. */
     public long bytes() throws IOException {
         long bytes = 0;
         for (String file : directory.listAll()) {
@@ -149,7 +149,7 @@ public final class NameStore implements AutoCloseable {
         return bytes;
     }
 
-    /** What has not been committed is lost. */
+    /** Discards uncommitted changes. */
     @Override
     public void close() throws IOException {
         try (directory;

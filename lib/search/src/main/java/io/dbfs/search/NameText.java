@@ -29,12 +29,12 @@ final class NameText {
         return Arrays.copyOf(symbols, count);
     }
 
-    /** The same name with small letters. */
+    /** Returns the name in lower case. */
     static byte[] fold(byte[] name) {
         return isAscii(name) ? foldAscii(name) : bytes(fold(symbols(name)));
     }
 
-    /** The same symbols with small letters. */
+    /** Returns the symbols in lower case. */
     static int[] fold(int[] symbols) {
         return Arrays.stream(symbols).map(NameText::fold).toArray();
     }
@@ -93,7 +93,7 @@ final class NameText {
         return isCanonical(character(name, at, length), length) ? length : 0;
     }
 
-    /** Excludes longer forms than necessary, surrogates, and what is beyond Unicode: RFC 3629. */
+    /** Rejects overlong encodings, surrogates and values beyond Unicode, as RFC 3629 requires. */
     private static boolean isCanonical(int character, int length) {
         return switch (length) {
             case 3 -> character >= 0x800 && (character < 0xD800 || character > 0xDFFF);

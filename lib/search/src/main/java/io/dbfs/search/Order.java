@@ -16,8 +16,8 @@ import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order in which a search returns names, and positions in it. What a request sorts by comes first, then the names' identities: no two
- * names are equal, so that a page can begin after any of them, also after one that is gone.
+ * The order of search results, and positions in it. Results are sorted by the requested field and then by the identity
+ * of the name. The order is total, so a page can start after any name, even a deleted one.
  */
 final class Order {
     private final FindRequest request;
@@ -61,10 +61,10 @@ final class Order {
     }
 
     /**
-     * Where the request wants to go on; null: at the beginning.
+     * Returns the position after which the request continues, or null for the first page.
      *
-     * @param lastDocument the highest number of a document in the index
-     * @throws FsException EINVAL for a position that is not of this order
+     * @param lastDocument the highest document number in the index
+     * @throws FsException EINVAL if the position belongs to a different order
      */
     @Nullable
     FieldDoc after(int lastDocument) {

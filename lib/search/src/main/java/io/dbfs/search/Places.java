@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The directories below another one whose contents a user may be able to see. For one query: remembers the directories it has looked at,
- * so that a million names in one cost no more than one name. Used by one thread.
+ * Decides which directories of a tree a user may be able to list. It caches the answers for one query, so that each
+ * directory is checked once. Used by one thread.
  */
 final class Places {
     private static final ByteString ACCESS_LIST = ByteString.copyFromUtf8("system.posix_acl_access");
@@ -41,12 +41,12 @@ final class Places {
 
     private void forget() {
         known.clear();
-        // What is above does not matter: who asks may use the directory that he names.
+        // The ancestors do not matter, because the caller has access to the directory that it names.
         known.put(top, true);
         known.putIfAbsent(InodeId.ROOT.value(), false);
     }
 
-    /** Whether names in this directory may be told. */
+    /** Returns whether the names in this directory may be returned. */
     boolean contains(long directory) {
         if (known.size() >= REMEMBERED_MAX) {
             forget();
@@ -70,7 +70,7 @@ final class Places {
         return found;
     }
 
-    /** An access list may permit more; who asks checks that. */
+    /** An ACL may permit more than the mode. The caller checks that. */
     private boolean isOpen(Inode directory) {
         if (viewer.isEmpty()) {
             return true;

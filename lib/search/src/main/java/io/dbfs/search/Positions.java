@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How far the index is in each group's change log. Immutable.
+ * The position of an index in each group's change log. Immutable.
  *
- * <p>A cluster that has told nothing yet is followed from the time on at which the index was begun.
+ * <p>A cluster without a position is followed from the time at which the build started.
  */
 final class Positions {
     /** A pseudo-group whose index is the {@link Failovers#count} that is accounted for. Earlier releases can parse this form. */
@@ -25,7 +25,7 @@ final class Positions {
         this.byGroup = Map.copyOf(byGroup);
     }
 
-    /** Of an index that is begun; nanoseconds since the epoch. */
+    /** Returns the positions of an index whose build starts at this time, in nanoseconds since the epoch. */
     static Positions since(long nanos, ChangePosition names) {
         return new Positions(nanos, Map.of(GroupLogs.NAMES, names));
     }
@@ -34,7 +34,7 @@ final class Positions {
         return sinceNanos;
     }
 
-    /** From what {@link #toText} returned. */
+    /** Parses the result of {@link #toText}. */
     static Positions parse(Map<String, String> text) {
         Map<Integer, ChangePosition> all = new HashMap<>();
         all.put(FAILOVERS, ChangePosition.getDefaultInstance());
@@ -67,7 +67,7 @@ final class Positions {
         return new Positions(sinceNanos, all);
     }
 
-    /** Of a cluster, or of {@link GroupLogs#NAMES}; empty before anything is known of it. */
+    /** Returns the position for a cluster or for {@link GroupLogs#NAMES}, if it is known. */
     Optional<ChangePosition> of(int group) {
         return Optional.ofNullable(byGroup.get(group));
     }

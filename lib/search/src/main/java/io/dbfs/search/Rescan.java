@@ -10,7 +10,10 @@ import java.util.function.LongSupplier;
  * meanwhile, so quotas remain in force. Used by one thread.
  */
 final class Rescan {
-    /** The wait for a cluster to take over. After that, its files are indexed as unsized, and read again when it answers. */
+    /**
+     * The wait for a failover to complete. After that, files are indexed as unsized, and are read again when their
+     * cluster answers.
+     */
     private static final long TAKEOVER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final InodeIndex store;

@@ -67,7 +67,7 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
             freshness.await(index.feed(), keeper.time().monotonicNanos() + FRESH_NANOS);
         }
         long end = keeper.time().monotonicNanos() + SEARCH_NANOS;
-        // The index first: it refers to nothing that the view does not have.
+        // Open the index first, so that it refers to nothing that the view lacks.
         return index.index().store().read(reader -> {
             try (StateView view = names.view(KvStore.NEWEST)) {
                 return new Finder(
@@ -103,7 +103,7 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
                 .build();
     }
 
-    /** What a thread does for a client. */
+    /** Computes the reply to a client. */
     private interface Answer<T> {
         T get() throws IOException, InterruptedException;
     }

@@ -4,7 +4,7 @@ import io.dbfs.machine.ReplicatedGroup;
 import java.io.IOException;
 import org.apache.lucene.store.Directory;
 
-/** The place of the search index. */
+/** Opens and deletes the storage of the search index. */
 public record SearchStorage(ReplicatedGroup names, Place place) implements IndexRunner.Storage<InodeIndexer> {
     /** Opens a Lucene directory, which the caller closes. */
     @FunctionalInterface

@@ -23,7 +23,7 @@ final class StoredName {
         this.document = document;
     }
 
-    /** Of a document of the whole index. */
+    /** Reads a document by its number in the whole index. */
     static StoredName of(IndexReader index, int document) {
         LeafReaderContext part = index.leaves().get(ReaderUtil.subIndex(document, index.leaves()));
         return new StoredName(part.reader(), document - part.docBase);
@@ -42,7 +42,7 @@ final class StoredName {
         }
     }
 
-    /** 0 if it has none. */
+    /** Returns a numeric field, or 0 if it is absent. */
     long number(String field) {
         try {
             NumericDocValues values = DocValues.getNumeric(part, field);

@@ -15,7 +15,7 @@ import org.apache.lucene.search.TwoPhaseIterator;
 import org.apache.lucene.search.Weight;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a stored value of each name that other conditions have left. */
+/** Checks a stored value of each name that has passed the other conditions. */
 final class ValueQuery extends Query {
     private final float cost;
     private final Values values;

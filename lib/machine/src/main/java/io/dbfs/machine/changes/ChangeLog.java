@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Writes the change log, in the same commit as the changes themselves. Every replica has the same one: what is deleted is decided by
- * the log's elapsed time.
+ * Writes the change log in the same commit as the changes themselves. It is identical on every replica, because expiry
+ * depends only on the log's elapsed time.
  */
 public final class ChangeLog {
     /** Three days and 256 MiB, about two million changes. */
@@ -26,7 +26,7 @@ public final class ChangeLog {
             .setBytes(256L << 20)
             .build();
 
-    /** Minutes that one command deletes; the others follow with the next minute. */
+    /** The maximum number of minutes that one command deletes. The rest is deleted a minute later. */
     private static final int DELETED_AT_ONCE_MAX = 64;
 
     private static final long NANOS_PER_MINUTE = TimeUnit.MINUTES.toNanos(1);
@@ -60,10 +60,10 @@ public final class ChangeLog {
     }
 
     /**
-     * Begins a new log in a state that has none, since it was restored.
+     * Starts a new log in a restored state, which has none.
      *
-     * @param id of the log, which no other log of the group had
-     * @param bytes of all changes before
+     * @param id an ID that no other log of the group has had
+     * @param bytes the size of all earlier changes
      */
     public static void restart(Transaction into, long id, long bytes) {
         putLog(into, id);
@@ -111,7 +111,7 @@ public final class ChangeLog {
             begun.add(first);
             return minutes.size() <= DELETED_AT_ONCE_MAX;
         });
-        // The last one of the list stays: where it ends is not known here.
+        // The last minute of the list is kept, because its end is unknown.
         for (int i = 0; i + 1 < minutes.size(); i++) {
             boolean old = minutes.get(i) < minute - retention.getMinutes()
                     || bytes - begun.get(i).getBytesBefore() > retention.getBytes();

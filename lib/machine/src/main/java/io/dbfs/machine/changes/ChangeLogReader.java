@@ -28,12 +28,12 @@ public final class ChangeLogReader {
         this.log = log;
     }
 
-    /** Empty before the feature level that the log begins with. */
+    /** Returns a reader, or nothing if the group's feature level has no change log. */
     public static Optional<ChangeLogReader> of(StateView view) {
         return ChangeTables.LOG.get(view).map(log -> new ChangeLogReader(view, log));
     }
 
-    /** Who keeps changes from being deleted. */
+    /** Returns the consumers that prevent changes from being deleted. */
     public static List<ChangePin> pins(StateReader state) {
         List<ChangePin> all = new ArrayList<>();
         ChangeTables.PINS.scan(state, (name, pin) -> all.add(pin));
@@ -54,7 +54,7 @@ public final class ChangeLogReader {
     }
 
     /**
-     * Fails if changes after a position are not there any more, or never were.
+     * Fails if the changes after a position have expired, or if the position does not belong to this log.
      *
      * @throws FsException ESTALE, ERANGE
      */
@@ -92,7 +92,7 @@ public final class ChangeLogReader {
         return position(first().getFirstIndex() - 1);
     }
 
-    /** After all changes. */
+    /** Returns the position after the last change. */
     public ChangePosition newest() {
         return position(view.index());
     }
@@ -145,7 +145,7 @@ public final class ChangeLogReader {
     /** The position before the first change at or after a time; the newest one if there is none. */
     public ChangePosition at(long timeNanos) {
         long[] index = {view.index()};
-        // From the oldest minute on, because times are not in order if a clock was corrected.
+        // Search from the oldest minute, because times are not in order if a clock was corrected.
         long[] minute = {0};
         ChangeTables.MINUTES.scan(view, (number, begun) -> {
             boolean before = ChangeLog.timeOf(number, begun) < timeNanos;
@@ -190,7 +190,7 @@ public final class ChangeLogReader {
         return last[0];
     }
 
-    /** The minute that an entry belongs to. A binary search: followers ask for it all the time. */
+    /** Returns the minute that an entry belongs to. It uses a binary search, because followers call it frequently. */
     private long minuteOf(long index) {
         long reached = firstFrom(0).orElseThrow().number;
         long step = 1;
@@ -221,7 +221,7 @@ public final class ChangeLogReader {
     /** Receives changes until it returns false. */
     @FunctionalInterface
     public interface Visitor {
-        /** What the log entry at this index changed; false ends the reading. */
+        /** Receives the changes of the log entry at this index, and returns false to stop. */
         boolean visit(long index, List<Change> changes);
     }
 }

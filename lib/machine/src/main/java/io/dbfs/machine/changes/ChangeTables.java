@@ -13,13 +13,13 @@ import io.dbfs.proto.ChangeSet;
 
 /** The tables of the change log. Their tags are reserved in every state machine. */
 final class ChangeTables {
-    /** By minutes since the epoch: those in which a command was applied. */
+    /** The minutes in which a command was applied, keyed by minutes since 1970. */
     static final Table<Long, ChangeMinute> MINUTES = new Table<>(
             StateMachine.RESERVED_FROM,
             KeyCodec.ofLong(minute -> minute, minute -> minute),
             Codec.of(ChangeMinute.parser()));
 
-    /** What one log entry changed. Old changes go a minute at a time, with one deletion. */
+    /** The changes of each log entry. A whole minute of them expires with one range deletion. */
     static final Table<Place, ChangeSet> SETS = new Table<>(
             StateMachine.RESERVED_FROM + 1,
             KeyCodec.ofLongs(Place::minute, Place::index, Place::new),
@@ -27,17 +27,17 @@ final class ChangeTables {
 
     static final Singleton<ChangeLogRecord> LOG =
             new Singleton<>(StateMachine.RESERVED_FROM + 2, Codec.of(ChangeLogRecord.parser()));
-    /** By the consumer's name. */
+    /** The pins, keyed by the name of their consumer. */
     static final Table<ByteString, ChangePin> PINS =
             new Table<>(StateMachine.RESERVED_FROM + 3, KeyCodec.NAME, Codec.of(ChangePin.parser()));
 
     private ChangeTables() {}
 
     /**
-     * Where a set is.
+     * The key of a change set.
      *
-     * @param minute of the log's time, since the epoch
-     * @param index of the log entry
+     * @param minute the log time in minutes since 1970
+     * @param index the index of the log entry
      */
     record Place(long minute, long index) {}
 }

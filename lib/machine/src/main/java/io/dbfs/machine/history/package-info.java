@@ -1,4 +1,7 @@
-/** The earlier values of keys, which a state machine saves before it changes them, so that snapshots can be read. */
+/**
+ * The history, which consists of the earlier values of keys that snapshots still need. Start with {@link History},
+ * which saves a value before it is overwritten. {@link HistorySweep} removes the values of deleted snapshots.
+ */
 @NullMarked
 package io.dbfs.machine.history;
 

@@ -28,7 +28,7 @@ public final class Applier {
         this.featureLevel = LogState.of(view).level();
     }
 
-    /** The store's whole state was replaced. */
+    /** Reloads the log state after the contents of the store were replaced. */
     public void restored() {
         featureLevel = LogState.of(view).level();
     }

@@ -11,13 +11,13 @@ final class CommandProcessor {
     private final LogState before;
     private boolean decided;
 
-    /** @param before as the previous entry left it */
+    /** @param before the log state after the previous entry */
     CommandProcessor(StateMachine machine, LogState before) {
         this.machine = machine;
         this.before = before;
     }
 
-    /** Whether the entry was more than a repetition. */
+    /** Returns whether the entry contained anything other than retries of applied commands. */
     boolean hasDecided() {
         return decided;
     }
@@ -56,7 +56,7 @@ final class CommandProcessor {
         decided = true;
     }
 
-    /** The entry changes the state without a command. */
+    /** Records that the entry changes the state without a command. */
     void changed() {
         decided = true;
     }

@@ -3,7 +3,7 @@ package io.dbfs.machine.runtime;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** The clock of a leader, whose time goes with each log entry. */
+/** Provides the timestamp that a leader puts into each log entry. */
 public final class LogClock {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 

@@ -5,7 +5,7 @@ import io.dbfs.machine.Transaction;
 import java.nio.ByteBuffer;
 
 /**
- * What one entry of the log asks for. Its first byte is the entry's kind; a replica halts at a kind of a newer version.
+ * An entry of the Raft log. Its first byte is its kind, and a replica halts at a kind that it does not know.
  *
  * @param <R> the result for the proposer
  */

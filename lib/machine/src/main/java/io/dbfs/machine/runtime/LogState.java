@@ -10,12 +10,12 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What the log has established.
+ * The state that the runtime carries from one log entry to the next.
  *
- * @param timeNanos {@link ApplyContext#timeNanos} of the last applied command, 0 before the first
+ * @param timeNanos {@link ApplyContext#timeNanos} of the last applied command, or 0 before the first
  * @param elapsedNanos its {@link ApplyContext#elapsedNanos}
  * @param level the group's feature level
- * @param changeBytes of all changes since the change log began
+ * @param changeBytes the size of all changes since the change log began
  */
 public record LogState(long timeNanos, long elapsedNanos, int level, long changeBytes) {
     /** The most that one entry adds to the elapsed time. Less than the shortest retention, that of stored outcomes. */

@@ -8,16 +8,18 @@ import io.dbfs.machine.StateView;
 import io.dbfs.machine.Transaction;
 import io.dbfs.machine.changes.ChangeLog;
 
-/** Makes the records of a backup a state with which a group can go on. */
+/** Turns the records of a backup into a state from which a group can continue. */
 public final class RestoredState {
     private RestoredState() {}
 
     /**
-     * Completes a store that has all records of a backup. A function of its arguments: each replica of the group gets the same state.
+     * Completes a store that has all records of a backup. The result is deterministic, so each replica gets the same
+     * state.
      *
-     * @param index of the last command before the backup
-     * @param logId of the group's change log from now on, whose earlier positions are not valid any more
-     * @return the index that the state has now. It is above all that the group had, so that numbers made from it are new
+     * @param index the index of the last command before the backup
+     * @param logId the new ID of the group's change log, which invalidates earlier positions
+     * @return the new index of the state. It exceeds every index that the group has used, so numbers derived from it
+     *     are unique
      */
     public static long complete(StateMachine machine, KvStore store, long index, long logId) {
         StateView view = store.live();

@@ -1,4 +1,7 @@
-/** The runtime of every replica around its state machine: log entry format, log time, and the idempotency table. */
+/**
+ * The runtime around every state machine: the format of log entries, the log time and the idempotency table. Start with
+ * {@link Applier}, which turns one {@link LogEntry} into one commit.
+ */
 @NullMarked
 package io.dbfs.machine.runtime;
 

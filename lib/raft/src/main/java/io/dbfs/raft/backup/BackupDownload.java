@@ -37,7 +37,8 @@ public final class BackupDownload {
             throws IOException {
         try (Closer opened = Closer.create()) {
             List<GroupState> groups = new ArrayList<>();
-            // Names first, and nothing read before all are open: until then, no contents of deleted files are dropped.
+            // Open the namespace first, and read nothing until all views are open. Until then, the contents of deleted
+            // files are retained.
             groups.add(open(source.supernode(), opened));
             for (BackupSource.Group cluster : source.clusters()) {
                 groups.add(open(cluster, opened));
@@ -74,7 +75,7 @@ public final class BackupDownload {
         return opened.register(new GroupState(group));
     }
 
-    /** In turn: a view is closed when nothing is read from it for a minute. */
+    /** Reads the groups in turn, because a view expires if it is not read for a minute. */
     private static void copy(List<GroupState> groups, List<BackupWriter> files, PageListener listener)
             throws IOException {
         while (!groups.stream().allMatch(GroupState::isComplete)) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves a group's whole state for backups, if this replica leads. Thread-safe. */
 public final class BackupService extends BackupGrpc.BackupImplBase implements AutoCloseable {
-    /** Each keeps old versions of records on disk. */
+    /** The limit of open views, each of which pins old versions of records on disk. */
     static final int COPIES_MAX = 4;
 
     static final long IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
@@ -149,7 +149,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase implements Au
         }
     }
 
-    /** Closes views that nobody reads any more; called about once a second. */
+    /** Closes idle views. It is called about once per second. */
     public void tick() {
         long now = nanoTime.getAsLong();
         List<Long> idle;

@@ -18,7 +18,7 @@ public interface BackupSource {
     /** Returns the public half of the recovery key, or no bytes if the system is not encrypted. */
     ByteString recoveryKey();
 
-    /** A Raft group, by its name, and the way to its leader. */
+    /** The name of a Raft group, and a connection to its leader. */
     record Group(String name, Leader leader) {}
 
     /** Calls the leader of one group. */

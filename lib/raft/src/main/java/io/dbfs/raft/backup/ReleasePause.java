@@ -1,8 +1,8 @@
 package io.dbfs.raft.backup;
 
-/** Keeps what a group's state no longer refers to from being deleted elsewhere. Thread-safe. */
+/** Pauses the deletion of data that a group's state refers to and that other groups store. Thread-safe. */
 public interface ReleasePause {
-    /** For groups that have nothing deleted elsewhere. */
+    /** The pause for groups that do not delete data in other groups. */
     ReleasePause NONE = new ReleasePause() {
         @Override
         public void begin() {
@@ -15,7 +15,7 @@ public interface ReleasePause {
         }
     };
 
-    /** From now on nothing is deleted that the state refers to now. Each call is followed by one of {@link #end}. */
+    /** Retains everything that the state refers to now, until the matching call of {@link #end}. */
     void begin();
 
     void end();

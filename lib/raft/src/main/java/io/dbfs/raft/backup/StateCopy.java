@@ -24,8 +24,8 @@ final class StateCopy {
     private volatile long lastUseNanos;
 
     /**
-     * @param view closed by {@link #close}
-     * @param pause has begun
+     * @param view is closed by {@link #close}
+     * @param pause a pause that has already begun
      */
     StateCopy(StateView view, long term, ReleasePause pause, long nowNanos) {
         this.view = view;

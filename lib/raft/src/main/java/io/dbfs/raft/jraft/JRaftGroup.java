@@ -59,7 +59,7 @@ final class JRaftGroup implements ReplicatedGroup {
     private static final Logger LOG = LoggerFactory.getLogger(JRaftGroup.class);
     private static final int IN_FLIGHT_MAX = 1024;
     private static final long CLOSE_TIMEOUT_SECONDS = 10;
-    /** Together 30 s: several times the longest election timeout. */
+    /** The attempts take 30 s in total, which is several times the longest election timeout. */
     private static final int RESET_ATTEMPTS = 300;
 
     private static final Executor RESET_PAUSE = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
@@ -188,12 +188,15 @@ final class JRaftGroup implements ReplicatedGroup {
         return node.getLastAppliedLogIndex();
     }
 
-    /** The progress of the snapshot transfer that this replica is receiving, if any. */
+    /** Returns the progress of the Raft snapshot that this replica is receiving, if any. */
     Optional<String> transfer() {
         return snapshots.transfer();
     }
 
-    /** Maintains the state store, takes a snapshot if one is due, and cleans up after transfers. Called about once a second. */
+    /**
+     * Maintains the state store, takes a Raft snapshot if one is due, and cleans up after transfers. It is called about
+     * once per second.
+     */
     void checkStorage() {
         if (!closed.get()) {
             replica.maintainStore();
@@ -270,8 +273,8 @@ final class JRaftGroup implements ReplicatedGroup {
     }
 
     /**
-     * A leader refuses while a change of members is in progress, which its election is as well until its first entry is
-     * committed. Without a majority it gives up both within an election timeout.
+     * Retries, because a leader refuses during a membership change and until its first entry is committed. Without
+     * quorum, it abandons both within an election timeout.
      */
     private void resetPeers(Configuration members, CompletableFuture<Void> changed, int attempts) {
         Status status = changes.isBusy()

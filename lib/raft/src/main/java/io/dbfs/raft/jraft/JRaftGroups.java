@@ -47,15 +47,16 @@ public final class JRaftGroups implements AutoCloseable {
     private static final int QUEUE_SLOTS = 2048;
 
     /**
-     * Per peer, each with up to half a MiB of entries. JRaft's default of 256 exceeds a node's memory: a leader ran out of it
-     * when a replica returned with a long backlog. {@link ReplicationPace} takes effect only once this many are unanswered.
+     * The limit for each peer. A request has up to 512 KiB of entries, so JRaft's default of 256 would exhaust a
+     * leader's memory when a replica returns with a long backlog. {@link ReplicationPace} takes effect only once this
+     * many are unanswered.
      */
     private static final int REQUESTS_IN_FLIGHT_MAX = 4;
 
     private static final int ELECTION_SPREAD_DIVISOR = 4;
     /**
-     * Heartbeats to each follower within an election timeout. JRaft's default of ten caused most of an idle leader's load. TCP
-     * loses none, so a follower needs spare time, not spare heartbeats.
+     * The heartbeats to each follower within an election timeout. JRaft's default of ten would be most of an idle
+     * leader's load, and TCP does not lose heartbeats.
      */
     private static final int HEARTBEATS_PER_ELECTION_TIMEOUT = 5;
     /** A voting replica waits for connections; one unreachable peer must not make it miss the election. */
@@ -116,7 +117,7 @@ public final class JRaftGroups implements AutoCloseable {
         return opened;
     }
 
-    /** Registers what the replicas do and how long it takes. */
+    /** Registers the metrics of the replicas. */
     public void describe(Metrics metrics) {
         times.describe(metrics);
         metrics.gauge(

@@ -48,12 +48,12 @@ final class LeadershipPublisher {
         publish(new Leadership(false, leaderAddress, term));
     }
 
-    /** The leader is unknown. */
+    /** Records that the leader is unknown. */
     void lose() {
         publish(new Leadership(false, "", now.term()));
     }
 
-    /** This replica no longer participates, whatever JRaft reports later. */
+    /** Marks this replica as halted, regardless of what JRaft reports later. */
     synchronized void halt() {
         lose();
         halted = true;

@@ -36,7 +36,7 @@ public final class LostReplica {
         new ReplicaFiles(config.directory(), state, InstantSource.system()).beginRefill();
     }
 
-    /** Whether a replica has no log, no state, and no snapshot to begin with. */
+    /** Returns whether a replica has no log, no state and no initial Raft snapshot. */
     public static boolean isEmpty(GroupConfig config, Path state) {
         return Files.notExists(ReplicaFiles.log(config.directory()))
                 && Files.notExists(ReplicaFiles.snapshot(config.directory()))

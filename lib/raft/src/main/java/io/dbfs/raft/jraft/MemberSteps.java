@@ -6,14 +6,14 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * The steps of a membership change. JRaft rejects a step in which a member is a voter before and a learner afterwards, or the
- * reverse: such a member is none in between. All changes of voters are one step, so that a group never has two voters on its way from
- * one to three.
+ * Divides a membership change into steps. JRaft cannot turn a voter into a learner, or the reverse, in one step, so
+ * such a member leaves the group in between. All voters change in one step, so that a group never has two voters while
+ * it grows from one to three.
  */
 final class MemberSteps {
     private MemberSteps() {}
 
-    /** The sets of members to go through, the last one {@code after}; none if nothing changes. */
+    /** Returns the successive memberships, ending with {@code after}. The list is empty if nothing changes. */
     static List<List<Member>> between(List<Member> before, List<Member> after) {
         List<Member> promoted = changing(before, after, true);
         List<Member> demoted = changing(before, after, false);
@@ -34,7 +34,7 @@ final class MemberSteps {
         return due;
     }
 
-    /** Those of {@code after} with this role that have the other one before. */
+    /** Returns the members that change to this role. */
     private static List<Member> changing(List<Member> before, List<Member> after, boolean votes) {
         return after.stream()
                 .filter(member -> member.votes() == votes && before.contains(new Member(member.raftAddress(), !votes)))

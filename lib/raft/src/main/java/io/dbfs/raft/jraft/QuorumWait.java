@@ -7,7 +7,7 @@ import io.dbfs.rpc.request.ServedRequest.RequestWait;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What the proposals to a leader wait for, if they wait. Thread-safe. */
+/** Describes what a leader's pending proposals are waiting for. Thread-safe. */
 final class QuorumWait implements RequestWait {
     private final NodeImpl node;
     private final StorageFactory storages;
@@ -26,7 +26,7 @@ final class QuorumWait implements RequestWait {
         }
         String silent = silent();
         return "a majority of " + node.getGroupId()
-                // Its own log lacks the next entry.
+                // The leader's own log lacks the next entry.
                 + (storages.lastIndex() <= committed ? ", and the disk of its log" : "")
                 + (silent.isEmpty() ? "" : "; no answer from " + silent);
     }
@@ -36,7 +36,7 @@ final class QuorumWait implements RequestWait {
         try {
             alive = node.listAlivePeers();
         } catch (IllegalStateException e) {
-            // It does not lead any more, and will refuse the proposals.
+            // This replica has lost leadership, and will refuse the proposals.
             return "";
         }
         return node.getCurrentConf().getPeers().stream()

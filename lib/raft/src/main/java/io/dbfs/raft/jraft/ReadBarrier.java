@@ -17,11 +17,12 @@ import java.util.function.LongSupplier;
 /**
  * Confirms that this replica is still the leader before it reads its own state.
  *
- * <p>With leases, JRaft's answer is cached briefly, which saves a switch to its thread: JRaft's lease ends a tenth of the
- * election timeout before another replica can be elected, and the cache uses a fifth of this margin. This also holds for the
- * early election of a leadership transfer: JRaft steps down before it requests one.
+ * <p>With leases, JRaft's answer is cached briefly, which saves a switch to its thread. JRaft's lease expires 10 % of
+ * the election timeout before another replica can be elected, and the cache uses 20 % of this margin. This also holds
+ * for the early election of a leadership transfer, because JRaft steps down before it requests one.
  *
- * <p>That lease is measured with the monotonic clock. After a suspend of the host, a quorum is asked until it has run out.
+ * <p>The lease is measured with the monotonic clock. After the host was suspended, a quorum is asked until the lease
+ * has expired.
  */
 final class ReadBarrier {
     private static final int PROOF_LIFETIME_DIVISOR = 50;

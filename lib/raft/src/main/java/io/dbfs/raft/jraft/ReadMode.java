@@ -3,10 +3,10 @@ package io.dbfs.raft.jraft;
 /** How a leader confirms its leadership before a read. */
 public enum ReadMode {
     /**
-     * By a lease, which a majority's heartbeat replies renew. Costs nothing, but requires that the hosts' clocks run at the same
-     * rate, within a tenth of the election timeout.
+     * The leader holds a lease, which the heartbeat replies of a quorum renew. This needs no message, but the hosts'
+     * clocks must not drift apart by more than 10 % of the election timeout.
      */
     LEASE,
-    /** By a majority, one round trip per batch of reads. Independent of clocks. */
+    /** The leader asks a quorum, with one round trip for each batch of reads. This does not depend on clocks. */
     READ_INDEX
 }

@@ -5,7 +5,10 @@ import java.util.Optional;
 
 /** Backoff for reopening a halted replica. Used by one thread. */
 final class ReopenPolicy {
-    /** Failed attempts in a row before the process ends: a restart may fix what reopening does not. */
+    /**
+     * The number of consecutive failed attempts after which the process exits, because a restart may fix what reopening
+     * does not.
+     */
     static final int ATTEMPTS_MAX = 10;
 
     private static final Duration DELAY_MIN = Duration.ofSeconds(1);

@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** JRaft's state machine callbacks: apply the log to the store, save and load snapshots. Called by one thread. */
+/**
+ * JRaft's state machine callbacks, which apply the log to the store, and save and load Raft snapshots. Called by one
+ * thread.
+ */
 final class Replica extends StateMachineAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 

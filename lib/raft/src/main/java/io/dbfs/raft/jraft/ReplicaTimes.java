@@ -6,15 +6,15 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /**
- * How long the replicas of a process take for what they do. Outlasts a replica that is reopened. Thread-safe.
+ * The latencies and counters of a process's replicas. They survive the reopening of a replica. Thread-safe.
  *
  * @param nanoTime a monotonic clock
- * @param commits from a proposal until its outcome
- * @param logWrites until entries are durable in the log
- * @param snapshots until the snapshot is complete
- * @param applied log entries applied to the state
- * @param pending proposals without an outcome yet
- * @param snapshotBytesReceived downloaded from leaders
+ * @param commits the time from a proposal to its outcome
+ * @param logWrites the time until entries are durable in the log
+ * @param snapshots the time to take a Raft snapshot
+ * @param applied the number of log entries applied to the state
+ * @param pending the number of proposals without an outcome
+ * @param snapshotBytesReceived the bytes of Raft snapshots downloaded from leaders
  */
 record ReplicaTimes(
         LongSupplier nanoTime,

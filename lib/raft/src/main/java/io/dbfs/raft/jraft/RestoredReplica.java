@@ -20,9 +20,11 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Brings a replica back from a backup, when its whole group has lost its data. */
+/** Restores a replica from a backup after its whole group has lost its data. */
 public final class RestoredReplica {
-    /** More than the group had after the backup: others may know the term of its last leader. */
+    /**
+     * Exceeds the number of terms since the backup, because other processes may remember the term of the last leader.
+     */
     private static final long TERM_GAP = 1L << 20;
 
     private RestoredReplica() {}

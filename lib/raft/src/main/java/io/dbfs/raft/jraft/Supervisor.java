@@ -297,7 +297,7 @@ final class Supervisor {
         }
         endQuery();
         try {
-            // It receives the members with the data: until then it is part of no majority.
+            // The replica receives the membership with the data, and is not part of any quorum until then.
             openWith(List.of());
             refilling("is copying its data from " + gate.leader() + " up to index " + commit.getAsLong());
             LOG.info("replica {} {}", name, group.health().detail());

@@ -1,4 +1,8 @@
-/** Replication by JRaft. Only this package and its subpackages depend on JRaft. */
+/**
+ * Replicates a state machine with JRaft, and reopens or rebuilds a replica after a disk failure. Only this package and
+ * its subpackages depend on JRaft. Start with {@link JRaftGroups}, which opens replicas, and then {@link JRaftGroup}
+ * and {@link Replica}.
+ */
 @NullMarked
 package io.dbfs.raft.jraft;
 

@@ -30,7 +30,10 @@ final class SegmentFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger(SegmentFiles.class);
     private static final String SPARE = "spare-";
-    /** Each snapshot frees about what the next minute needs. Without a spare, a segment is filled with zeros first. */
+    /**
+     * Each Raft snapshot frees about as many segments as the next minute needs. Without a spare, a segment is filled
+     * with zeros first.
+     */
     private static final int SPARES_MAX = 8;
 
     private static final long PREALLOCATION_SPACE_MIN = 4L * CAPACITY_BYTES;
@@ -98,7 +101,7 @@ final class SegmentFiles {
                 Files.delete(segment.path());
             }
         }
-        // Before the files are reused under other names.
+        // The removal must be durable before the files are reused under other names.
         DurableFiles.sync(directory);
     }
 

@@ -1,5 +1,6 @@
 /**
- * A replicated log in recycled segment files of equal size: a batch becomes durable by one direct write into allocated blocks.
+ * The Raft log in recycled segment files, in which one direct write into allocated blocks makes a batch durable. It
+ * does not depend on JRaft. Start with {@link SegmentLog}.
  */
 @NullMarked
 package io.dbfs.raft.log;

@@ -11,7 +11,10 @@ import org.rocksdb.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Records damage of a database in a file beside it: mostly reads detect it, and the next start might not. */
+/**
+ * Records damage to a database in a file beside it, because damage is usually found by a read that the next start may
+ * not repeat.
+ */
 final class Damage {
     private static final Logger LOG = LoggerFactory.getLogger(Damage.class);
     private static final String PREFIX = "damage-of-";

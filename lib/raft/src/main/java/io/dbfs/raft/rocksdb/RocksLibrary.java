@@ -13,8 +13,9 @@ public final class RocksLibrary {
     private RocksLibrary() {}
 
     /**
-     * Loads it from a file that is deleted at once. RocksDB alone deletes its file, of 17 MB, only when the process ends in order: each
-     * kill would leave one in the directory for temporary files. Must precede any use of RocksDB, also by JRaft; may be repeated.
+     * Loads the library from a file that is deleted immediately. RocksDB itself deletes its 17 MB temporary file only
+     * at a clean exit, so each kill would leave one behind. This must precede any use of RocksDB, including JRaft's,
+     * and may be repeated.
      */
     public static void load() {
         try {

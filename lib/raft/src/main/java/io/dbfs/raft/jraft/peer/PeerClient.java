@@ -205,7 +205,7 @@ public final class PeerClient implements RpcClient {
         ENTRIES,
         /** Heartbeats, votes, and other short urgent messages. */
         CONTROL,
-        /** Snapshots and their files. */
+        /** Raft snapshots and their files. */
         SNAPSHOTS;
 
         static PeerLane of(PeerCall call, Object request) {

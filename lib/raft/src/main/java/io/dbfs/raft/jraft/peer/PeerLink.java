@@ -78,7 +78,7 @@ final class PeerLink {
     @GuardedBy("this")
     private @Nullable IOException end;
 
-    /** When the peer last became silent with requests pending; 0 after a reply. */
+    /** The time since which the peer has not answered pending requests, or 0 after a reply. */
     @GuardedBy("this")
     private long silentSinceNanos;
 
@@ -225,7 +225,7 @@ final class PeerLink {
         return taken;
     }
 
-    /** Fails a request that has timed out, and closes the connection if the peer is silent altogether. */
+    /** Fails a request that has timed out, and closes the connection if the peer does not respond at all. */
     private void late(long id) {
         Pending overdue;
         boolean silent;

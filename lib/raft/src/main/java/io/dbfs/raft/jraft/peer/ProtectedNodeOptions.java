@@ -20,7 +20,7 @@ public final class ProtectedNodeOptions extends NodeOptions {
         return security;
     }
 
-    /** Is to be told the members of the group, and its proposals. */
+    /** Returns the pacer, which must be notified of the group's members and proposals. */
     public ReplicationPace pace() {
         return pace;
     }

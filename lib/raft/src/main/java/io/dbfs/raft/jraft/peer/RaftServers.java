@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The Raft services of this process, one for each address, shared by the groups with a replica there. Thread-safe. */
 public final class RaftServers {
-    /** A replica that fetches a snapshot occupies one, so there are more than groups in a process. */
+    /** A replica that fetches a Raft snapshot occupies a thread, so there are more threads than groups in a process. */
     private static final int THREADS_MAX = 8;
 
     private static final int QUEUED_MAX = 4096;

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * times as long as usual, all followers get their entries at once, and a {@link FollowerRace} chooses again. Thread-safe.
  */
 public final class ReplicationPace {
-    /** Between two replies, and so also how far a paced replica lags. */
+    /** The pause between two replies, which is also the lag of a paced replica. */
     static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** After this time, the choice of followers is repeated even if no commit was late. */
@@ -74,7 +74,7 @@ public final class ReplicationPace {
     @GuardedBy("this")
     private int proposals;
 
-    /** Since when proposals have waited without any of them completing. */
+    /** The time since which proposals have been pending without any of them completing. */
     @GuardedBy("this")
     private long waitingNanos;
 

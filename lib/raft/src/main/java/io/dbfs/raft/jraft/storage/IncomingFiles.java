@@ -58,7 +58,7 @@ final class IncomingFiles {
         return Files.exists(complete(file));
     }
 
-    /** How much of a file is there. */
+    /** Returns how many bytes of a file have been received. */
     long bytesOf(RaftSnapshotFile file) throws IOException {
         if (isComplete(file)) {
             return file.bytes();

@@ -12,7 +12,7 @@ import io.dbfs.raft.DurableKvStore;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The snapshot with which a replica without a log begins. */
+/** The Raft snapshot from which a replica without a log starts. */
 public final class InitialRaftSnapshot {
     private InitialRaftSnapshot() {}
 

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a snapshot: a checkpoint of the state in a subdirectory. */
+/** The files of a Raft snapshot, which is a checkpoint of the state in a subdirectory. */
 public final class RaftSnapshotFiles {
     private static final String CHECKPOINT = "state";
     private static final Pattern NAME = Pattern.compile(CHECKPOINT + "/\\w[\\w.-]{0,127}");

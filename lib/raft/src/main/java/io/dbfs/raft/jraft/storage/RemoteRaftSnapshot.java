@@ -35,7 +35,7 @@ final class RemoteRaftSnapshot {
 
     private static final Pattern URI = Pattern.compile(Snapshot.REMOTE_SNAPSHOT_URI_SCHEME + "(.+)/([0-9]{1,19})");
 
-    /** What the snapshot consists of. */
+    /** The metadata and the files of a Raft snapshot. */
     record Listing(SnapshotMeta meta, List<RaftSnapshotFile> files) {}
 
     private final RaftClientService client;

@@ -26,7 +26,7 @@ public final class ReplicaFiles {
     private static final String MEMBERS = "members";
     private static final String REFILLING = "refilling";
     private static final String DAMAGED = ".damaged-";
-    /** Per directory, so that repeated damage does not fill the disk. */
+    /** The limit for each directory, so that repeated damage does not fill the disk. */
     private static final int SET_ASIDE_MAX = 2;
 
     private static final DateTimeFormatter TIME =

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** JRaft's storage factory: the defaults, except for the log and the snapshots. */
+/** Provides JRaft's default storage, except for the log and the Raft snapshots. */
 public final class StorageFactory extends DefaultJRaftServiceFactory {
     private final Executor background;
     private final LatencyHistogram writes;

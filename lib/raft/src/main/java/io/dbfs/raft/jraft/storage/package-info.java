@@ -1,4 +1,8 @@
-/** JRaft's storage: the log on segment files, and the locations of log, state and snapshots. */
+/**
+ * Stores a replica's log and Raft snapshots for JRaft, and transfers Raft snapshots between replicas. Start with
+ * {@link StorageFactory}. {@link ReplicaFiles} defines the directories, and {@link RaftSnapshotReceiver} resumes
+ * downloads.
+ */
 @NullMarked
 package io.dbfs.raft.jraft.storage;
 
