@@ -25,7 +25,7 @@ final class LostWritesTest {
         writer = mount.create("file");
         mount.write(writer, 0, "refused");
         servers.refuse("Contents/Execute", Errno.ENOSPC);
-        mount.fileSystem.flusher.commitAllNow();
+        mount.fileSystem.mount.flusher.commitAllNow();
         servers.refuse("", Errno.EIO);
     }
 

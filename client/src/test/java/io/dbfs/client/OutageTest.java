@@ -109,10 +109,12 @@ final class OutageTest {
         assertEquals("accepted", new String(mount.get("file"), StandardCharsets.UTF_8));
         assertEquals(
                 List.of(fd.inode().value()),
-                mount.fileSystem.flusher.stalled().stream().map(SlowWait::inode).toList());
+                mount.fileSystem.mount.flusher.stalled().stream()
+                        .map(SlowWait::inode)
+                        .toList());
         outage.end();
         Await.until("the data is committed", () -> committed("file").equals("accepted"));
-        Await.until("the file is closed", () -> mount.fileSystem.open.get(fd.inode()) == null);
+        Await.until("the file is closed", () -> mount.fileSystem.mount.open.get(fd.inode()) == null);
     }
 
     @Test
@@ -297,7 +299,7 @@ final class OutageTest {
 
     @Test
     void theClusterTellsWhetherItStillHasTheNodesOfAChunk() {
-        HomeCluster home = mount.fileSystem.homes.of(new ClusterId(1));
+        HomeCluster home = mount.fileSystem.mount.homes.of(new ClusterId(1));
         ChunkPlacement chunk = home.placements().take(1, Set.of());
         assertFalse(home.contents().hasLostNodesOf(chunk));
         assertTrue(home.contents().hasLostNodesOf(chunk.on(List.of(new ChunkReplica(new NodeId(1), "127.0.0.1:1")))));
@@ -336,7 +338,7 @@ final class OutageTest {
         TestMount waiting = system.patientMount(placements);
         Fd fd = waiting.create("file");
         waiting.write(fd, 0, random(200_000));
-        waiting.fileSystem.homes.of(new ClusterId(1)).placements().expire();
+        waiting.fileSystem.mount.homes.of(new ClusterId(1)).placements().expire();
         placements.hold();
         FutureTask<Boolean> sync = new FutureTask<>(() -> waiting.fsync(fd), true);
         DaemonThreads.start("program", sync);

@@ -367,13 +367,13 @@ final class PosixTest {
         HandleId handle = here.fileSystem.openDirectory(Caller.ROOT, directory);
         there.fileSystem.removeDirectory(Caller.ROOT, InodeId.ROOT, Name.of(name));
         // As for the supernode's next list of orphans.
-        assertFalse(here.fileSystem.tryRelease(directory));
-        assertTrue(there.fileSystem.tryRelease(directory));
+        assertFalse(here.fileSystem.mount.tryRelease(directory));
+        assertTrue(there.fileSystem.mount.tryRelease(directory));
         assertArrayEquals(new byte[] {1}, here.fileSystem.getXattr(Caller.ROOT, directory, key));
         here.fileSystem.setXattr(Caller.ROOT, directory, key, new byte[] {2}, XattrMode.REPLACE);
         assertArrayEquals(new byte[] {2}, here.fileSystem.getXattr(Caller.ROOT, directory, key));
         here.fileSystem.releaseDirectory(directory, handle);
-        assertTrue(here.fileSystem.tryRelease(directory));
+        assertTrue(here.fileSystem.mount.tryRelease(directory));
     }
 
     @Test
@@ -383,7 +383,7 @@ final class PosixTest {
         Fd fd = new Fd(created.entry().attributes().inode(), created.opened().handle());
         assertEquals(0, created.entry().attributes().linkCount());
         here.write(fd, 0, "text");
-        assertFalse(here.fileSystem.tryRelease(fd.inode()));
+        assertFalse(here.fileSystem.mount.tryRelease(fd.inode()));
         String name = fresh();
         here.fileSystem.link(Caller.ROOT, fd.inode(), InodeId.ROOT, Name.of(name));
         assertEquals(1, here.stat(fd).linkCount());

@@ -24,7 +24,7 @@ final class ReopenedOrphanTest {
             InodeId file = there.create("file").inode();
             there.unlink("file");
 
-            assertTrue(here.fileSystem.tryRelease(file));
+            assertTrue(here.fileSystem.mount.tryRelease(file));
 
             assertFalse(isDeleted(here, file));
             TestMount.assertErrno(Errno.ESTALE, () -> open(here, file));

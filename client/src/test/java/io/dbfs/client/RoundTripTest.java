@@ -122,10 +122,10 @@ final class RoundTripTest {
     void buffersAreGivenBackWhenNobodyUsesThem() {
         mount.put("large", new byte[4 << 20]);
         mount.get("large");
-        assertTrue(fileSystem().buffers.allocatedBytes() > 0);
+        assertTrue(fileSystem().mount.buffers.allocatedBytes() > 0);
         Await.until("no buffer is left", () -> {
             fileSystem().trimBuffers();
-            return fileSystem().buffers.allocatedBytes() == 0;
+            return fileSystem().mount.buffers.allocatedBytes() == 0;
         });
         assertEquals(4 << 20, mount.get("large").length);
     }

@@ -237,7 +237,9 @@ final class TakeoverTest {
     void theUnreportedLossOfAClosedFileSurvives() {
         start(false);
         Fd fd = here().create("file");
-        Objects.requireNonNull(here().fileSystem.open.get(fd.inode())).errors().add(new FsException(Errno.ENOSPC));
+        Objects.requireNonNull(here().fileSystem.mount.open.get(fd.inode()))
+                .errors()
+                .add(new FsException(Errno.ENOSPC));
         TestMount.assertErrno(Errno.ENOSPC, () -> here().close(fd));
         mount().crash();
         TestMount.assertErrno(Errno.ENOSPC, () -> here().fsync(here().open("file", 0)));
@@ -250,9 +252,10 @@ final class TakeoverTest {
         start(false);
         mount().silent.halfSynced(() -> here().put("file", new byte[1 << 20]));
         mount().crash();
-        assertEquals(List.of(here().inode("file")), here().fileSystem.unsynced.list());
+        assertEquals(
+                List.of(here().inode("file")), here().fileSystem.mount.unsynced.list());
         here().syncDirectory();
-        assertEquals(List.of(), here().fileSystem.unsynced.list());
+        assertEquals(List.of(), here().fileSystem.mount.unsynced.list());
     }
 
     @Test

@@ -109,7 +109,7 @@ public final class TestMount {
 
     /** Waits for the supernode's invalidations of all earlier changes. They precede its reply to the next ping. */
     void awaitInvalidations() {
-        InvalidationTable names = fileSystem.validity.names();
+        InvalidationTable names = fileSystem.mount.validity.names();
         long earlierLeasesEnd = leaseClock.getAsLong() + CacheLeaseTimes.LEASE.toNanos();
         Await.until("a later ping is answered", () -> {
             long earlierLeaseLeft = earlierLeasesEnd - leaseClock.getAsLong();
@@ -118,7 +118,7 @@ public final class TestMount {
     }
 
     private Stream<InvalidationTable> streams() {
-        CacheValidity validity = fileSystem.validity;
+        CacheValidity validity = fileSystem.mount.validity;
         return Stream.of(validity.names(), validity.contents(new ClusterId(1)));
     }
 
