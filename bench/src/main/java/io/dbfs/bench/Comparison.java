@@ -35,11 +35,15 @@ final class Comparison {
         this.report = report;
     }
 
-    /** The writes of one side slow down the next, so every second round reverses the order. */
+    /**
+     * A side's position affects its result. Every second round therefore swaps the first two sides, whose ratio is
+     * reported, and reverses the others.
+     */
     static <T> List<T> order(List<T> sides, int round) {
         List<T> ordered = new ArrayList<>(sides);
-        if (round % 2 == 1) {
-            Collections.reverse(ordered);
+        if (round % 2 == 1 && ordered.size() > 1) {
+            Collections.swap(ordered, 0, 1);
+            Collections.reverse(ordered.subList(2, ordered.size()));
         }
         return ordered;
     }

@@ -73,7 +73,11 @@ final class FileWorkloads {
                 directory -> Transfer.download(large(directory), size.bytes()));
         comparison.emptyCaches();
         comparison.measure("headline-random-read", "Random 4 KiB reads", "IOPS", this::readRandomly);
-        comparison.measure("headline-overwrite", "4 KiB overwrites, each with fsync", "IOPS", this::overwrite);
+        comparison.measure(
+                "headline-overwrite",
+                "4 KiB overwrites, each with fsync",
+                "IOPS",
+                directory -> RandomAccess.overwriteAndSync(large(directory), options.operations(500, 2_000)));
         comparison.measure(
                 "headline-create",
                 "File creation",

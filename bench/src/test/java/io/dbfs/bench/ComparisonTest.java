@@ -54,10 +54,10 @@ final class ComparisonTest {
                 }));
 
         assertEquals(
-                JsonParser.parseString("{DBFS: [1, 6], baseline: [2, 5], local: [3, 4]}"),
+                JsonParser.parseString("{DBFS: [1, 5], baseline: [2, 4], local: [3, 6]}"),
                 first("rates").get("rounds"));
-        assertEquals(3.5, first("rates").get("dbfs").getAsDouble());
-        assertTrue(ReportText.of(report).contains("0.85 (0.50 to 1.20)"), ReportText.of(report));
+        assertEquals(3.0, first("rates").get("dbfs").getAsDouble());
+        assertTrue(ReportText.of(report).contains("0.88 (0.50 to 1.25)"), ReportText.of(report));
     }
 
     @Test
