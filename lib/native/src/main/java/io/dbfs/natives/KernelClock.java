@@ -6,14 +6,14 @@ import jnr.ffi.Memory;
 public final class KernelClock {
     /** More than struct timex of any 64-bit Linux. */
     private static final int TIMEX_BYTES = 512;
-    /** TIME_ERROR of adjtimex(2). */
-    private static final int NOT_SYNCHRONIZED = 5;
+    /** A result of adjtimex(2): the clock is not synchronized. */
+    private static final int TIME_ERROR = 5;
 
     private KernelClock() {}
 
     /** Returns whether a time service, such as chrony, synchronizes the clock. */
     public static boolean isSynchronized() {
         int state = SystemCalls.C.adjtimex(Memory.allocateDirect(SystemCalls.RUNTIME, TIMEX_BYTES, true));
-        return state >= 0 && state != NOT_SYNCHRONIZED;
+        return state >= 0 && state != TIME_ERROR;
     }
 }

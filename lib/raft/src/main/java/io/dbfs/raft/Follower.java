@@ -119,8 +119,8 @@ final class Follower {
         ChangePosition next = from.toBuilder().setIndex(reached).build();
         position = Optional.of(next);
         // Most groups commit all the time without publishing anything: the position goes with the next change.
-        boolean tells = first || reply.getChangesCount() > 0 || (isCurrent && !wasCurrent);
-        if (tells || quietRounds >= QUIET_ROUNDS_MAX) {
+        boolean hasNews = first || reply.getChangesCount() > 0 || (isCurrent && !wasCurrent);
+        if (hasNews || quietRounds >= QUIET_ROUNDS_MAX) {
             quietRounds = 0;
             client.onNext(reply.setPosition(next).setCurrent(isCurrent).build());
         }

@@ -40,7 +40,7 @@ public final class ClusterContents {
     private final Channels channels;
     private final LongSupplier nanoTime;
     /** When to ask a cluster again that did not answer. */
-    private final Map<Integer, Long> silentUntil = new ConcurrentHashMap<>();
+    private final Map<Integer, Long> retryAtNanos = new ConcurrentHashMap<>();
 
     /** host:port of each cluster's leader, as the last answer suggests. */
     private final Map<Integer, String> leaders = new HashMap<>();
@@ -53,13 +53,13 @@ public final class ClusterContents {
 
     /** Whether a cluster is expected to answer. */
     boolean isAvailable(int cluster) {
-        Long until = silentUntil.get(cluster);
+        Long until = retryAtNanos.get(cluster);
         return until == null || nanoTime.getAsLong() - until >= 0;
     }
 
     /** Ends the pause after a failure. */
     void expectAnswer(int cluster) {
-        silentUntil.remove(cluster);
+        retryAtNanos.remove(cluster);
     }
 
     /** Attributes of regular files by inode; without those of clusters that do not answer. At most {@link #FILES_MAX}. Blocks. */
@@ -99,7 +99,7 @@ public final class ClusterContents {
             try {
                 StatReply reply = ask(left.get(i), request);
                 leaders.put(cluster, left.get(i));
-                silentUntil.remove(cluster);
+                retryAtNanos.remove(cluster);
                 return Optional.of(reply);
             } catch (NotLeaderRefusal refusal) {
                 if (!refusal.leader().isEmpty() && !left.subList(0, i + 1).contains(refusal.leader())) {
@@ -112,7 +112,7 @@ public final class ClusterContents {
         LOG.debug("cluster {} does not tell sizes now", cluster);
         // The longer the failed attempt took, the longer the backoff.
         long now = nanoTime.getAsLong();
-        silentUntil.put(cluster, now + Math.max(PAUSE_MIN_NANOS, 2 * (now - begin)));
+        retryAtNanos.put(cluster, now + Math.max(PAUSE_MIN_NANOS, 2 * (now - begin)));
         return Optional.empty();
     }
 

@@ -14,7 +14,7 @@ final class Rescan {
      * The wait for a failover to complete. After that, files are indexed as unsized, and are read again when their
      * cluster answers.
      */
-    private static final long TAKEOVER_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long FAILOVER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final InodeIndex store;
     private final ClusterContents contents;
@@ -43,7 +43,7 @@ final class Rescan {
             lastInode = 0;
         }
         if (lastInode == 0
-                && nanoTime.getAsLong() - beganNanos < TAKEOVER_NANOS
+                && nanoTime.getAsLong() - beganNanos < FAILOVER_NANOS
                 && !contents.reconnect(failovers.homes())) {
             return Progress.WAITING;
         }

@@ -37,16 +37,16 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private final ReplicatedGroup names;
-    private final IndexRunner<InodeIndexer> keeper;
+    private final IndexRunner<InodeIndexer> runner;
     private final Freshness freshness;
     private final ThreadPoolExecutor threads = pool(THREADS, "search");
     /** For searches that first wait for the index, and so would keep others waiting. */
     private final ThreadPoolExecutor waiting = pool(WAITING_THREADS, "search-fresh");
 
-    public SearchService(ReplicatedGroup names, IndexRunner<InodeIndexer> keeper, Channels channels) {
+    public SearchService(ReplicatedGroup names, IndexRunner<InodeIndexer> runner, Channels channels) {
         this.names = names;
-        this.keeper = keeper;
-        freshness = new Freshness(keeper.groups(), channels, keeper.time().monotonic());
+        this.runner = runner;
+        freshness = new Freshness(runner.groups(), channels, runner.time().monotonic());
     }
 
     private static ThreadPoolExecutor pool(int threads, String name) {
@@ -64,24 +64,24 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
     private FindReply find(FindRequest request) throws IOException, InterruptedException {
         Opened<InodeIndexer> index = requireOpen();
         if (request.getFresh()) {
-            freshness.await(index.feed(), keeper.time().monotonicNanos() + FRESH_NANOS);
+            freshness.await(index.feed(), runner.time().monotonicNanos() + FRESH_NANOS);
         }
-        long end = keeper.time().monotonicNanos() + SEARCH_NANOS;
+        long end = runner.time().monotonicNanos() + SEARCH_NANOS;
         // Open the index first, so that it refers to nothing that the view lacks.
         return index.index().store().read(reader -> {
             try (StateView view = names.view(KvStore.NEWEST)) {
                 return new Finder(
                                 new NamesReader(view),
                                 request,
-                                keeper.time().epochNanos(),
-                                () -> keeper.time().monotonicNanos() - end > 0)
+                                runner.time().epochNanos(),
+                                () -> runner.time().monotonicNanos() - end > 0)
                         .find(reader);
             }
         });
     }
 
     private Opened<InodeIndexer> requireOpen() {
-        return keeper.opened()
+        return runner.opened()
                 .filter(index -> index.feed().isComplete())
                 .orElseThrow(() -> new FsException(Errno.EAGAIN, "the search index is being built"));
     }
@@ -92,10 +92,10 @@ public final class SearchService extends SearchIndexGrpc.SearchIndexImplBase imp
     }
 
     private DescribeIndexReply describe() throws IOException {
-        if (keeper.opened().isEmpty()) {
+        if (runner.opened().isEmpty()) {
             return DescribeIndexReply.getDefaultInstance();
         }
-        Opened<InodeIndexer> index = keeper.opened().get();
+        Opened<InodeIndexer> index = runner.opened().get();
         return DescribeIndexReply.newBuilder()
                 .setComplete(index.feed().isComplete())
                 .setNames(index.index().store().names())

@@ -22,7 +22,7 @@ final class Damage {
     private Damage() {}
 
     /** Whether a failure is caused by corrupt files, not by a failing disk. */
-    static boolean isOne(RocksDBException e) {
+    static boolean isCorruption(RocksDBException e) {
         Status status = e.getStatus();
         String message = String.valueOf(e.getMessage());
         return (status != null && status.getCode() == Status.Code.Corruption)

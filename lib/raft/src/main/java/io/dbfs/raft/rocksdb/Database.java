@@ -104,7 +104,7 @@ final class Database {
             return new Database(directory, limits, handles, damaged);
         } catch (RocksDBException e) {
             handles.close();
-            throw Damage.isOne(e)
+            throw Damage.isCorruption(e)
                     ? Damage.of(directory, e)
                     : new IOException("cannot open the store " + directory + ": " + e.getMessage(), e);
         }
@@ -112,7 +112,7 @@ final class Database {
 
     /** The exception for a failed call; damage is also reported, and recorded for the next start. */
     IllegalStateException failure(String what, RocksDBException e) {
-        if (!Damage.isOne(e)) {
+        if (!Damage.isCorruption(e)) {
             return new IllegalStateException("cannot " + what + " " + directory + ": " + e.getMessage(), e);
         }
         DamagedStorageException damage = Damage.of(directory, e);

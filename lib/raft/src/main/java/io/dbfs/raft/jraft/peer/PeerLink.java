@@ -45,7 +45,7 @@ final class PeerLink {
     /** JRaft has at most some hundred entry requests in flight; heartbeats are added while a peer does not reply. */
     private static final int PENDING_MAX = 2048;
     /** If a request times out and the peer has sent nothing for this long, the connection is closed. */
-    private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
+    private static final Duration UNRESPONSIVE_MAX = Duration.ofSeconds(5);
 
     /** Opens the connection; blocks for a bounded time. */
     interface Connector {
@@ -80,7 +80,7 @@ final class PeerLink {
 
     /** The time since which the peer has not answered pending requests, or 0 after a reply. */
     @GuardedBy("this")
-    private long silentSinceNanos;
+    private long unansweredSinceNanos;
 
     private volatile @Nullable WireConnection connection;
 
@@ -164,8 +164,8 @@ final class PeerLink {
         WireDeadline deadline = WireDeadline.start(timeout, () -> late(frame.id()));
         pending.put(frame.id(), new Pending(reply, bytes(frame), deadline));
         unansweredBytes += bytes(frame);
-        if (silentSinceNanos == 0) {
-            silentSinceNanos = CLOCK.getAsLong();
+        if (unansweredSinceNanos == 0) {
+            unansweredSinceNanos = CLOCK.getAsLong();
         }
     }
 
@@ -212,7 +212,7 @@ final class PeerLink {
     }
 
     private synchronized @Nullable Pending received(long id) {
-        silentSinceNanos = 0;
+        unansweredSinceNanos = 0;
         return take(id);
     }
 
@@ -231,7 +231,8 @@ final class PeerLink {
         boolean silent;
         synchronized (this) {
             overdue = take(id);
-            silent = silentSinceNanos != 0 && CLOCK.getAsLong() - silentSinceNanos >= SILENCE_MAX.toNanos();
+            silent =
+                    unansweredSinceNanos != 0 && CLOCK.getAsLong() - unansweredSinceNanos >= UNRESPONSIVE_MAX.toNanos();
         }
         if (overdue != null) {
             overdue.reply().fail(new InvokeTimeoutException(name + ": no reply in time"));

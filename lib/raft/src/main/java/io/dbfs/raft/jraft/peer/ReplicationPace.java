@@ -39,7 +39,7 @@ public final class ReplicationPace {
     private static final int LATE_FACTOR = 4;
 
     /** A paused thread wakes up this often at most, to check for late commits. */
-    private static final long PATIENCE_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
+    private static final long POLL_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
 
     /** The weight of a commit in the moving average is the inverse of this. */
     private static final int AVERAGED_COMMITS = 16;
@@ -185,8 +185,8 @@ public final class ReplicationPace {
         if (!pacedFollowers.contains(peer)) {
             return learners.contains(peer) ? left : 0;
         }
-        long patience = Math.max(PATIENCE_MIN_NANOS, LATE_FACTOR * usualNanos);
-        long untilLate = proposals == 0 ? patience : waitingNanos + patience - now;
+        long lateAfterNanos = Math.max(POLL_MIN_NANOS, LATE_FACTOR * usualNanos);
+        long untilLate = proposals == 0 ? lateAfterNanos : waitingNanos + lateAfterNanos - now;
         if (untilLate <= 0) {
             beginRace();
             return 0;
