@@ -86,6 +86,11 @@ public final class FileStore {
         }
     }
 
+    /** Gateway extensions are compiled against this signature. */
+    public FileEntry stat(ServiceUser user, FilePath path, boolean follows) {
+        return stat(user, path, FinalLink.of(follows));
+    }
+
     /** Reading extended attributes needs read permission for the file: xattr(7). */
     private FileEntry describe(ServiceUser user, FilePath path, Attributes found) {
         boolean readable = permissions.allows(user, found, Permissions.READ);

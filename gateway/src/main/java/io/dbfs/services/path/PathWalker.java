@@ -60,6 +60,11 @@ public final class PathWalker {
         return place.entry().orElseThrow(() -> missing(path));
     }
 
+    /** Gateway extensions are compiled against this signature. */
+    public Attributes find(ServiceUser user, FilePath path, boolean follows, References references) {
+        return find(user, path, FinalLink.of(follows), references);
+    }
+
     /**
      * The directory that holds the path's last name, and what the name leads to, if it exists.
      *
@@ -73,6 +78,11 @@ public final class PathWalker {
         return walk(user, root(), path, finalLink, new ArrayDeque<>(), references);
     }
 
+    /** Gateway extensions are compiled against this signature. */
+    public Place place(ServiceUser user, FilePath path, boolean follows, References references) {
+        return place(user, path, FinalLink.of(follows), references);
+    }
+
     /**
      * Resolves a path as if a directory were the root, which symbolic links cannot leave. Fails as {@link #find}.
      *
@@ -84,6 +94,11 @@ public final class PathWalker {
                     walk(user, root, path, finalLink, trail, references).entry().orElseThrow(() -> missing(path));
             return new Resolved(new FilePath(List.copyOf(trail)), found);
         }
+    }
+
+    /** Gateway extensions are compiled against this signature. */
+    public Resolved resolveIn(ServiceUser user, Attributes root, FilePath path, boolean follows) {
+        return resolveIn(user, root, path, FinalLink.of(follows));
     }
 
     /** An inode, and a path to it that passes through no symbolic links. */

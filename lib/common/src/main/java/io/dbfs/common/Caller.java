@@ -15,7 +15,12 @@ public record Caller(int uid, int gid, int pid, int umask, Intent intent) {
 
     /** A caller whose umask has been applied, or does not matter, and whose request is never repeated. */
     public Caller(int uid, int gid, int pid) {
-        this(uid, gid, pid, 0, Intent.NONE);
+        this(uid, gid, pid, 0);
+    }
+
+    /** A caller whose request is never repeated. */
+    public Caller(int uid, int gid, int pid, int umask) {
+        this(uid, gid, pid, umask, Intent.NONE);
     }
 
     /** The same with a umask. */

@@ -6,6 +6,7 @@ import io.dbfs.services.Failures;
 import io.dbfs.services.FileService;
 import io.dbfs.services.client.FilesClient;
 import io.dbfs.services.file.FileStore;
+import io.dbfs.services.path.PathWalker;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 final class JavaClientFacts {
     /** {@link FileService} and the classes that its documentation refers to. */
     private static final List<Class<?>> EXTENSION_POINT =
-            List.of(FileService.class, FileStore.class, CallerIdentity.class, Failures.class);
+            List.of(FileService.class, FileStore.class, PathWalker.class, CallerIdentity.class, Failures.class);
 
     private final Facts facts = new Facts();
 
