@@ -68,7 +68,7 @@ final class Bench {
             for (Experiment experiment : options.experiments) {
                 if (!experiment.sharesSystems()) {
                     workspace.clear();
-                    Steps.run(experiment.id(), Steps.EXPERIMENT_TIMEOUT, () -> measureOwnSystem(experiment));
+                    BenchSteps.run(experiment.id(), BenchSteps.EXPERIMENT_TIMEOUT, () -> measureOwnSystem(experiment));
                 }
             }
         } finally {
@@ -84,7 +84,7 @@ final class Bench {
         List<Side> sides = new ArrayList<>();
         for (Peer.Kind kind : options.peers) {
             Peer peer = workspace.own(new Peer(kind, scripts.resolve("lib/bench-peer"), workspace.newDirectory()));
-            Steps.run("starting " + peer.name(), () -> report.note("%s", peer.awaitMounted()));
+            BenchSteps.run("starting " + peer.name(), () -> report.note("%s", peer.awaitMounted()));
             sides.add(peer);
         }
         if (options.baselineLauncher.isPresent()) {
@@ -99,7 +99,7 @@ final class Bench {
 
         compare(options.mounted.map(Path::toString).orElse("two copies"), sides, options.experiments);
         if (options.experiments.contains(Experiment.PROGRAMS)) {
-            Steps.run("programs", Steps.EXPERIMENT_TIMEOUT, () -> measurePrograms(sides));
+            BenchSteps.run("programs", BenchSteps.EXPERIMENT_TIMEOUT, () -> measurePrograms(sides));
         }
         // This comes last, because restarted processes are slow until their JVMs have warmed up.
         if (options.experiments.contains(Experiment.FAILOVER)) {
@@ -196,7 +196,7 @@ final class Bench {
 
     private MeasuredSystem start(String name, Path launcher, Layout wanted) throws IOException {
         MeasuredSystem system = workspace.own(new MeasuredSystem(name, launcher, workspace.newDirectory(), wanted));
-        Steps.run("starting " + name, system::start);
+        BenchSteps.run("starting " + name, system::start);
         return system;
     }
 }

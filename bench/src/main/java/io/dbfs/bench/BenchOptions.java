@@ -171,14 +171,14 @@ final class BenchOptions {
         return numbers.getOrDefault("--operations", quick ? quickDefault : fullDefault);
     }
 
-    FileSize size(FileSize quickDefault, FileSize fullDefault) {
+    DataSize size(DataSize quickDefault, DataSize fullDefault) {
         return sizes(List.of(quickDefault), List.of(fullDefault)).get(0);
     }
 
-    List<FileSize> sizes(List<FileSize> quickDefault, List<FileSize> fullDefault) {
+    List<DataSize> sizes(List<DataSize> quickDefault, List<DataSize> fullDefault) {
         Integer megabytes = numbers.get("--megabytes");
         if (megabytes != null) {
-            return List.of(FileSize.megabytes(megabytes));
+            return List.of(DataSize.megabytes(megabytes));
         }
         return quick ? quickDefault : fullDefault;
     }

@@ -49,7 +49,7 @@ final class Comparison {
     }
 
     /** Runs several rounds, and empties the directories after each. */
-    void repeat(int rounds, Steps.Action action) throws IOException {
+    void repeat(int rounds, BenchSteps.Action action) throws IOException {
         for (round = 0; round < rounds; round++) {
             action.run();
             onEach("removing files", side -> {
@@ -64,13 +64,13 @@ final class Comparison {
 
     void onEach(String label, SideAction action) throws IOException {
         for (Side side : order(sides, round)) {
-            Steps.run("round " + (round + 1) + ", " + side.name() + ": " + label, () -> action.run(side));
+            BenchSteps.run("round " + (round + 1) + ", " + side.name() + ": " + label, () -> action.run(side));
         }
     }
 
     void emptyCaches() throws IOException {
         onEach("emptying caches", Side::evict);
-        Steps.run("dropping the page cache", BenchHost::dropCaches);
+        BenchSteps.run("dropping the page cache", BenchHost::dropCaches);
     }
 
     Report.Rate row(String id, String label, String unit) {
@@ -97,7 +97,7 @@ final class Comparison {
     /** Also reports the CPU time of the subject's processes, if the transfer is long enough for ticks of 10 ms. */
     void measureTransfer(String id, String label, long bytes, Work work) throws IOException {
         Report.Rate row = row(id, label, "MB/s");
-        double gibibytes = (double) bytes / FileSize.GIBIBYTE.bytes();
+        double gibibytes = (double) bytes / DataSize.GIBIBYTE.bytes();
         onEach(label, side -> {
             // The data can be in the page cache three times: for the mount and for two replicas.
             BenchHost.touchMemory(3 * bytes);

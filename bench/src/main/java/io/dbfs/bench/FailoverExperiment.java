@@ -33,7 +33,7 @@ final class FailoverExperiment {
                     String name = group.name().toLowerCase(Locale.ROOT);
                     String id = system.name().toLowerCase(Locale.ROOT) + "-" + name + "-leader";
                     String label = system.name() + ": the " + name + "'s leader";
-                    Steps.run(
+                    BenchSteps.run(
                             label + " is killed",
                             () -> report.latency(SUITE, id, label).add(pauseMillis(system, group)));
                 }
@@ -47,8 +47,8 @@ final class FailoverExperiment {
         Path directory = Files.createTempDirectory(system.directory(), "failover");
         DoubleAccumulator longest = new DoubleAccumulator(Math::max, 0);
         AtomicLong written = new AtomicLong();
-        Steps.Action write = () -> Transfer.upload(directory.resolve("f" + written.get()), FILE_BYTES, FILE_BYTES);
-        Steps.whileRepeating(
+        BenchSteps.Action write = () -> Transfer.upload(directory.resolve("f" + written.get()), FILE_BYTES, FILE_BYTES);
+        BenchSteps.whileRepeating(
                 () -> {
                     longest.accumulate(Pace.seconds(write));
                     written.incrementAndGet();

@@ -1,7 +1,7 @@
 package io.dbfs.bench;
 
-import static io.dbfs.bench.FileSize.mebibytes;
-import static io.dbfs.bench.FileSize.megabytes;
+import static io.dbfs.bench.DataSize.mebibytes;
+import static io.dbfs.bench.DataSize.megabytes;
 
 import io.dbfs.common.FileTrees;
 import io.dbfs.test.harness.Shell;
@@ -59,7 +59,7 @@ final class FileWorkloads {
     }
 
     void headline() throws IOException {
-        FileSize size = options.size(megabytes(100), megabytes(500));
+        DataSize size = options.size(megabytes(100), megabytes(500));
         comparison.measureTransfer(
                 "headline-write",
                 "Sequential write of a " + size.label() + " file, with fsync",
@@ -86,10 +86,10 @@ final class FileWorkloads {
     }
 
     void transfer() throws IOException {
-        List<FileSize> sizes = options.sizes(
-                List.of(megabytes(10), megabytes(100), FileSize.GIBIBYTE),
-                List.of(megabytes(10), megabytes(100), megabytes(500), FileSize.GIBIBYTE, FileSize.LARGEST));
-        for (FileSize size : sizes) {
+        List<DataSize> sizes = options.sizes(
+                List.of(megabytes(10), megabytes(100), DataSize.GIBIBYTE),
+                List.of(megabytes(10), megabytes(100), megabytes(500), DataSize.GIBIBYTE, DataSize.LARGEST));
+        for (DataSize size : sizes) {
             comparison.measureTransfer(
                     "upload-" + size.id(),
                     "upload " + size.label() + ", fsync",
@@ -97,7 +97,7 @@ final class FileWorkloads {
                     directory -> Transfer.upload(directory.resolve(size.id()), size.bytes()));
         }
         comparison.emptyCaches();
-        for (FileSize size : sizes) {
+        for (DataSize size : sizes) {
             comparison.measureTransfer(
                     "download-" + size.id(),
                     "download " + size.label() + ", cold",
@@ -171,7 +171,7 @@ final class FileWorkloads {
             comparison.measure(
                     "synced-overwrite-" + threads, "overwrite 4 KiB of one file, fsync" + suffix, OPS, directory -> {
                         DoubleAdder rate = new DoubleAdder();
-                        Steps.inParallel(
+                        BenchSteps.inParallel(
                                 threads,
                                 thread -> rate.add(RandomAccess.overwriteAndSync(large(directory), each, thread)));
                         return rate.sum();
@@ -182,7 +182,7 @@ final class FileWorkloads {
                     FILES,
                     directory -> threads
                             * each
-                            / Steps.inParallel(
+                            / BenchSteps.inParallel(
                                     threads,
                                     thread -> SmallFiles.writeAndSync(
                                             Files.createTempDirectory(directory, "synced"), each)));
@@ -216,7 +216,7 @@ final class FileWorkloads {
     }
 
     void largeClients() throws IOException {
-        FileSize size = options.size(megabytes(50), megabytes(500));
+        DataSize size = options.size(megabytes(50), megabytes(500));
         for (int count : List.of(1, 10)) {
             comparison.measure(
                     "clients-upload-" + count,

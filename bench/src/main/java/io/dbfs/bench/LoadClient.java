@@ -25,7 +25,7 @@ enum LoadClient {
                     throw new IOException("a load generator did not start");
                 }
             }
-            return Steps.inParallel(count, i -> {
+            return BenchSteps.inParallel(count, i -> {
                 try (OutputStream signal = clients.get(i).getOutputStream()) {
                     signal.write('\n');
                 }

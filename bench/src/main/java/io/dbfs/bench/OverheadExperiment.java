@@ -20,7 +20,7 @@ record OverheadExperiment(MeasuredSystem with, MeasuredSystem without, BenchOpti
 
     void tls() throws IOException {
         Comparison comparison = warmUp("with TLS and without");
-        long bytes = options.size(FileSize.mebibytes(100), FileSize.GIBIBYTE).bytes();
+        long bytes = options.size(DataSize.mebibytes(100), DataSize.GIBIBYTE).bytes();
         int operations = options.operations(1_000, 5_000);
         int files = options.files(1_000, 5_000);
         comparison.repeat(options.rounds(3, 3), () -> {
@@ -55,11 +55,11 @@ record OverheadExperiment(MeasuredSystem with, MeasuredSystem without, BenchOpti
     void metrics() throws IOException {
         Comparison comparison = warmUp("with metrics and without");
         int files = options.files(2_000, 20_000);
-        Steps.Action scrape = () -> {
+        BenchSteps.Action scrape = () -> {
             with.scrape();
             Polling.pause(SCRAPE_INTERVAL);
         };
-        Steps.Action round = () -> {
+        BenchSteps.Action round = () -> {
             comparison.measureWithCpu(
                     "create", "create files of 4 KiB", "files", files, directory -> SmallFiles.write(directory, files));
             comparison.emptyCaches();
@@ -71,7 +71,7 @@ record OverheadExperiment(MeasuredSystem with, MeasuredSystem without, BenchOpti
                     directory -> SmallFiles.read(directory, files));
         };
         // The difference is small, so it needs many rounds.
-        Steps.whileRepeating(scrape, () -> comparison.repeat(options.rounds(3, 15), round));
+        BenchSteps.whileRepeating(scrape, () -> comparison.repeat(options.rounds(3, 15), round));
     }
 
     private Comparison warmUp(String suite) throws IOException {

@@ -29,13 +29,13 @@ final class Pace {
         return (System.nanoTime() - startNanos) / 1e9;
     }
 
-    static double seconds(Steps.Action action) throws IOException {
+    static double seconds(BenchSteps.Action action) throws IOException {
         long start = System.nanoTime();
         action.run();
         return seconds(start);
     }
 
-    static double millis(Steps.Action action) throws IOException {
+    static double millis(BenchSteps.Action action) throws IOException {
         return seconds(action) * 1000;
     }
 }

@@ -77,7 +77,7 @@ final class QuotaExperiment {
                 mounts.add(measured.connect("client" + client));
             }
             AtomicLong written = new AtomicLong();
-            double seconds = Steps.inParallel(
+            double seconds = BenchSteps.inParallel(
                     clients, client -> written.addAndGet(fill(mounts.get(client), name, "client" + client)));
             report.note(
                     "%d clients at %.0f MiB/s together: %d MiB over the quota",

@@ -1,6 +1,6 @@
 package io.dbfs.bench;
 
-import static io.dbfs.bench.FileSize.megabytes;
+import static io.dbfs.bench.DataSize.megabytes;
 
 import io.dbfs.services.client.FilesClient;
 import java.io.IOException;
@@ -49,7 +49,7 @@ final class ServicesExperiment {
         source = workspace.newDirectory().resolve("source");
         mount = new Route("through the mount", new FileStorage.InDirectory(system.directory()), List.of());
         local = new Route("cp on the local disk", new FileStorage.InDirectory(workspace.newDirectory()), List.of());
-        List<FileSize> all = List.of(megabytes(10), megabytes(100), megabytes(500), FileSize.LARGEST);
+        List<DataSize> all = List.of(megabytes(10), megabytes(100), megabytes(500), DataSize.LARGEST);
         sizes = options.sizes(all.subList(0, 2), all).stream()
                 .map(size -> new Load(size.label(), size.bytes(), 1, 1))
                 .toList();
@@ -88,14 +88,14 @@ final class ServicesExperiment {
                 route("cached", caching, 4.7, 11.3, 22, 124),
                 mount,
                 local);
-        Steps.Action store = () -> {
+        BenchSteps.Action store = () -> {
             mount.storage().put(source, storedName());
             local.storage().put(source, storedName());
             download(caching);
         };
         measure("download", downloads, sizes, store, (storage, load) -> download(storage));
 
-        FileSize size = options.size(megabytes(20), megabytes(500));
+        DataSize size = options.size(megabytes(20), megabytes(500));
         measureClients(size.label() + " each", route("gateway", parallel, 8.9, 9.2), size.bytes(), 1);
         measureClients("100 files of 4 KiB each", route("gateway", parallel, 27, 28), 4096, 100);
     }
@@ -118,7 +118,7 @@ final class ServicesExperiment {
                 new Load("warm-up", options.size(megabytes(100), megabytes(100)).bytes(), 1, 3);
         Transfer.upload(source, load.fileBytes());
         for (Route route : routes) {
-            Steps.run("warming up: " + route.label(), () -> upload(route.storage(), load));
+            BenchSteps.run("warming up: " + route.label(), () -> upload(route.storage(), load));
         }
     }
 
@@ -128,7 +128,7 @@ final class ServicesExperiment {
         measure(title, List.of(gateway, mount, local), loads, () -> {}, this::upload);
     }
 
-    private void measure(String title, List<Route> routes, List<Load> loads, Steps.Action prepare, Copy copy)
+    private void measure(String title, List<Route> routes, List<Load> loads, BenchSteps.Action prepare, Copy copy)
             throws IOException {
         List<Cost> costs = routes.stream().map(Cost::new).toList();
         for (Load load : loads) {
@@ -136,7 +136,8 @@ final class ServicesExperiment {
             prepare.run();
             for (int round = 0; round < options.rounds(3, 3); round++) {
                 for (Cost cost : Comparison.order(costs, round)) {
-                    Steps.run(title + ": " + load.label() + ", " + cost.route.label(), () -> cost.measure(copy, load));
+                    BenchSteps.run(
+                            title + ": " + load.label() + ", " + cost.route.label(), () -> cost.measure(copy, load));
                 }
             }
         }
@@ -144,7 +145,7 @@ final class ServicesExperiment {
     }
 
     private double upload(FileStorage storage, Load load) throws IOException {
-        double seconds = Steps.inParallel(load.clients(), client -> {
+        double seconds = BenchSteps.inParallel(load.clients(), client -> {
             for (int file = 0; file < load.files(); file++) {
                 storage.put(source, NAME + (client * load.files() + file));
             }
@@ -163,7 +164,7 @@ final class ServicesExperiment {
         BenchHost.dropCaches();
         Path copy = source.resolveSibling(NAME);
         String name = storedName();
-        double seconds = Steps.inParallel(1, client -> storage.get(name, copy));
+        double seconds = BenchSteps.inParallel(1, client -> storage.get(name, copy));
         if (Files.mismatch(source, copy) >= 0) {
             throw new IOException("the downloaded file differs from the uploaded one");
         }
@@ -186,7 +187,7 @@ final class ServicesExperiment {
             double before = totalCpuSeconds();
             seconds.computeIfAbsent(load.label(), label -> new Samples()).add(copy.seconds(route.storage(), load));
             cpuSeconds += totalCpuSeconds() - before;
-            gibibytes += (double) load.fileBytes() * load.clients() * load.files() / FileSize.GIBIBYTE.bytes();
+            gibibytes += (double) load.fileBytes() * load.clients() * load.files() / DataSize.GIBIBYTE.bytes();
         }
 
         /** Counts DBFS and the client, but not this thread, which only prepares and verifies the copies. */

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Measures an operation on one system while a setting is switched on and off in turn. */
-record SettingComparison(String suite, Steps.Action enable, Steps.Action disable, int rounds, Report report) {
+record SettingComparison(String suite, BenchSteps.Action enable, BenchSteps.Action disable, int rounds, Report report) {
     private static final double WINDOW_SECONDS = 8;
     private static final int DIRECTORY_FILES = 1_000;
 
-    void measure(String id, String label, Steps.Action operation) throws IOException {
+    void measure(String id, String label, BenchSteps.Action operation) throws IOException {
         List<String> sides = List.of("with", "without");
         Report.Rate row = report.rate(suite, id, label, "ops/s", sides);
-        Steps.run(label + ": warming up", () -> rate(operation));
+        BenchSteps.run(label + ": warming up", () -> rate(operation));
         for (int round = 0; round < rounds; round++) {
             for (String side : Comparison.order(sides, round)) {
                 (side.equals("with") ? enable : disable).run();
-                Steps.run(label + ": " + side, () -> row.of(side).add(rate(operation)));
+                BenchSteps.run(label + ": " + side, () -> row.of(side).add(rate(operation)));
             }
         }
     }
@@ -36,7 +36,7 @@ record SettingComparison(String suite, Steps.Action enable, Steps.Action disable
         });
     }
 
-    private static double rate(Steps.Action operation) throws IOException {
+    private static double rate(BenchSteps.Action operation) throws IOException {
         return Pace.atMost(Integer.MAX_VALUE, WINDOW_SECONDS, i -> operation.run());
     }
 }

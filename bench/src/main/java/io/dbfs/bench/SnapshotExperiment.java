@@ -40,7 +40,7 @@ final class SnapshotExperiment {
         Samples during = new Samples();
         Samples between = new Samples();
         try (FileChannel file = newFile()) {
-            Steps.whileRepeating(() -> longest.accumulate(Pace.millis(() -> overwrite(file))), () -> {
+            BenchSteps.whileRepeating(() -> longest.accumulate(Pace.millis(() -> overwrite(file))), () -> {
                 // The first pass warms up.
                 samplePauses(longest, new Samples(), new Samples());
                 samplePauses(longest, during, between);
@@ -63,7 +63,7 @@ final class SnapshotExperiment {
     }
 
     void rates(int rounds) throws IOException {
-        Steps.Action renew = () -> {
+        BenchSteps.Action renew = () -> {
             deleteSnapshots();
             snapshot();
         };

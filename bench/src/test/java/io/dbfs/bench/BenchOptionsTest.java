@@ -62,6 +62,6 @@ final class BenchOptionsTest {
         assertEquals(4, options.rounds());
         assertEquals(10, options.files(10, 20));
         assertEquals(
-                7_000_000, options.size(FileSize.GIBIBYTE, FileSize.LARGEST).bytes());
+                7_000_000, options.size(DataSize.GIBIBYTE, DataSize.LARGEST).bytes());
     }
 }

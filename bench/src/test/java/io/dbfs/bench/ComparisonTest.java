@@ -103,7 +103,7 @@ final class ComparisonTest {
     void aHungStepFailsAtItsDeadline() {
         assertThrows(
                 IOException.class,
-                () -> Steps.run("hung", Duration.ofMillis(1), () -> Polling.pause(Duration.ofHours(1))));
+                () -> BenchSteps.run("hung", Duration.ofMillis(1), () -> Polling.pause(Duration.ofHours(1))));
     }
 
     @Test

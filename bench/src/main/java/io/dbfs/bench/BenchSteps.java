@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 /** Runs the steps of a benchmark with a line of progress and a deadline, so that a hung mount fails the run. */
-final class Steps {
+final class BenchSteps {
     static final Duration EXPERIMENT_TIMEOUT = Duration.ofHours(3);
     private static final Duration STEP_TIMEOUT = Duration.ofMinutes(15);
     private static final long START_NANOS = System.nanoTime();
@@ -26,7 +26,7 @@ final class Steps {
         return thread;
     });
 
-    private Steps() {}
+    private BenchSteps() {}
 
     interface Action {
         void run() throws IOException;
