@@ -29,7 +29,7 @@ record MountBuffers(BufferPool written, BufferPool readAhead, BlockCache blocks,
         return written.trim() + store.trim() + readAhead.trim() + blocks.trim();
     }
 
-    /** Registers the memory of each part. */
+    /** Registers a memory metric for each part. */
     void describe(Metrics metrics) {
         metrics.gauges(
                 "dbfs_buffer_bytes", "Off-heap memory allocated for file data, whether in use or not.", values -> {

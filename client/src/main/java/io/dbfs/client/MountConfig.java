@@ -46,12 +46,12 @@ public record MountConfig(
         AccessTimes directoryTimes,
         Duration shipDelay) {
 
-    /** Of a mount that takes directory leases. */
+    /** The default flush delay of a mount that takes directory leases. */
     public static final Duration SHIP_DELAY = Duration.ofMillis(100);
-    /** The least that each of the buffers needs. */
+    /** The minimum size of each buffer. */
     public static final long BUFFER_BYTES_MIN = 4L << 20;
 
-    /** Per open file, as far as there is memory for it. */
+    /** The default read-ahead limit per open file, if enough memory is available. */
     public static final long DEFAULT_FILE_READ_AHEAD_BYTES = 32L << 20;
 
     private static final long BATCH_BYTES = 64L << 20;
@@ -72,7 +72,7 @@ public record MountConfig(
         requireBuffer("blockCacheBytes", blockCacheBytes);
     }
 
-    /** The defaults. */
+    /** Returns a configuration with the default settings. */
     public static MountConfig of(List<String> supernodes, String mountPoint, String host, String version) {
         return new MountConfig(
                 supernodes,
@@ -94,12 +94,12 @@ public record MountConfig(
                 Duration.ZERO);
     }
 
-    /** The same with another limit of prefetched data of one open file. */
+    /** Returns a copy with another read-ahead limit per open file. */
     public MountConfig withFileReadAhead(long bytes) {
         return with(bytes, shipDelay);
     }
 
-    /** The same with directory leases, or without for 0. */
+    /** Returns a copy with another flush delay for directory leases. A delay of 0 disables the leases. */
     public MountConfig withShipDelay(Duration delay) {
         return with(fileReadAheadBytes, delay);
     }

@@ -49,7 +49,8 @@ final class MountConnection implements AutoCloseable {
     private final KeptStore store;
 
     private MountConnection(MountConfig config, Channels channels, Connection connection, KeptStore store) {
-        // Clusters would want a capability for each new file, which only the supernode can give.
+        // A mount of an export takes no leases: clusters would require a capability for each new file, which only the
+        // supernode can issue.
         this.leases = config.shipDelay().isZero() || channels.isLimited()
                 ? null
                 : leases(connection, config.shipDelay(), config, store);

@@ -43,7 +43,7 @@ final class MountThreads {
 
     /** It runs at most one task for each cluster. */
     private final ExecutorService retries = Executors.newCachedThreadPool(DaemonThreads.factory("dbfs-retry"));
-    /** Its user bounds the number of tasks. */
+    /** The caller limits the number of tasks. */
     private final ExecutorService listings = Executors.newCachedThreadPool(DaemonThreads.factory("dbfs-list"));
 
     private final ExecutorService notices = new ThreadPoolExecutor(
@@ -81,7 +81,7 @@ final class MountThreads {
         return watchTimer;
     }
 
-    /** Connects invalidation streams: at most one task per watched group. */
+    /** Connects invalidation streams, with at most one task per Raft group. */
     Executor connectors() {
         return connectors;
     }

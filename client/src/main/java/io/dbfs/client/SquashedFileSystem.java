@@ -47,7 +47,7 @@ public final class SquashedFileSystem extends ForwardingFileSystem {
         this.anonymous = new FileUser(tree.anonymousUid(), Set.of(tree.anonymousGid()));
     }
 
-    /** If all users are squashed, the kernel's checks would be for the wrong ones. */
+    /** If all users are squashed, the kernel would check the permissions of the wrong user. */
     @Override
     public boolean checksPermissions() {
         return tree.squash() == ExportedTree.Squash.ALL;
@@ -155,7 +155,7 @@ public final class SquashedFileSystem extends ForwardingFileSystem {
                         existing.get(), open(caller, existing.get().attributes().inode(), flags));
             }
             try {
-                // Exclusive, so that a file that another user has just created is not opened unchecked.
+                // The create is exclusive, so that a file that another user has just created is not opened unchecked.
                 return super.create(caller, parent, name, mode, flags | O_EXCL);
             } catch (FsException e) {
                 if (e.errno() != Errno.EEXIST) {

@@ -86,14 +86,15 @@ final class Takeover {
     void run(Runnable recoverJournal) {
         List<InheritedBatch> batches = InheritedBatch.claim(store);
         List<HandleRecords.Inherited> handles = HandleRecords.live(store).claim();
-        // First, because the supernode does not know the files that the journal creates.
+        // The journal is recovered first, because the supernode does not know the files that it creates.
         recoverJournal.run();
         Map<InodeId, Identity> inodes = identities(Stream.concat(
                         handles.stream().map(handle -> handle.target().inode()),
                         batches.stream().map(InheritedBatch::inode))
                 .distinct()
                 .toList());
-        // Before the writes, whose commits are fenced by the locks, and whose failures the handles report.
+        // Handles and locks are restored before the writes, because locks fence the commits and handles report their
+        // failures.
         Runnable releaseEndedLocks = locks.restore(restore(handles, inodes), homes::of);
         commit(batches, inodes);
         releaseEndedLocks.run();

@@ -1,6 +1,7 @@
 /**
- * DBFS as a library, without a kernel: {@link io.dbfs.client.DbfsFileSystem} implements the port {@link
- * io.dbfs.common.fs.FileSystem}. This package wires the packages below it; none of them may use it.
+ * Provides DBFS as a library that needs no kernel mount. This package assembles the components of its subpackages,
+ * which must not depend on it. Start with {@link DbfsFileSystem}, which implements
+ * {@link io.dbfs.common.fs.FileSystem}.
  */
 @NullMarked
 package io.dbfs.client;

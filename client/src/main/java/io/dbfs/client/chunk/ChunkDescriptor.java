@@ -18,12 +18,15 @@ record ChunkDescriptor(ReadableFile file, int length, int checkedBytes, int[] ch
     private static final ThreadLocal<ByteBuffer> PAGE =
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(BlockChecksums.PAGE_BYTES));
 
-    /** Whether a small read touches no more than its pages. */
+    /** Returns whether each page has its own checksum, so that a small read only reads the pages that it covers. */
     boolean isByPages() {
         return checkedBytes == BlockChecksums.PAGE_BYTES;
     }
 
-    /** Whether {@link #read} can read the range: any with checksums of pages, whole blocks with those of blocks. */
+    /**
+     * Returns whether {@link #read} supports the range. Page checksums allow any range, and block checksums only whole
+     * blocks.
+     */
     boolean isReadable(int from, int bytes) {
         long end = (long) from + bytes;
         boolean inside = bytes > 0 && end <= length;
@@ -56,7 +59,7 @@ record ChunkDescriptor(ReadableFile file, int length, int checkedBytes, int[] ch
         return count;
     }
 
-    /** A part of a page, which is read whole for its checksum. */
+    /** Reads part of a page. The whole page is read to verify its checksum. */
     private int readPart(int at, ByteBuffer target) throws IOException {
         int start = at / checkedBytes * checkedBytes;
         ByteBuffer page = PAGE.get().clear().limit(Math.min(checkedBytes, length - start));

@@ -3,11 +3,11 @@ package io.dbfs.client.chunk;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** A read of a chunk that knows which nodes are to answer, as do the futures that are derived from it. */
+/** The future of a chunk read. It can name the nodes that it waits for, and so can the futures derived from it. */
 final class ChunkFetch<T> extends CompletableFuture<T> {
     private final Supplier<String> nodes;
 
-    /** @param nodes returns the nodes that are asked now, on any thread */
+    /** @param nodes returns the nodes with an outstanding request; may be called on any thread */
     ChunkFetch(Supplier<String> nodes) {
         this.nodes = nodes;
     }

@@ -37,10 +37,10 @@ public interface ChunkTransport extends AutoCloseable {
     CompletableFuture<Void> read(ChunkPlacement chunk, int offset, ByteBuffer target);
 
     /**
-     * Reads at once, on this thread, from the file of a node on this host, if a small read touches no more of it than its pages.
-     * Does not move the target's position.
+     * Reads synchronously from the chunk file of a node on this host, if the file has page checksums. Does not move the
+     * target's position.
      *
-     * @return false if nothing was read: {@link #read} does it, and reports what is wrong
+     * @return false if nothing was read; the caller then uses {@link #read}, which reports any error
      */
     default boolean readHere(ChunkPlacement chunk, int offset, ByteBuffer target) {
         return false;

@@ -33,7 +33,6 @@ public record ChunkTransportOptions(
         localHosts = Set.copyOf(localHosts);
     }
 
-    /** The defaults. */
     public static ChunkTransportOptions defaults(Set<String> localHosts, boolean readsHostFiles) {
         return new ChunkTransportOptions(
                 READ_TIMEOUT, STALL_TIMEOUT, SYNC_TIMEOUT, HEDGE_AFTER_MIN, localHosts, true, readsHostFiles);

@@ -29,7 +29,6 @@ public final class ChunkUploadException extends RuntimeException {
         this.storedOn = List.copyOf(storedOn);
     }
 
-    /** The chunk that failed. */
     public ChunkId chunk() {
         return chunk;
     }

@@ -59,7 +59,6 @@ final class DescriptorCache implements AutoCloseable {
         open.invalidate(key);
     }
 
-    /** Number of open files. */
     int size() {
         return (int) open.estimatedSize();
     }

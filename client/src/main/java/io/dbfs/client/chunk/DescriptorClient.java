@@ -32,7 +32,7 @@ final class DescriptorClient implements AutoCloseable {
         this.address = address;
     }
 
-    /** That of the node. */
+    /** Returns the progress tracker of the node's disk. */
     DiskProgress disk() {
         return disk;
     }

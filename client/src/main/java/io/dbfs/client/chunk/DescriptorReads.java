@@ -116,7 +116,8 @@ final class DescriptorReads implements ShortCircuit, AutoCloseable {
             descriptor.read(offset, target);
             return true;
         } catch (IOException | FsException e) {
-            // Closed in the meantime, or a disk error or damaged chunk: a read from the node reports those.
+            // The file was closed concurrently, the disk failed, or the chunk is damaged. The network read that follows
+            // reports any error.
             LOG.debug("short-circuit read of chunk {} at {} failed: {}", key.chunk(), key.address(), e.toString());
             open.remove(key);
             return false;

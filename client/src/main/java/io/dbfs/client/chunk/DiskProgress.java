@@ -3,9 +3,12 @@ package io.dbfs.client.chunk;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Whether reads from a node's disk come to an end, so that not every thread of a mount waits for a disk that hangs. Thread-safe. */
+/**
+ * Tracks whether reads from a node's disk complete, so that a hung disk does not block all threads of a mount.
+ * Thread-safe.
+ */
 final class DiskProgress {
-    /** Without an end of a read for this long, the others go over the network, where a slow replica is hedged by another. */
+    /** If no read completes for this long, further reads use the network, which hedges requests to a slow replica. */
     static final Duration STUCK_AFTER = Duration.ofSeconds(1);
 
     private final AtomicInteger running = new AtomicInteger();

@@ -14,7 +14,7 @@ public final class HedgeBudget {
     private final int savedMax;
     private final AtomicInteger saved;
 
-    /** For reads: one hedged request in ten. */
+    /** Creates the budget for reads, which allows one hedged request in ten. */
     HedgeBudget() {
         this(READS_PER_HEDGE, HEDGES_SAVED_MAX);
     }
@@ -37,7 +37,6 @@ public final class HedgeBudget {
                 >= requestsPerHedge;
     }
 
-    /** Whether the budget is spent. */
     public boolean isSpent() {
         return saved.get() < requestsPerHedge;
     }

@@ -5,15 +5,15 @@ import java.util.Deque;
 import java.util.Iterator;
 
 /**
- * Reads that have waited for a node for long. A replica that is idle, or quicker, takes them over. Unlike hedged requests they need no
- * budget: where all nodes are busy alike, none is quicker. Thread-safe; as many as there are reads in progress.
+ * Tracks slow reads so that an idle or faster replica can serve them. Unlike hedged requests, this needs no budget: if
+ * all nodes are equally busy, none is faster. Thread-safe; bounded by the number of reads in progress.
  */
 final class LateReads {
     private final Deque<ReplicatedRead> late = new ArrayDeque<>();
-    /** Looked at without a lock after every read. */
+    /** This flag is checked without a lock after every read. */
     private volatile boolean empty = true;
 
-    /** Adds a read that is late; a quicker replica takes it at once. */
+    /** Adds a slow read. If a faster replica exists, the read is sent to it immediately. */
     void add(ReplicatedRead read) {
         synchronized (late) {
             late.add(read);
@@ -22,7 +22,7 @@ final class LateReads {
         share();
     }
 
-    /** Called when a node has ended a read. */
+    /** Called when a node has completed a read. */
     void share() {
         if (empty) {
             return;

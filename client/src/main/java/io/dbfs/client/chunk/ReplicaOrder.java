@@ -59,14 +59,15 @@ final class ReplicaOrder {
         return new Rank(replica, node.avoidedUntilNanos - now > 0, !node.local, node.outstanding.get());
     }
 
-    /** Reads that the node has ended so far. */
+    /** Returns the number of reads that the node has completed. */
     long endedBy(ChunkReplica replica) {
         return node(replica).ended.get();
     }
 
     /**
-     * Whether the node would have served a read by now that was begun when it had ended {@code endedBefore}: it is idle, or has
-     * served as many as wait for it, twice.
+     * Returns whether the node would already have served a read that was sent when its count of completed reads was
+     * {@code endedBefore}. That is assumed if the node is idle, or has since completed twice as many reads as are
+     * outstanding.
      */
     boolean isQuicker(ChunkReplica replica, long endedBefore) {
         Node node = node(replica);
@@ -89,7 +90,7 @@ final class ReplicaOrder {
         node(replica).avoidedUntilNanos = nanoClock.getAsLong() + AVOIDED_AFTER_FAILURE.toNanos();
     }
 
-    /** Never evicted, because nodes are few. */
+    /** Entries are never evicted, because there are few nodes. */
     private Node node(ChunkReplica replica) {
         return nodes.computeIfAbsent(
                 replica.address(),

@@ -43,7 +43,7 @@ final class ReplicatedRead {
     private @Nullable ByteBuffer beside;
 
     private int tried;
-    /** What the next replica's node had ended when the last attempt began. */
+    /** The number of reads that the next replica's node had completed when the last attempt began. */
     private long endedByNext;
 
     private boolean targetInUse;
@@ -118,7 +118,10 @@ final class ReplicatedRead {
         return true;
     }
 
-    /** Has the next replica read as well if it is quicker. Returns whether that is settled: it does, or the read is over. */
+    /**
+     * Also reads from the next replica if that one is faster. Returns true if that attempt has started or the read is
+     * complete.
+     */
     boolean readFromQuicker() {
         synchronized (lock) {
             if (!over && tried < order.size() && !replicas.isQuicker(order.get(tried), endedByNext)) {
@@ -214,7 +217,7 @@ final class ReplicatedRead {
                 listener.badReplica(chunk, replica.node(), !damaged);
             }
         } else if (failure.errno() == Errno.EACCES) {
-            // The capability has expired: the reader gets the extents again, with new ones.
+            // The capability has expired. The reader fetches the extents again, which brings new capabilities.
             LOG.debug("read of chunk {} from {}: {}", chunk.chunk(), replica.node(), failure.getMessage());
         } else {
             LOG.warn(

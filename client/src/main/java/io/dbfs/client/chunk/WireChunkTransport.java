@@ -147,7 +147,7 @@ public final class WireChunkTransport implements ChunkTransport {
         return new ChunkRead(channels.wire(), replica.node(), replica.address(), options.readTimeout(), files);
     }
 
-    /** A read that takes long is given to a quicker replica as well, or, within the budget, to any other after a while. */
+    /** Also sends a slow read to a faster replica, or after a delay to any other replica if the budget allows it. */
     private void hedge(ReplicatedRead read, int length) {
         long lateNanos = options.hedgeAfterMin().toNanos();
         long slowNanos = latencies.slowAfterNanos(length);

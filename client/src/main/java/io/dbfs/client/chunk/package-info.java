@@ -1,6 +1,6 @@
 /**
- * Transfers chunks to and from storage nodes: chains, hedged reads, short-circuit local reads. Uses no other package of the
- * client.
+ * Transfers chunks to and from storage nodes, with chain uploads, hedged reads and short-circuit local reads. Start
+ * with {@link ChunkTransport} and its implementation {@link WireChunkTransport}.
  */
 @NullMarked
 package io.dbfs.client.chunk;

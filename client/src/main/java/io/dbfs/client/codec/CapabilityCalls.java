@@ -10,19 +10,19 @@ import io.dbfs.rpc.leader.RemoteCall;
 import java.time.Duration;
 import java.util.List;
 
-/** Requests of a mount that is limited to an export for its rights to files. */
+/** Builds the requests for file capabilities, which a mount needs if it is limited to an export. */
 public final class CapabilityCalls {
     private CapabilityCalls() {}
 
     /**
-     * Rights to files.
+     * The granted file capabilities.
      *
-     * @param capabilities in the order asked; an empty one: the file is not in the export
-     * @param validity from the request on
+     * @param capabilities in request order; a capability is empty if its file is not in the export
+     * @param validity measured from the time of the request
      */
     public record Granted(List<SignedCapability> capabilities, Duration validity) {}
 
-    /** The rights to at most 1000 files. */
+    /** Requests the capabilities for at most 1000 files. */
     public static RemoteCall<Granted> get(long epoch, List<InodeId> inodes) {
         GetCapabilitiesRequest request = GetCapabilitiesRequest.newBuilder()
                 .setEpoch(epoch)
@@ -50,7 +50,7 @@ public final class CapabilityCalls {
                 : capabilities.stream().map(PlacementCodec::bytes).toList();
     }
 
-    /** That of a request about one file. */
+    /** Returns the capability for a request that names a single file. */
     static ByteString one(List<SignedCapability> capabilities) {
         return capabilities.isEmpty() ? ByteString.EMPTY : PlacementCodec.bytes(capabilities.get(0));
     }

@@ -168,10 +168,10 @@ public final class ContentsCalls {
     }
 
     /**
-     * What a cluster knows of many files.
+     * A cluster's metadata for several files.
      *
-     * @param attributes of the files that were read
-     * @param maps the whole extents of some of them, which so need no request when they are opened and read
+     * @param attributes the attributes of the files that were read
+     * @param maps the complete extents of some files, which then need no metadata request when they are opened and read
      */
     public record FileSummaries(List<ContentsAttributes> attributes, List<FileExtents> maps) {
         public FileSummaries {

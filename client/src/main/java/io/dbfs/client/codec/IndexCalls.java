@@ -21,7 +21,7 @@ import java.util.Set;
 public final class IndexCalls {
     private IndexCalls() {}
 
-    /** Up to 1000 names of what a user owns, after a position. */
+    /** Lists up to 1000 names of inodes that a user owns, starting after a position. */
     public static RemoteCall<OwnedPage> listOwned(int uid, Optional<Position> after) {
         ListOwnedRequest.Builder request = ListOwnedRequest.newBuilder().setUid(uid);
         after.ifPresent(position -> request.setAfter(OwnedPosition.newBuilder()
@@ -45,7 +45,7 @@ public final class IndexCalls {
                 position.getInode(), position.getDirectory(), position.getCookie(), position.getLastInode());
     }
 
-    /** Where up to 1000 directories are, and where those above them are. */
+    /** Looks up the parent and name of up to 1000 directories and of their ancestors. */
     public static RemoteCall<List<DirectoryPlace>> places(Set<InodeId> directories) {
         GetPlacesRequest.Builder request = GetPlacesRequest.newBuilder();
         directories.forEach(directory -> request.addDirectories(directory.value()));

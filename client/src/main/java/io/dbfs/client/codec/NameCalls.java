@@ -34,7 +34,7 @@ public final class NameCalls {
 
     private NameCalls() {}
 
-    /** Receives the right to a file that comes with a reply; not called unless the mount is limited to an export. */
+    /** Receives the file capability in a reply. It is only called if the mount is limited to an export. */
     @FunctionalInterface
     public interface Granted {
         void accept(InodeId file, SignedCapability capability);
@@ -58,7 +58,7 @@ public final class NameCalls {
                 });
     }
 
-    /** For idempotent commands: sent without an operation id. */
+    /** Sends an idempotent command, which needs no operation id. */
     public static RemoteCall<NameOutcome> executeIdempotent(NameCommand command) {
         return RemoteCall.of(
                         NamesGrpc.getExecuteMethod(),
@@ -113,7 +113,9 @@ public final class NameCalls {
         });
     }
 
-    /** Those of up to 1000 inodes that exist, in the same order; {@code cachedBy} as in {@link #lookup}. */
+    /**
+     * Fetches up to 1000 inodes in order, omitting those that do not exist. See {@link #lookup} for {@code cachedBy}.
+     */
     public static RemoteCall<List<Identity>> inodes(List<InodeId> inodes, long cachedBy) {
         GetInodesRequest.Builder request = GetInodesRequest.newBuilder().setCachedBy(cachedBy);
         inodes.forEach(inode -> request.addIds(inode.value()));

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
 
-/** Requests of a member to its system's authority. */
+/** Builds a member's requests to the certificate authority (CA) of its system. */
 public final class SecurityCalls {
     private SecurityCalls() {}
 
@@ -23,10 +23,10 @@ public final class SecurityCalls {
         Credentials read() throws IOException;
     }
 
-    /** The same credentials with the current trust, and the current addresses of the supernode. */
+    /** The credentials with updated trusted CAs and revocations, and the current addresses of the supernode. */
     public record Trusting(Credentials credentials, List<String> supernodes) {}
 
-    /** Fetches the authorities to trust now, and the certificates that are revoked. */
+    /** Fetches the trusted CAs and the revoked certificates. */
     public static RemoteCall<Trusting> trust(Credentials current) {
         return RemoteCall.of(SecurityGrpc.getGetTrustMethod(), GetTrustRequest.getDefaultInstance())
                 .map(reply ->
@@ -48,7 +48,7 @@ public final class SecurityCalls {
                         : Credentials.of(current.key(), reply.getChainList(), reply.getTrust())));
     }
 
-    /** A new certificate for the same key. */
+    /** Requests a new certificate for the same key. */
     public static RemoteCall<Credentials> renew(Credentials current) {
         RenewRequest request = RenewRequest.newBuilder()
                 .setPublicKey(ByteString.copyFrom(
@@ -58,7 +58,7 @@ public final class SecurityCalls {
                 .map(reply -> valid(() -> Credentials.of(current.key(), reply.getChainList(), reply.getTrust())));
     }
 
-    /** Gives the caller's identity up. Any certificate of it is revoked then. */
+    /** Removes the caller's identity from the system, which revokes all its certificates. */
     static RemoteCall<LeaveSystemReply> leave() {
         return RemoteCall.of(SecurityGrpc.getLeaveMethod(), LeaveSystemRequest.getDefaultInstance());
     }

@@ -58,7 +58,7 @@ public final class SessionCalls {
         ExportedTree.Squash squash = switch (rules.getSquash()) {
             case SQUASH_NONE -> ExportedTree.Squash.NONE;
             case SQUASH_ROOT -> ExportedTree.Squash.ROOT;
-            // One of a newer release can only be stricter.
+            // An unknown mode from a newer release can only be stricter.
             case SQUASH_ALL, UNRECOGNIZED -> ExportedTree.Squash.ALL;
         };
         return new ExportedTree(
@@ -70,9 +70,9 @@ public final class SessionCalls {
     }
 
     /**
-     * Renews the lease; ESTALE when it has expired.
+     * Renews the lease; fails with ESTALE if it has expired.
      *
-     * @param operations those of the mount
+     * @param operations the report of the mount's operations
      */
     public static RemoteCall<SessionRenewal> keepAlive(
             long session,

@@ -78,7 +78,7 @@ public final class SnapshotCalls {
                 .map(found -> found.stream().findFirst());
     }
 
-    /** Creates a temporary snapshot if the epoch is 0, and deletes it if the lifetime is. */
+    /** Creates a temporary snapshot if the epoch is 0, and deletes it if the lifetime is 0. */
     public static RemoteCall<SnapshotInfo> keepTemporary(long epoch, Duration lifetime, long requestId) {
         KeepTemporarySnapshotRequest request = KeepTemporarySnapshotRequest.newBuilder()
                 .setEpoch(epoch)

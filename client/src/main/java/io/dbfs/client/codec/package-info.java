@@ -1,6 +1,6 @@
 /**
- * Converts between protobuf messages and the records of {@link io.dbfs.client.model}, so that the rest of the client is free of
- * protobuf. Uses no other package of the client.
+ * Builds requests and converts between protobuf messages and the records of {@link io.dbfs.client.model}. Start with
+ * {@link NameCalls} for the supernode and {@link ContentsCalls} for the clusters.
  */
 @NullMarked
 package io.dbfs.client.codec;

@@ -10,10 +10,10 @@ import java.util.function.LongSupplier;
 /**
  * How long cached data is valid, in this mount and in the kernel.
  *
- * <p>While a group's invalidation stream is alive, data is valid until it is invalidated. The kernel may cache names until the
- * lease ends and attributes for at most a second; then it asks this mount, which answers from its cache. The kernel's time is
- * short because a notice to it can block behind a lock held by an operation that itself waits for a server, and then could not
- * invalidate in time when the stream breaks.
+ * <p>While a group's invalidation stream is alive, data is valid until it is invalidated. The kernel may cache names
+ * until the lease expires and attributes for at most a second; then it asks this mount, which answers from its cache.
+ * The kernel's time is short because a notice to it can block behind a lock held by an operation that itself waits for
+ * a server, and then could not invalidate in time when the stream breaks.
  *
  * <p>Without the stream, data is valid for the configured timeout, half of it here and half in the kernel. Thread-safe.
  */
@@ -94,8 +94,8 @@ public final class CacheValidity {
     }
 
     /**
-     * How long the kernel may cache a name that is valid now. Never longer than this mount's lease, because another mount that
-     * changes the name waits until this mount has invalidated it or the lease has ended.
+     * How long the kernel may cache a name that is valid now. Never longer than this mount's lease, because another
+     * mount that changes the name waits until this mount has invalidated it or the lease has expired.
      */
     public long entryForKernelNanos() {
         return entriesNanos == 0 ? 0 : names.isAlive() ? names.leaseNanos() : entriesNanos / 2;

@@ -88,7 +88,8 @@ public final class ChangeReader {
             pending.add(lastReceived);
             applied = listener.changed(reply);
         }
-        // After the invalidations, because the reply to a ping confirms all that were sent before it.
+        // The lease is extended after the invalidations are applied, because the reply to a ping confirms all earlier
+        // ones.
         Long sent = sentNanos.get(reply.ping());
         if (sent != null) {
             sentNanos.keySet().removeIf(ping -> ping <= reply.ping());

@@ -90,7 +90,7 @@ public final class InvalidationTable {
         return alive && nanoTime.getAsLong() - confirmedNanos < LEASE_NANOS;
     }
 
-    /** What is left of the lease, in nanoseconds; 0 when the stream is not alive. */
+    /** Returns the remaining lease time in nanoseconds, or 0 if the stream is not alive. */
     public long leaseNanos() {
         return alive ? Math.max(0, LEASE_NANOS - (nanoTime.getAsLong() - confirmedNanos)) : 0;
     }
@@ -139,7 +139,7 @@ public final class InvalidationTable {
 
     /** The stream is open under this session. Invalidates everything cached before. */
     void opened(long session) {
-        // In this order, so that a request with a current stamp names the session.
+        // The session is set first, so that every request with a current stamp includes it.
         watcher = session;
         everythingChanged();
     }

@@ -83,7 +83,8 @@ final class KernelNames {
     /**
      * Records a change by another mount.
      *
-     * @return whether this is one more of {@link #UNUSED_CHANGES} since a program here used a name of the directory
+     * @return whether another {@link #UNUSED_CHANGES} changes have occurred since a local program used a name in the
+     *     directory
      */
     boolean changedElsewhere(InodeId directory) {
         int slot = slot(directory);
@@ -91,7 +92,7 @@ final class KernelNames {
         return changesUnused.incrementAndGet(slot) % UNUSED_CHANGES == 0;
     }
 
-    /** A program here uses a name of the directory. */
+    /** Records that a local program uses a name in the directory. */
     void used(InodeId directory) {
         int slot = slot(directory);
         if (changesUnused.get(slot) != 0) {

@@ -77,8 +77,8 @@ public final class NameNotices {
     }
 
     /**
-     * The kernel counts from when the program that asked runs again, which on a busy host is long after the reply. Half of the
-     * time is left for that, because some names expire instead of being invalidated.
+     * The kernel's timeout starts when the calling program is scheduled again, which on a busy host is long after the
+     * reply. Half of the time is reserved for that delay, because some names expire instead of being invalidated.
      */
     private long forKernel(long nanos) {
         return kernel == null ? nanos : nanos / 2;

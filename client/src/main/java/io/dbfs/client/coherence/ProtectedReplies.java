@@ -15,15 +15,19 @@ final class ProtectedReplies {
 
     /** Why a reply is protected. */
     enum Kind {
-        /** It has new permissions. */
+        /** The reply has new permissions. */
         PERMISSIONS(0),
-        /** It has a larger size. An earlier notice may have overtaken it, and the thread then asks again before it reads. */
+        /**
+         * The reply has a larger size. If an earlier notice has overtaken it, the thread asks again before it reads.
+         */
         GROWTH(100),
-        /** It repeats that size to the same thread. It was requested under protection, so the kernel accepts it. */
+        /**
+         * The reply repeats that size to the same thread. It was requested under protection, so the kernel accepts it.
+         */
         REPEATED_GROWTH(0),
         /** A read was refused. The kernel repeats it immediately, or never if it was read-ahead. */
         REREAD(500),
-        /** It is a short read from which the kernel has to learn a smaller size. */
+        /** The reply is a short read from which the kernel must learn a smaller size. */
         SHRINKAGE(0);
 
         private final long nextRequestNanos;

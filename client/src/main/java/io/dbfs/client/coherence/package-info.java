@@ -1,6 +1,7 @@
 /**
- * Cache coherence: invalidation tables fed by the servers' streams, cache validity, and invalidation of the kernel's caches. Uses
- * no other package of the client.
+ * Keeps the caches of the mount and the kernel coherent with the changes of other mounts. Start with
+ * {@link CacheValidity}, which decides from an {@link InvalidationTable} whether cached data is valid.
+ * {@link KernelNotices} and {@link NameNotices} invalidate the kernel's caches.
  */
 @NullMarked
 package io.dbfs.client.coherence;

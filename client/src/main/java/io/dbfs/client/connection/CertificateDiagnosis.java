@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
-/** Finds out whether certificates are the reason why the supernode seems unreachable. A failed handshake does not tell. */
+/**
+ * Determines whether a certificate problem makes the supernode appear unreachable. A failed handshake does not reveal
+ * its cause.
+ */
 public final class CertificateDiagnosis {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 

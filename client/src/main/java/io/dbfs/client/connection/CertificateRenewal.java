@@ -42,9 +42,11 @@ public final class CertificateRenewal {
     private final InstantSource clock = InstantSource.system();
 
     /**
+     * Creates the renewal for one role.
+     *
      * @param supernodes returns host:port of each known supernode process
-     * @param system of the process; a supernode of another system must not change whom it trusts
-     * @param timeout of each call
+     * @param system the system of this process; a supernode of another system must not change the trusted CAs
+     * @param timeout the timeout of each call
      */
     public CertificateRenewal(
             SecurityDirectory host,
@@ -63,7 +65,10 @@ public final class CertificateRenewal {
         return Certificates.isValidAt(credentials.certificate(), clock.instant());
     }
 
-    /** Whether two thirds of the certificate's lifetime are over, it is provisional or invalid, or another CA issues now. */
+    /**
+     * Returns whether the certificate has passed two thirds of its lifetime, is provisional or invalid, or is not from
+     * the current CA.
+     */
     public boolean isDue(Credentials credentials) {
         X509Certificate own = credentials.certificate();
         Instant begin = own.getNotBefore().toInstant();
@@ -88,7 +93,10 @@ public final class CertificateRenewal {
         }
     }
 
-    /** Fetches and stores whom to trust. Returns the current addresses of the supernode, if it has sent them. */
+    /**
+     * Fetches and stores the trusted CAs and revocations. Returns the current addresses of the supernode, if it has
+     * sent them.
+     */
     public List<String> updateTrust() throws IOException {
         ensureValid();
         try (Channels channels = channels(load())) {

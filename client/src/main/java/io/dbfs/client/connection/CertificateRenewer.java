@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Regularly fetches whom to trust, and renews this process's certificate when that is due, including after it has expired. Stores
- * both in the {@link SecurityDirectory}, where all connections notice. Thread-safe.
+ * Periodically fetches the trusted CAs and revocations, and renews this process's certificate when it is due or has
+ * expired. The results are stored in the {@link SecurityDirectory}, from which all connections reload them.
+ * Thread-safe.
  */
 public final class CertificateRenewer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewer.class);
@@ -56,11 +57,11 @@ public final class CertificateRenewer implements AutoCloseable {
     }
 
     /**
-     * Begins to keep the certificate of a role.
+     * Starts renewing the certificate of a role.
      *
      * @param supernodes returns host:port of each known supernode process
-     * @param system of the process; a supernode of another system must not change whom it trusts
-     * @throws IOException if there is none
+     * @param system the system of this process; a supernode of another system must not change the trusted CAs
+     * @throws IOException if the role has no certificate
      */
     public static CertificateRenewer start(
             SecurityDirectory host, Role role, Supplier<List<String>> supernodes, SystemIdentity system)
@@ -97,9 +98,9 @@ public final class CertificateRenewer implements AutoCloseable {
     }
 
     /**
-     * Does now what is due.
+     * Performs any update or renewal that is due.
      *
-     * @throws FsException if the supernode does not answer
+     * @throws FsException if the supernode does not respond
      */
     void check() throws IOException {
         renewal.ensureValid();

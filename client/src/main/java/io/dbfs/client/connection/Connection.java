@@ -32,7 +32,7 @@ public final class Connection implements AutoCloseable {
     private final FileCapabilities capabilities;
     private final ConcurrentMap<ClusterId, Home> clusters = new ConcurrentHashMap<>();
 
-    /** The same cluster, in terms of files and of requests. */
+    /** The request channel and the contents client of one cluster. */
     private record Home(GroupCalls calls, ContentsClient contents) {}
 
     private Connection(
@@ -88,7 +88,7 @@ public final class Connection implements AutoCloseable {
         return new Connection(channels, supernodes, identity, policy, store, leaseClock);
     }
 
-    /** Registers how often requests were sent again. */
+    /** Registers the metrics of request retries. */
     public void describe(Metrics metrics) {
         metrics.counter(
                 "dbfs_retries_total",
@@ -106,12 +106,11 @@ public final class Connection implements AutoCloseable {
         return names;
     }
 
-    /** Where the supernode is now, while the session lasts. */
+    /** Returns the supernode's addresses, which are kept up to date while the session is open. */
     public SupernodeAddresses addresses() {
         return addresses;
     }
 
-    /** The mount's session. */
     public Session session() {
         return session;
     }
@@ -121,14 +120,13 @@ public final class Connection implements AutoCloseable {
         return host;
     }
 
-    /** The invalidation streams. */
     public InvalidationSubscriptions watches() {
         return watches;
     }
 
     /**
-     * A cluster's contents. The first call waits until the cluster's invalidation stream has begun, for a second at most. Call it before a
-     * stamp for the reply is taken, which would be void otherwise.
+     * Returns the contents client of a cluster. The first call waits up to a second for the cluster's invalidation
+     * stream to open. Call it before taking a version stamp, because opening the stream invalidates earlier stamps.
      */
     public ContentsClient cluster(ClusterId cluster) {
         Home home = clusters.computeIfAbsent(cluster, this::connect);

@@ -60,7 +60,10 @@ public interface ContentsClient {
     /** Attributes of at most 1000 files. */
     List<ContentsAttributes> stat(List<InodeId> inodes);
 
-    /** For reading ahead: as {@link #stat}, with the extents of files that have few, up to this many inline bytes in all. May leave out any. */
+    /**
+     * Prefetches attributes as {@link #stat} does, and the extents of files that have few, up to a total number of
+     * inline bytes. Any file may be omitted.
+     */
     default FileSummaries statWithMaps(List<InodeId> inodes, int inlineBytesMax) {
         return new FileSummaries(stat(inodes), List.of());
     }

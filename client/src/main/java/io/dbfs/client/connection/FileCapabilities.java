@@ -21,27 +21,27 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rights to files of a mount that is limited to an export. They come from the supernode and go to clusters with every request. A
- * mount that may use the whole tree has none, and asks for none. Thread-safe; blocks when it asks.
+ * Caches the file capabilities of a mount that is limited to an export. The supernode issues them, and every request to
+ * a cluster includes them. A mount of the whole tree needs none. Thread-safe; blocks during requests.
  */
 final class FileCapabilities {
     static final int FILES_MAX = 50_000;
     private static final int REQUEST_MAX = 1000;
-    /** Renewed after this part of their validity: the cluster's clock may be ahead. */
+    /** A capability is renewed after its validity divided by this number, because the cluster's clock may be ahead. */
     private static final int RENEWED_AFTER = 2;
-    /** How long a request may wait for the supernode while earlier rights are still valid. */
+    /** How long a request may wait for the supernode while the cached capabilities are still valid. */
     private static final Duration RENEWAL_PATIENCE = Duration.ofSeconds(2);
-    /** How long no right that is still valid is renewed after the supernode has not replied. */
+    /** How long the renewal of valid capabilities is suspended after the supernode has failed to reply. */
     private static final Duration RENEWAL_PAUSE = Duration.ofSeconds(30);
 
-    /** Null: this mount needs none. */
+    /** Null if this mount needs no capabilities. */
     private final @Nullable GroupCalls supernode;
 
     private final LongSupplier nanoTime;
     private final Cache<Subject, Held> held =
             Caffeine.newBuilder().maximumSize(FILES_MAX).build();
 
-    /** Rights that are still valid are not renewed before this. */
+    /** Valid capabilities are not renewed before this time. */
     private volatile long pausedUntilNanos;
 
     private record Held(SignedCapability capability, long renewNanos, long endNanos) {
@@ -56,21 +56,21 @@ final class FileCapabilities {
         this.pausedUntilNanos = nanoTime.getAsLong();
     }
 
-    /** Those of a mount that may use the whole tree. */
+    /** Returns an instance for a mount that may use the whole tree. */
     static FileCapabilities unneeded() {
         return new FileCapabilities(null, () -> 0);
     }
 
-    /** Those of a mount that is limited to an export. */
+    /** Returns an instance for a mount that is limited to an export. */
     static FileCapabilities from(GroupCalls supernode, LongSupplier nanoTime) {
         return new FileCapabilities(supernode, nanoTime);
     }
 
     /**
-     * Sends a request with the rights to its files, one for each in order; empty if this mount needs none. Where the cluster refuses them,
-     * because keys or clocks have changed, it is sent once more with new ones.
+     * Sends a request with one capability per file, in order, or with none if this mount needs none. If the cluster
+     * rejects them because keys or clocks have changed, the request is retried once with new ones.
      *
-     * @param files not called if this mount needs none
+     * @param files is not called if this mount needs no capabilities
      */
     <R> R with(Supplier<List<InodeId>> files, Function<List<SignedCapability>, R> request) {
         return with(0, files, request);
@@ -96,7 +96,7 @@ final class FileCapabilities {
         }
     }
 
-    /** Keeps a right that has just come with another reply. */
+    /** Caches a capability that arrived with the reply to another request. */
     void keep(InodeId file, SignedCapability capability) {
         held.put(new Subject(0, file), Held.of(capability, nanoTime.getAsLong(), CapabilityKeys.FILE_LIFETIME));
     }

@@ -151,7 +151,7 @@ final class GrpcContentsClient implements ContentsClient {
                         : new FileSummaries(stat(inodes, rights), List.of()));
     }
 
-    /** A file that was deleted meanwhile is in no export, and is none of the cluster's any more. */
+    /** A file that was deleted concurrently no longer belongs to any export or to the cluster. */
     private List<ContentsAttributes> stat(List<InodeId> inodes, List<SignedCapability> rights) {
         if (rights.stream().noneMatch(SignedCapability::isEmpty)) {
             return cluster.call(ContentsCalls.stat(inodes, watcher.getAsLong(), rights));

@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /** Client for one cluster's locks over gRPC. */
 final class GrpcLocksClient implements LocksClient {
-    /** The cluster waits no longer for the reply. */
+    /** The cluster stops waiting for the reply after this time. */
     private static final Duration SETTLED_PATIENCE = Duration.ofSeconds(3);
 
     private final GroupCalls cluster;
@@ -51,8 +51,9 @@ final class GrpcLocksClient implements LocksClient {
     }
 
     /**
-     * Removes from the queue what earlier daemons have put there for the same request. Their ticket cannot be adopted: if they have
-     * cancelled it, it looks like one that was granted. If the lock was granted, the new request finds that its owner has it.
+     * Cancels the waits that earlier daemons queued for the same request. Their tickets cannot be reused, because a
+     * cancelled ticket looks like a granted one. If the lock was granted, the new request finds that its owner holds
+     * it.
      */
     private void cancelEarlierWaits(Intent intent, LockRequest request, InodeId inode, List<SignedCapability> rights) {
         while (true) {
@@ -69,7 +70,7 @@ final class GrpcLocksClient implements LocksClient {
                                     request.holder(), earlier.get().lease().number(), cancel),
                             rights);
                 } catch (FsException e) {
-                    // A lease that has ended has no waits.
+                    // An expired lease has no queued requests.
                     if (e.errno() != Errno.ESTALE) {
                         throw e;
                     }

@@ -30,9 +30,8 @@ final class GrpcNamesClient implements NamesClient {
     private final FileCapabilities capabilities;
 
     /**
-     *
      * @param watcher returns the session that receives invalidations; 0 for none
-     * @param capabilities keeps those that come with replies
+     * @param capabilities caches the capabilities that arrive with replies
      */
     GrpcNamesClient(GroupCalls supernode, OpStamps stamps, LongSupplier watcher, FileCapabilities capabilities) {
         this.supernode = supernode;

@@ -73,8 +73,8 @@ final class InvalidationSubscription implements AutoCloseable {
     }
 
     /**
-     * Waits for the first reply: what was requested before it cannot be cached, and would have to be requested again. Goes on without it
-     * when the first attempt has failed, or after a second.
+     * Waits for the first reply, because results requested before it cannot be cached. Stops waiting if the first
+     * attempt fails, or after a second.
      */
     void awaitBegin() {
         if (begun.isDone()) {
@@ -87,7 +87,7 @@ final class InvalidationSubscription implements AutoCloseable {
         } catch (ExecutionException e) {
             throw new IllegalStateException("completes with nothing else", e);
         } catch (InterruptedException e) {
-            // The request that follows notices it.
+            // The next request detects the interrupt.
             Thread.currentThread().interrupt();
         }
     }

@@ -47,7 +47,7 @@ public final class InvalidationSubscriptions implements AutoCloseable {
     }
 
     /**
-     * Starts the streams, and waits until that of names replies.
+     * Starts the streams, and waits for the first reply on the supernode's stream.
      *
      * @param nameListener receives invalidations of names and identities
      * @param contentsListeners returns the listener for one cluster's files

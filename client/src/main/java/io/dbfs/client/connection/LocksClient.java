@@ -19,7 +19,7 @@ public interface LocksClient {
     /** The first lock that conflicts with {@code lock}, requested by {@code owner} of mount {@code holder}. */
     Optional<Lock> test(long holder, InodeId inode, long owner, Lock lock);
 
-    /** Who has the first lock that conflicts with {@code lock}; parameters as in {@link #test}. */
+    /** Returns the holder of the first lock that conflicts with {@code lock}. See {@link #test} for the parameters. */
     Optional<LockHolder> holderOf(long holder, InodeId inode, long owner, Lock lock);
 
     /** Replies to an inquiry of the cluster. Not retried after a few seconds. */

@@ -26,8 +26,9 @@ public interface NamesClient {
     NameOutcome execute(Caller caller, NameCommand command);
 
     /**
-     * The fsync(2) of a handle that is opened now. It returns when all commands so far are durable, which they are at once without directory
-     * leases. It fails once with EIO for a lost change of this inode, unless another handle had reported that before this one was opened.
+     * Returns the fsync(2) action for a handle that is being opened. The action waits until all earlier commands are
+     * durable, which takes no time without directory leases. It fails once with EIO if a change of this inode was lost,
+     * unless the loss was reported before this handle was opened.
      */
     default Runnable syncOf(InodeId inode) {
         return () -> {};
@@ -39,7 +40,7 @@ public interface NamesClient {
      */
     default void beginSync(InodeId file) {}
 
-    /** Returns the mount's directory leases, if it has any, after committing the changes that were made under them. */
+    /** Commits the changes made under the mount's directory leases, if it has any, and gives the leases back. */
     default void returnLeases() {}
 
     /** As {@link #syncOf}, for a handle that an earlier daemon has opened; {@code openedAt} is the order of its record. */
@@ -52,7 +53,7 @@ public interface NamesClient {
     /** The parent of a directory. */
     Identity lookupParent(Caller caller, InodeId directory);
 
-    /** Those of up to 1000 inodes that exist, in the same order. */
+    /** Fetches up to 1000 inodes in order, omitting those that do not exist. */
     List<Identity> getInodes(List<InodeId> inodes);
 
     /** The target of a symlink. */
@@ -62,8 +63,8 @@ public interface NamesClient {
     DirectoryPage readDirectory(Caller caller, InodeId directory, long afterCookie, int limit);
 
     /**
-     * The same without identities. Also subscribes this mount: the supernode acknowledges the next creation of a name in the
-     * directory by another mount only after this mount has applied its invalidation.
+     * Reads entries without their identities, and subscribes this mount to the directory. The supernode acknowledges
+     * the next name that another mount creates there only after this mount has applied the invalidation.
      *
      * @param watcher the session that receives invalidations
      */
@@ -84,9 +85,9 @@ public interface NamesClient {
 
     FilesystemUsage statFilesystem();
 
-    /** Names of what a user owns, as {@link io.dbfs.common.fs.OwnerIndex#list}. */
+    /** Lists the names of a user's inodes; see {@link io.dbfs.common.fs.OwnerIndex#list}. */
     OwnedPage listOwned(int uid, Optional<Position> after);
 
-    /** Where directories are, as {@link io.dbfs.common.fs.OwnerIndex#places}. */
+    /** Returns the parents and names of directories; see {@link io.dbfs.common.fs.OwnerIndex#places}. */
     List<DirectoryPlace> places(Set<InodeId> directories);
 }

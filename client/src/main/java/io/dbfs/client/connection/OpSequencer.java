@@ -33,7 +33,10 @@ final class OpSequencer {
 
     private final KeptRecord record;
 
-    /** The numbers of an earlier daemon that may be sent again. They hold the window only until it is needed, since some never are. */
+    /**
+     * The sequence numbers of an earlier daemon that may be resent. Some never are, so they are dropped when the window
+     * is full.
+     */
     private final Set<Long> inherited = new HashSet<>();
 
     /** The operations that have timed out and will be sent again, each with the action that does so. */

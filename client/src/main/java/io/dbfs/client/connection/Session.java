@@ -43,7 +43,10 @@ import org.slf4j.LoggerFactory;
 public final class Session implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
     private static final long BEAT_MILLIS_MAX = 2_000;
-    /** Enough for an election. A mount that stops after its servers would keep its host waiting otherwise. */
+    /**
+     * This is long enough for an election. Without a limit, a mount that stops after its servers would delay the host's
+     * shutdown.
+     */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int RELEASES_PER_OPERATION = 1_000;
@@ -116,8 +119,8 @@ public final class Session implements AutoCloseable {
      * Starts renewing the lease, and releases orphans that are not open here.
      *
      * @param inheriting whether the open files of a previous daemon are still unknown
-     * @param reports returns what to report of the mount's operations; does not block
-     * @param profiler is given the profile that is wanted, if one is, at each renewal
+     * @param reports returns the report of the mount's operations; does not block
+     * @param profiler receives the current profiling request, if any, at each renewal
      */
     public void keep(
             ScheduledExecutorService timer,
@@ -146,7 +149,7 @@ public final class Session implements AutoCloseable {
         return lockHolder;
     }
 
-    /** What the mount got when it began. */
+    /** Returns the tree that the supernode granted when the mount started. */
     public ExportedTree tree() {
         return tree;
     }
@@ -177,7 +180,7 @@ public final class Session implements AutoCloseable {
             renewals.incrementAndGet();
         } catch (FsException e) {
             if (e.errno() == Errno.EINTR) {
-                // Nothing interrupts this thread but the end of the mount.
+                // This thread is only interrupted when the mount closes.
                 return;
             }
             LOG.warn(

@@ -1,6 +1,7 @@
 /**
- * Connections to supernode and clusters: locates leaders, retries, numbers commands, keeps the session and the invalidation
- * streams. Uses {@code coherence} and {@code codec}.
+ * Connects a mount to the supernode and the clusters. Start with {@link Connection}, which provides the
+ * {@link NamesClient}, each {@link ContentsClient}, the {@link Session} and the {@link InvalidationSubscriptions}.
+ * {@link OpStamps} makes commands idempotent, and {@link CertificateRenewer} keeps the certificate valid.
  */
 @NullMarked
 package io.dbfs.client.connection;

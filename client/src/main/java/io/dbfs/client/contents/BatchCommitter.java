@@ -376,7 +376,7 @@ public final class BatchCommitter {
     ContentsOutcome copyFrom(Intent intent, InodeId source, long sourceEpoch, long from, long to, long length) {
         return inOrder(() -> {
             long stamp = stamp();
-            // The source's chunks are unknown here; the returned attributes tell whether they are durable.
+            // The source's chunks are unknown here; the returned attributes show whether they are durable.
             ContentsOutcome outcome = execute(
                     intent, new ContentsCommand.Clone(source, sourceEpoch, from, inode, to, length, time.epochNanos()));
             if (outcome.clonedBytes() > 0) {

@@ -255,7 +255,8 @@ final class BatchRecovery {
         stored.forEach(piece -> durability.stored(sourceOf(piece).chunk()));
         List<ChunkId> chunks = chunksOf(stored).stream().map(StoredChunk::chunk).toList();
         if (batch.commit().hasEarlierEffects()) {
-            // It has waited itself. If its commit was applied, the chunks may have been deleted since.
+            // The earlier daemon has already waited for the sync. If its commit was applied, the chunks may have been
+            // deleted since.
             durability.probe(chunks);
             return ContentsCommand.Durability.NONE;
         }

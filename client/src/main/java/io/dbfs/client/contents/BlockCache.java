@@ -34,7 +34,7 @@ public final class BlockCache {
     public BlockCache(long limitBytes) {
         this.pool = BufferPool.forDirectIo(limitBytes, BLOCKS_AT_ONCE);
         this.blocks = Caffeine.newBuilder()
-                // The other fifth is for blocks that are evicted while they are being read.
+                // The remaining 20 % are reserved for blocks that are evicted while they are being read.
                 .maximumSize((limitBytes - limitBytes / 5) / BLOCK_BYTES)
                 .executor(Runnable::run)
                 .<Key, Block>removalListener((key, block, cause) -> {
@@ -70,7 +70,7 @@ public final class BlockCache {
         return pool.trim() + pool.trim();
     }
 
-    /** How often blocks are found. */
+    /** Returns the hit and miss counts. */
     public CacheCounts counts() {
         return counts;
     }

@@ -110,7 +110,7 @@ final class ChunkUploader {
         }
     }
 
-    /** What a thread waits for that sends or seals. */
+    /** Describes the chain that a sending or sealing thread waits for. */
     private synchronized Object chain() {
         ChunkPlacement chain = placement;
         return chain == null ? "placement of a chunk" : new Chain(chain);
@@ -328,7 +328,10 @@ final class ChunkUploader {
                 : bytes.slice(sent, Math.min(until - sent, ChunkBuffer.LARGE_SEGMENT_BYTES));
     }
 
-    /** Cancels the upload and has the nodes delete the chunk, stored or not, because it will not be committed. */
+    /**
+     * Cancels the upload and reports the chunk for deletion, whether or not it was stored, because it will not be
+     * committed.
+     */
     synchronized void abandon() {
         cancel();
         releasePlacement();

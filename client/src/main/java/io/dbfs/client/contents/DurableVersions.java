@@ -11,7 +11,7 @@ public final class DurableVersions {
     private final Cache<InodeId, Long> versions =
             Caffeine.newBuilder().maximumSize(FILES_MAX).executor(Runnable::run).build();
 
-    /** 0 when unknown. */
+    /** Returns the version up to which the file is durable, or 0 if it is unknown. */
     long of(InodeId inode) {
         Long version = versions.getIfPresent(inode);
         return version == null ? 0 : version;

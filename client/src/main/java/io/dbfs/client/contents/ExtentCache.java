@@ -10,11 +10,14 @@ import java.util.function.Consumer;
 
 /** Caches a file's extents from its cluster: for one version, and only for the ranges fetched so far. Not thread-safe. */
 final class ExtentCache {
-    /** The heap of an extent with the placement of its chunk. */
+    /** The heap size of an extent, including the placement of its chunk. */
     private static final int EXTENT_BYTES = 240;
 
     private static final int RANGE_BYTES = 96;
-    /** Limit of inline bytes. The cluster moves its own to chunks, so they are chunks when fetched again. */
+    /**
+     * The limit of cached inline bytes. The cluster moves inline data to chunks, so a later fetch returns chunks
+     * instead.
+     */
     private static final long INLINE_BYTES_MAX = 4 << 20;
 
     private final HeapBudget.Evictable memory;
@@ -117,7 +120,7 @@ final class ExtentCache {
 
     private void put(Extent piece) {
         if (piece.source() instanceof ExtentSource.Inline) {
-            // Not reduced when overwritten: that only clears the cache earlier.
+            // The count is not reduced for overwritten data, which at worst clears the cache early.
             inlineBytes += piece.length();
         }
         map.put(piece.offset(), piece.length(), piece.source());

@@ -19,12 +19,12 @@ final class Fetch {
         await(fetch, fetch);
     }
 
-    /** Returns or fails when all have ended. */
+    /** Waits for all reads to finish, even if some fail. */
     static void awaitAll(List<CompletableFuture<Void>> fetches) {
         await(CompletableFuture.allOf(fetches.toArray(CompletableFuture[]::new)), new Unfinished(fetches));
     }
 
-    /** Names the first that has not ended. */
+    /** Describes the first read that is still in progress. */
     private record Unfinished(List<CompletableFuture<Void>> fetches) {
         @Override
         public String toString() {

@@ -90,7 +90,7 @@ final class FileContents {
         observe(received, attributes.version());
     }
 
-    /** The same from the reply to a change by this mount. */
+    /** Updates the attributes from the reply to a change by this mount. */
     void changed(ContentsAttributes received) {
         observe(received, attributes.version() + 1);
     }

@@ -25,9 +25,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks which chunks of a file are durable, with as many replicas as the cluster requires. Chunks stored by this file's writer
- * are tracked one by one. For chunks from earlier handles, other mounts or copied files, the cluster's attributes tell that some
- * may not be durable. Guarded by the lock on the order of the file's commits; blocks.
+ * Tracks which chunks of a file are durable, with as many replicas as the cluster requires. Chunks stored by this
+ * file's writer are tracked individually. For chunks from earlier handles, other mounts or copied files, the cluster's
+ * attributes only indicate that some may not be durable. Guarded by the lock that orders the file's commits; blocks.
  */
 final class FileDurability {
     /** Limit of chunks left for the next fsync; beyond it they are synced at once. */
@@ -131,7 +131,10 @@ final class FileDurability {
         requests = null;
     }
 
-    /** Makes durable what nodes confirm without delay. Other chunks stay pending. Uncommitted chunks may be among them. */
+    /**
+     * Syncs the pending chunks, which may include uncommitted ones. Chunks that the nodes do not confirm promptly stay
+     * pending.
+     */
     void trySync() {
         ContentsAttributes now = account();
         confirm();
@@ -319,7 +322,7 @@ final class FileDurability {
     /** Syncs chunks on their current nodes, and rewrites some that still lack replicas. */
     private void rewriteSome(SyncRequests syncs, ChunkRewriter rewriter) throws InterruptedException {
         ReferencedChunks referenced = ReferencedChunks.of(inode, home.contents(), Set.copyOf(pending.keySet()));
-        // Overwritten in the meantime, and so deleted from the nodes.
+        // Chunks that were overwritten in the meantime have been deleted from the nodes.
         pending.keySet().removeIf(chunk -> {
             boolean gone = !referenced.chunks().containsKey(chunk)
                     && !referenced.lost().contains(chunk);

@@ -32,7 +32,7 @@ public final class FileWriter {
 
     /** Longer writes are split. */
     private static final int PART_BYTES_MAX = 1 << 20;
-    /** How long a writer waits for memory of chunks that are being stored before it has everything committed. */
+    /** How long a writer waits for running uploads to free memory before it triggers a commit of all files. */
     private static final long RELEASE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     private final InodeId inode;
@@ -122,8 +122,8 @@ public final class FileWriter {
     }
 
     private boolean awaitRoom(WriteResult.BufferFull refused, long leftNanos) throws InterruptedException {
-        // A commit ends the chunk that is being filled, so a writer that is only faster than the nodes waits for these
-        // first.
+        // A commit seals the current chunk early, so a writer that is merely faster than the nodes first waits for the
+        // running uploads.
         long patience = refused.isReleasing() ? Math.min(leftNanos, RELEASE_NANOS_MAX) : 0;
         if (pool.awaitRoom(refused.requiredBytes(), patience)) {
             return true;
@@ -153,7 +153,7 @@ public final class FileWriter {
         }
     }
 
-    /** Whether contents of this size would wait in the mount, under a directory lease. */
+    /** Returns whether contents of this size would be deferred under a directory lease. */
     public boolean canDefer(long sizeBytes) {
         return sizeBytes <= limits.inlineBytes() && home.contents().canDefer(inode);
     }
@@ -250,7 +250,7 @@ public final class FileWriter {
 
     /** Changes size, times or flags at the cluster, in order with this file's commits. */
     public void change(Intent intent, ContentsChange change) {
-        // A successor could not tell whether a truncation came before or after the writes that it inherits.
+        // A successor could not determine whether a truncation came before or after the writes that it inherits.
         if (file.writes().hasAppended() || change.sizeBytes().isEmpty() || store.isKept()) {
             flush();
         }

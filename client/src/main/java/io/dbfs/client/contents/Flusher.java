@@ -102,7 +102,7 @@ public final class Flusher {
     private void forget(FileWriter writer) {
         dirty.remove(writer);
         if (writer.dirtySinceNanos().isPresent()) {
-            // Written between the check and the removal.
+            // The file was written between the check and the removal.
             dirty.add(writer);
         }
     }

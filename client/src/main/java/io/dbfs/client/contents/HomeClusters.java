@@ -94,7 +94,7 @@ public final class HomeClusters {
                 time.monotonic());
     }
 
-    /** Has all clusters delete uncommitted chunks. Called when the mount closes. */
+    /** Reports the abandoned chunks to their clusters for deletion. Called when the mount closes. */
     public void releaseAbandoned() {
         connected.values().forEach(home -> home.abandoned().flush());
     }

@@ -184,7 +184,8 @@ final class LocalCommits {
                 cutLaterBatches(batch, lost.offset());
                 kernelPages.lost(inode);
                 contents.updateSize();
-                // Under the same lock, so that no program can continue as if the data were there.
+                // The error is recorded under the same lock, so that no program can continue as if the data still
+                // existed.
                 errors.add(error);
             }
             return lost.logs();
@@ -192,8 +193,8 @@ final class LocalCommits {
     }
 
     /**
-     * If the lost data was the end of the file, also drops what later batches wrote beyond it. Storing that would leave a gap of
-     * zeros that nobody wrote.
+     * If the lost data was the end of the file, also drops the data of later batches beyond it. Storing that data would
+     * leave a gap of zeros that were never written.
      */
     @GuardedBy("lock")
     private void cutLaterBatches(WriteBatch batch, long lostFrom) {

@@ -177,7 +177,7 @@ public final class PlacementPool {
         }
     }
 
-    /** Drops all placements: the cluster does not take chunks that were written to them. */
+    /** Drops all placements, because the cluster no longer accepts chunks that are written to them. */
     public void expire() {
         lock.lock();
         try {

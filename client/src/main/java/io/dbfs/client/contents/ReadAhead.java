@@ -45,7 +45,7 @@ public final class ReadAhead {
 
     /**
      * @param pool provides buffers of {@link #UNIT_BYTES}
-     * @param windowMaxBytes limit of what is prefetched; 0: nothing
+     * @param windowMaxBytes the limit of prefetched data; 0 disables read-ahead
      */
     ReadAhead(ChunkTransport transport, BufferPool pool, long windowMaxBytes) {
         this.transport = transport;

@@ -1,27 +1,27 @@
 package io.dbfs.client.contents;
 
 /**
- * Recognizes a program that reads a file from front to back, by its last reads. They may come in any order, because the kernel sends the
- * requests of one stream from several threads, but together they cover most of the range that they are in: random reads of a small file
- * are near each other as well. Not thread-safe.
+ * Detects sequential reading from the most recent reads. They may arrive in any order, because the kernel sends the
+ * requests of one stream from several threads. Reads count as sequential if they cover most of the range that they
+ * span; proximity is not enough, because random reads of a small file are also close together. Not thread-safe.
  */
 final class ReadPattern {
-    /** How far apart reads of one stream are at most. */
+    /** The maximum distance between reads of one stream. */
     static final long DISORDER_BYTES = 8 << 20;
 
-    /** Shorter ones are not worth reading ahead: the pages of a database's table, or a small file. */
+    /** Shorter streams, such as database pages or small files, are not worth reading ahead. */
     private static final long STREAM_BYTES = 128 << 10;
 
-    /** A longer range is counted by its second half alone, so that a stream that ends is noticed. */
+    /** Only the second half of a longer range is counted, so that the end of a stream is detected. */
     private static final long SPAN_MAX_BYTES = 8 * DISORDER_BYTES;
 
     private boolean begun;
     private long from;
     private long to;
-    /** Of the range [from, to), each as often as it was read. */
+    /** The bytes read in the range [from, to), including repeated reads. */
     private long bytesRead;
 
-    /** Notes a read; returns whether it goes on with a stream. */
+    /** Records a read, and returns whether it continues a sequential stream. */
     boolean continues(long offset, int length) {
         boolean isNear = begun && offset != 0 && Math.abs(offset - to) <= DISORDER_BYTES;
         long first = Math.min(from, offset);
@@ -44,7 +44,7 @@ final class ReadPattern {
         return !isSparse && to - from >= STREAM_BYTES;
     }
 
-    /** The end of what was read: what follows is read next. */
+    /** Returns the end of the range read so far, at which the next read is expected. */
     long end() {
         return to;
     }

@@ -6,7 +6,7 @@ import io.dbfs.common.FsException;
 import java.util.List;
 
 /**
- * What a read must fetch.
+ * The data that a read must fetch.
  *
  * @param length total length of the read
  * @param parts data that is not in memory

@@ -4,19 +4,19 @@ import io.dbfs.common.metrics.Metrics;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Where the bytes of stored files come from that programs read, in bytes. Thread-safe.
+ * Counts the bytes that programs read from stored files, by source. Thread-safe.
  *
- * @param readAhead prefetched
- * @param files small reads of files of nodes on this host
- * @param blocks through the block cache
- * @param nodes none of these: read from a node for this request
+ * @param readAhead bytes from prefetched data
+ * @param files bytes from small short-circuit local reads
+ * @param blocks bytes read through the block cache
+ * @param nodes all other bytes, which were read from a node on demand
  */
 public record ReadSources(LongAdder readAhead, LongAdder files, LongAdder blocks, LongAdder nodes) {
     public ReadSources() {
         this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
     }
 
-    /** Registers them. */
+    /** Registers the counters as metrics. */
     public void describe(Metrics metrics) {
         metrics.counters(
                 "dbfs_read_source_bytes_total", "Bytes read on kernel page cache misses, by source.", values -> {

@@ -33,7 +33,7 @@ record ReferencedChunks(
         Set<ChunkId> lost,
         List<Extent> extents,
         Map<ChunkId, Integer> lengths) {
-    /** Page limit, against endless loops. */
+    /** This limit prevents endless loops. */
     private static final int PAGES_MAX = 100_000;
 
     /**

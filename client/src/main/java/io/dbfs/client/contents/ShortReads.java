@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides which reads into the kernel's pages may return less than requested. The kernel fills the rest with zeros, and shortens
- * the file's cached size accordingly only if nothing else about the file reached it since it sent the read (fs/fuse/file.c,
- * fuse_read_update_size): no invalidation, attributes or other short read. Otherwise it keeps the old size, and a program that
- * reads up to it gets zeros that nobody wrote.
+ * Decides which reads into the kernel's pages may return less than requested. The kernel fills the rest with zeros, and
+ * shortens the file's cached size accordingly only if nothing else about the file reached it since it sent the read
+ * (fs/fuse/file.c, fuse_read_update_size): no invalidation, attributes or other short read. Otherwise it keeps the old
+ * size, and a program that reads up to it gets zeros that were never written.
  *
- * <p>So a short read of a file that another mount has truncated is refused once. The kernel then drops its read-ahead, and reads
- * only the page that a program waits for again. That read was sent after the change was known, so it may be short. The pages of a
- * refused read stay locked until the reply, so a read of one of them must be a later one. No page is refused twice in a row, even
- * if the file changes again, because the program would then get the error. Guarded by the lock of the file's {@link FileState}.
+ * <p>So a short read of a file that another mount has truncated is refused once. The kernel then drops its read-ahead,
+ * and reads only the page that a program waits for again. That read was sent after the change was known, so it may be
+ * short. The pages of a refused read stay locked until the reply, so a read of one of them must be a later one. No page
+ * is refused twice in a row, even if the file changes again, because the program would then get the error. Guarded by
+ * the lock of the file's {@link FileState}.
  */
 public final class ShortReads {
     private static final long PAGE_BYTES = MemoryPages.BYTES;

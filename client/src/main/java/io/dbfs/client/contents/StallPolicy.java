@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 public final class StallPolicy {
     /** Minimum timeout. A healthy node of an idle cluster replies within milliseconds. */
     private static final long EAGER_NANOS = TimeUnit.MILLISECONDS.toNanos(1_000);
-    /** Minimum timeout without budget. */
+    /** The minimum timeout when the budget is spent. */
     private static final long PATIENT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long LIMIT_MAX_NANOS = TimeUnit.SECONDS.toNanos(14);

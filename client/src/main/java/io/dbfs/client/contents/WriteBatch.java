@@ -21,8 +21,8 @@ final class WriteBatch {
     private static final int SENT_FROM_BYTES = ChunkBuffer.SMALL_SEGMENT_BYTES + ChunkBuffer.LARGE_SEGMENT_BYTES;
 
     /**
-     * What an uncommitted extent is charged to the write buffer. This is four times its heap, so that tiny scattered
-     * writes cannot use more heap than a quarter of the buffer's size.
+     * The bytes charged to the write buffer for each uncommitted extent. This is four times its heap size, so that tiny
+     * scattered writes cannot use more heap than 25 % of the buffer's size.
      */
     private static final int EXTENT_CHARGE_BYTES = 512;
 

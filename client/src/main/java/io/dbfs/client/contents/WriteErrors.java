@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * error, because programs and their child processes often ignore the result of close. Thread-safe.
  */
 public final class WriteErrors {
-    /** Is set in the key of the record, above the errno, when an fsync has reported the error. */
+    /** This bit is set in the key of the record, above the errno, when an fsync has reported the error. */
     private static final long SEEN = 1L << Integer.SIZE;
 
     private final UnseenErrors unseen;

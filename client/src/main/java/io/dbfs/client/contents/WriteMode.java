@@ -2,10 +2,10 @@ package io.dbfs.client.contents;
 
 /** Where a write puts its data. */
 public enum WriteMode {
-    /** At its offset. */
+    /** The data is written at its offset. */
     POSITIONED,
 
-    /** At the end of the file at the time of the commit. */
+    /** The data is written at the end of the file as of the commit. */
     APPEND,
 
     /** An append through the page cache that the kernel may have split at a page boundary. The next write is then its rest. */

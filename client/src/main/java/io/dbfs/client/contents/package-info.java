@@ -1,5 +1,7 @@
 /**
- * Maps ranges of a file to the place of their bytes, and caches the extents of its home cluster. Uses {@code upload} and below.
+ * Reads and writes the contents of open files. Start with {@link FileState}, which overlays the committed extents with
+ * local writes. {@link FileReader} is the read path, and {@link FileWriter} is the write-back path, which uploads with
+ * {@link ChunkUploader}, commits with {@link BatchCommitter} and syncs with {@link FileDurability}.
  */
 @NullMarked
 package io.dbfs.client.contents;

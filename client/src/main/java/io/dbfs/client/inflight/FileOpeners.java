@@ -6,17 +6,20 @@ import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * The users of the last 8192 handles of files, since reads do not name theirs. An operation's user is a number: a uid, or a negative
- * number that stands for a handle and is resolved where the operation is reported. Allocates nothing and takes no lock. Thread-safe.
+ * Remembers the users of the last 8192 file handles, because read requests do not identify theirs. An operation's user
+ * is encoded as a uid, or as a negative number that refers to a handle and is resolved when the operation is reported.
+ * Thread-safe, lock-free and allocation-free.
  */
 final class FileOpeners {
-    /** Of an operation without a known user. */
+    /** The handle for operations without a known user. */
     static final HandleId NONE = new HandleId(0);
 
     private static final int HANDLES_BITS = 13;
     private static final int HANDLES = 1 << HANDLES_BITS;
 
-    /** At a handle's place: which one of those that share it, from 1 on, and the uid below. */
+    /**
+     * The high bits of a slot identify one of the handles that share it, counting from 1. The low bits hold the uid.
+     */
     private final AtomicLongArray users = new AtomicLongArray(HANDLES);
 
     static long user(Caller caller) {

@@ -2,7 +2,7 @@ package io.dbfs.client.inflight;
 
 import org.jspecify.annotations.Nullable;
 
-/** What an operation has waited for longest. Used by its thread alone. */
+/** Tracks the longest wait of an operation. Only the operation's thread uses it. */
 final class LongestWait {
     private long beganNanos;
     private @Nullable Object current;
@@ -11,14 +11,14 @@ final class LongestWait {
     private @Nullable Object longest;
     private @Nullable String longestAddress;
 
-    /** Another operation begins. */
+    /** Resets the state for a new operation. */
     void clear() {
         current = null;
         longest = null;
         nanos = 0;
     }
 
-    /** It waits from now on, as in {@link ThreadOperation#waitFor}. */
+    /** Records the start of a wait; see {@link ThreadOperation#waitFor}. */
     void begin(Object whom, @Nullable String where, long nowNanos) {
         end(nowNanos);
         current = whom;
@@ -26,7 +26,7 @@ final class LongestWait {
         beganNanos = nowNanos;
     }
 
-    /** It goes on, if it has waited. */
+    /** Records the end of the current wait, if there is one. */
     void end(long nowNanos) {
         if (current != null && nowNanos - beganNanos >= nanos) {
             nanos = nowNanos - beganNanos;
@@ -40,7 +40,7 @@ final class LongestWait {
         return nanos;
     }
 
-    /** Such as "cluster at 10.0.0.2:7500"; empty if it has not waited. */
+    /** Returns a text such as "cluster at 10.0.0.2:7500", or an empty one if the operation has not waited. */
     String describe() {
         return describe(longest, longestAddress);
     }

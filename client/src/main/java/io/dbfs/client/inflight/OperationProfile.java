@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** Keeps the slowest operations of a mount, at most 50, for as long as it was asked to. Thread-safe. */
+/** Collects the 50 slowest operations of a mount for a requested period. Thread-safe. */
 final class OperationProfile {
     static final int OPERATIONS_MAX = 50;
 
@@ -18,7 +18,7 @@ final class OperationProfile {
     @GuardedBy("this")
     private final PriorityQueue<MeasuredOperation> slowest =
             new PriorityQueue<>(Comparator.comparing(MeasuredOperation::duration));
-    /** Those that took no longer are not among the slowest. */
+    /** An operation must take longer than this to be among the slowest. */
     private volatile long fastNanos = -1;
 
     OperationProfile(ProfileOrder order, long nowNanos) {
@@ -34,7 +34,7 @@ final class OperationProfile {
         return nowNanos - beganNanos >= order.duration().toNanos();
     }
 
-    /** An operation has ended now. */
+    /** Records an operation that has just finished. */
     void add(String operation, long inode, long tookNanos, long nowNanos, LongestWait wait) {
         if (tookNanos > fastNanos && !isOver(nowNanos)) {
             keep(new MeasuredOperation(

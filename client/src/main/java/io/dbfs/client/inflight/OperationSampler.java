@@ -10,20 +10,21 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 
 /**
- * Counts the operations of one thread, and keeps 32 of them, each as likely as any other, until they are taken: reservoir sampling that
- * knows in advance how many to leave out (Li's algorithm L). So the first 32 are measured, of a million some 300, and the rest costs an
- * addition. Thread-safe, but for what is said to be the thread's own.
+ * Counts the operations of one thread and keeps a uniform random sample of 32 until it is collected. It uses reservoir
+ * sampling with precomputed skips (Li's algorithm L): the first 32 operations are timed, about 300 of a million in
+ * total, and each other one costs an addition. Thread-safe, except for members that are restricted to the owning
+ * thread.
  */
 final class OperationSampler {
     static final int SAMPLES = 32;
 
     private final SplittableRandom random = new SplittableRandom();
-    /** Written by the thread alone, and read by others at any time. */
+    /** Only the owning thread writes the counters. Other threads may read them at any time. */
     private long operations;
 
     private long bytes;
     private long writtenBytes;
-    /** The thread's own: how many operations it leaves out, unless another period begins. */
+    /** The number of operations to skip, unless a new period begins. Restricted to the owning thread. */
     private long skipped;
 
     private int period;
@@ -34,7 +35,10 @@ final class OperationSampler {
     @GuardedBy("this")
     private int size;
 
-    /** Each operation gets a random number below 1; the samples are those with the lowest, and this bounds them. */
+    /**
+     * Each operation conceptually gets a random key below 1, and the lowest keys form the sample. This is their upper
+     * bound.
+     */
     @GuardedBy("this")
     private double threshold;
 
@@ -47,7 +51,7 @@ final class OperationSampler {
     @GuardedBy("this")
     private long writtenBytesTaken;
 
-    /** Whether to measure the operation that begins. The thread's own. */
+    /** Returns whether to time the operation that is starting. Restricted to the owning thread. */
     boolean isDue(int currentPeriod) {
         if (skipped > 0 && period == currentPeriod) {
             skipped--;
@@ -58,7 +62,7 @@ final class OperationSampler {
         return true;
     }
 
-    /** An operation has ended. The thread's own. */
+    /** Counts a finished operation. Restricted to the owning thread. */
     void count(long transferred, boolean isWrite) {
         if (isWrite) {
             writtenBytes += transferred;
@@ -67,7 +71,7 @@ final class OperationSampler {
         bytes += transferred;
     }
 
-    /** Adds an operation that was due. The thread's own. */
+    /** Adds a timed operation to the sample. Restricted to the owning thread. */
     synchronized void add(long inode, OptionalInt uid, long transferred, long nanos) {
         OperationSample sample = new OperationSample(inode, uid, 1, transferred, Duration.ofNanos(Math.max(0, nanos)));
         if (size < SAMPLES) {
@@ -82,12 +86,12 @@ final class OperationSampler {
         }
     }
 
-    /** Of a random number above 0, at most 1. */
+    /** Returns the logarithm of a random number in (0, 1]. */
     private double randomLog() {
         return Math.log(1 - random.nextDouble());
     }
 
-    /** What was done since the last call; its period is not known here. */
+    /** Returns the operations since the last call, without the length of that period. */
     synchronized RecentOperations take() {
         long count = operations - operationsTaken;
         long transferred = bytes - bytesTaken;
@@ -101,7 +105,7 @@ final class OperationSampler {
         return new RecentOperations(Duration.ZERO, count, transferred, written, taken);
     }
 
-    /** Begins anew, for another mount. The thread's own. */
+    /** Resets the sampler for another mount. Restricted to the owning thread. */
     void restart() {
         skipped = 0;
         clear();

@@ -55,7 +55,7 @@ public final class OperationsInFlight {
         return begin(operation, inode, FileOpeners.user(caller));
     }
 
-    /** As above, for a user who is known by what he has opened. */
+    /** Begins an operation that is attributed to the user who opened the handle. */
     ThreadOperation begin(String operation, InodeId inode, HandleId file) {
         return begin(operation, inode, FileOpeners.userOf(file));
     }
@@ -84,13 +84,16 @@ public final class OperationsInFlight {
         return period;
     }
 
-    /** Null while none is requested. */
+    /** Returns the current profile, or null if none is requested. */
     @Nullable
     OperationProfile profile() {
         return profile;
     }
 
-    /** Notes the slowest operations as ordered, and forgets them once that is not wanted any more. Called by one thread. */
+    /**
+     * Starts collecting the slowest operations on request, and discards them when the request is withdrawn. Called by
+     * one thread.
+     */
     public void profile(Optional<ProfileOrder> order) {
         OperationProfile current = profile;
         if (order.isEmpty()) {
@@ -118,18 +121,18 @@ public final class OperationsInFlight {
         threads.remove(thread);
     }
 
-    /** Has other waits reported as well, which belong to no thread. The supplier does not block. */
+    /** Adds a source of waits that belong to no thread. The supplier must not block. */
     public void reportAlso(Supplier<List<SlowWait>> waits) {
         others = waits;
     }
 
-    /** What the mount reports every few seconds. Does not block. */
+    /** Returns the report that the mount sends every few seconds. Does not block. */
     public OperationsReport report() {
         return new OperationsReport(
                 Stream.concat(slow().stream(), others.get().stream()).toList(), recent(), profiled());
     }
 
-    /** What was done since the last call, with at most 200 samples. Called every few seconds. */
+    /** Returns the operations since the last call, with at most 200 samples. Called every few seconds. */
     synchronized RecentOperations recent() {
         long now = nanoTime.getAsLong();
         Duration length = Duration.ofNanos(now - periodBeganNanos);
@@ -149,7 +152,7 @@ public final class OperationsInFlight {
         return new RecentOperations(length, count, bytes, written, bounded(samples));
     }
 
-    /** Some of them, chosen at random, that stand for all. */
+    /** Returns a random subset that represents all samples. */
     private static List<OperationSample> bounded(List<OperationSample> samples) {
         if (samples.size() <= SAMPLES_MAX) {
             return samples;

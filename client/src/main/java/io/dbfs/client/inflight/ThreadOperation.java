@@ -11,9 +11,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operation that a thread works on, and what it waits for. Written by its thread alone and read by others, so that an operation
- * costs neither memory, nor a lock, nor a look at the clock unless it waits or is one of the few that are measured: one that is read just while it changes may be described
- * wrongly, which happens to none that waits for long.
+ * A thread's current operation and what it waits for. Only that thread writes it, so an operation needs no allocation
+ * or lock, and reads the clock only if it waits or is sampled. Other threads may see an inconsistent state while it
+ * changes, which does not affect operations that wait for a long time.
  */
 public final class ThreadOperation implements WaitObserver {
     private static final ThreadLocal<ThreadOperation> CURRENT = ThreadLocal.withInitial(ThreadOperation::new);
@@ -22,13 +22,13 @@ public final class ThreadOperation implements WaitObserver {
     private @Nullable OperationsInFlight owner;
     private String operation = "";
     private long inode;
-    /** When it began to wait for the first time; 0: it has not. */
+    /** The start of the operation's first wait, or 0 if it has not waited. */
     private long waitingSinceNanos;
-    /** Of an operation that is measured; 0: it is not. */
+    /** The start of the operation, or 0 if it is not timed. */
     private long beganNanos;
 
     private boolean sampled;
-    /** Null unless one is requested. */
+    /** Null unless a profile is requested. */
     private @Nullable OperationProfile profile;
 
     private final LongestWait waits = new LongestWait();
@@ -43,7 +43,7 @@ public final class ThreadOperation implements WaitObserver {
 
     private ThreadOperation() {}
 
-    /** Of the calling thread. */
+    /** Returns the instance of the calling thread. */
     public static ThreadOperation current() {
         return CURRENT.get();
     }
@@ -76,7 +76,7 @@ public final class ThreadOperation implements WaitObserver {
         active.setRelease(true);
     }
 
-    /** It has read or written so many bytes. */
+    /** Records the number of bytes that the operation has read or written. */
     void transferred(int count) {
         bytes = count;
     }
@@ -102,7 +102,7 @@ public final class ThreadOperation implements WaitObserver {
         }
     }
 
-    /** What the thread has done since the last call. */
+    /** Returns the thread's operations since the last call. */
     RecentOperations takeRecent() {
         return sampler.take();
     }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
-/** Notes the operations that may wait, while they run. As thread-safe as the filesystem behind it. */
+/** Tracks the operations that may block while they are in flight. It is thread-safe if its delegate is. */
 public final class TrackedFileSystem extends ForwardingFileSystem {
     private final OperationsInFlight operations;
 

@@ -153,7 +153,9 @@ public final class AttributeService {
         }
     }
 
-    /** Whether the file may be deleted even if it is opened now. To be asked once it is among the open files. */
+    /**
+     * Returns whether the file may be deleted even if it is opened now. Call this after adding it to the open files.
+     */
     public boolean isReleased(InodeId inode) {
         // An outdated list of orphans may have named an unnamed file that has been linked since.
         return released.contains(inode) && identity(inode).linkCount() == 0;
@@ -166,7 +168,7 @@ public final class AttributeService {
         if (last != null && RemovedInode.isLeftOf(last)) {
             cache.update(RemovedInode.of(last), cache.stamp());
         } else if (file == null) {
-            // A concurrent open either finds it released or shows up in the second look.
+            // A concurrent open either sees that the inode is released or is detected by the second check.
             cache.forget(inode);
             boolean isNew = released.add(inode);
             file = open.get(inode);
@@ -286,8 +288,8 @@ public final class AttributeService {
     }
 
     /**
-     * Refreshes the size of an open file before a read, unless the cached one is still valid. Needed where the kernel keeps no
-     * pages and so does not ask for the size itself.
+     * Refreshes the size of an open file before a read, unless the cached size is still valid. This is needed if the
+     * kernel bypasses its page cache, because it then does not request the size.
      */
     public void renew(OpenFile file) {
         ContentsAttributes unused = contents(file.identity());

@@ -18,7 +18,10 @@ final class ContentMaps {
     /** Approximate size of an extent without inline bytes. */
     private static final int EXTENT_BYTES = 200;
 
-    /** Oldest first. Not a Caffeine cache, which would refuse what is fetched ahead in favour of what was used once. */
+    /**
+     * The oldest entry comes first. A Caffeine cache would reject prefetched entries in favour of entries that were
+     * used once.
+     */
     @GuardedBy("this")
     private final Map<InodeId, FileExtents> maps = new LinkedHashMap<>();
 

@@ -32,7 +32,7 @@ public final class EofPageGuard {
     /** How long a file counts as contested after a remote change, because more changes are likely. */
     private static final Duration CONTESTED = Duration.ofSeconds(1);
 
-    /** As many files as a mount gets invalidations for. */
+    /** This matches the number of files for which a mount receives invalidations. */
     private static final long CONTESTED_MAX = 65_536;
 
     private final KernelNotices kernel;
@@ -121,7 +121,7 @@ public final class EofPageGuard {
         return invalidated;
     }
 
-    /** The same for a file that is not open. Its pages are dropped when it is opened. */
+    /** Handles a remote change of a file that is not open. Its pages are dropped when it is opened. */
     public CompletableFuture<Void> changedElsewhere(InodeId inode) {
         changes.put(inode, nanoTime.getAsLong());
         return kernel.attributes(inode, CONTESTED);

@@ -6,9 +6,9 @@ import io.dbfs.client.contents.WriteErrors;
 /**
  * One open(2) of a regular file.
  *
- * @param flags those of the open; each write has its own
- * @param directIo whether the kernel was told to bypass its page cache
- * @param namesSync makes the mount's changes of names durable
+ * @param flags the flags of the open; each write has its own
+ * @param directIo whether the kernel bypasses its page cache for this handle
+ * @param namesSync makes the mount's namespace changes durable
  */
 public record FileHandle(
         OpenFile file,

@@ -81,7 +81,7 @@ public final class FileQuotas {
         return new LedgerAccess(ledger);
     }
 
-    /** A deleted file was closed, and will soon no longer be charged. */
+    /** Records that a deleted file was closed, so that it will soon no longer be charged. */
     public void closedOrphan() {
         ledger.released();
     }

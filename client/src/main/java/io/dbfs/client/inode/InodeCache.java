@@ -48,7 +48,7 @@ public final class InodeCache implements ContentsCache {
         this.validity = validity;
     }
 
-    /** How often an identity is found. */
+    /** Returns the hit and miss counts for identities. */
     public CacheCounts counts() {
         return counts;
     }

@@ -18,9 +18,10 @@ public final class OpenFile {
     private final FileReader reader;
     private final FileWriter writer;
     private volatile Identity identity;
-    /** Another mount has changed the identity since it was fetched. */
+    /** The directory whose quotas apply; see {@link #directory()}. */
     private volatile @Nullable InodeId directory;
 
+    /** Another mount has changed the identity since it was fetched. */
     private volatile boolean identityOutdated;
     /** The file has no links: the supernode keeps it until the last close. */
     private volatile boolean orphan;
@@ -84,7 +85,7 @@ public final class OpenFile {
         }
     }
 
-    /** Another mount has changed the identity. */
+    /** Records that another mount has changed the identity. */
     public void identityChangedElsewhere() {
         identityOutdated = true;
     }
@@ -97,7 +98,7 @@ public final class OpenFile {
         return orphan;
     }
 
-    /** The supernode lists the file as an orphan. It may repeat the list. */
+    /** Records that the supernode lists the file as an orphan. May be called repeatedly. */
     public void orphaned() {
         if (named) {
             named = false;

@@ -41,7 +41,7 @@ final class QuotaAccount {
         return charged;
     }
 
-    /** Takes a figure that may lack the most recent changes. */
+    /** Applies a usage count that may lack the most recent changes. */
     void update(Standing standing, long nowNanos) {
         if (latest.limit().equals(Amount.NONE)) {
             // There was no figure to add the charges to.
@@ -54,7 +54,7 @@ final class QuotaAccount {
     }
 
     /**
-     * Takes a figure that includes all changes up to some moment.
+     * Applies a usage count that includes all changes up to some moment.
      *
      * @param chargedBefore {@link #charged} at that moment
      */

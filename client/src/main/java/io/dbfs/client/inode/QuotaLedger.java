@@ -48,7 +48,7 @@ public final class QuotaLedger {
 
     private static final int CACHED_MAX = 10_000;
 
-    /** What the ledger needs from its mount. */
+    /** The operations that the ledger needs from its mount. */
     public interface Mount {
         QuotaKinds kinds();
 
@@ -151,19 +151,19 @@ public final class QuotaLedger {
         }
     }
 
-    /** This mount has moved a directory between quotas. */
+    /** Records that this mount has moved a directory between quotas. */
     void moved() {
         // The supernode must know the move before it is asked again.
         mount.flushNames();
         places.invalidateAll();
     }
 
-    /** This mount may have deleted a file. */
+    /** Records that this mount may have deleted a file. */
     void deleted() {
         recounts.deleted();
     }
 
-    /** This mount has closed a deleted file. */
+    /** Records that this mount has closed a deleted file. */
     void released() {
         recounts.released();
     }

@@ -18,7 +18,10 @@ final class Recounts {
     /** Deleted files are released with the renewals of sessions. Unlike a duration, this number does not run out during an outage. */
     private static final int RELEASE_RENEWALS = 5;
 
-    /** After a wait for deleted files was in vain, they are taken to be open, and deletions cause no wait for this long. */
+    /**
+     * After a wait for deleted files has timed out, they are assumed to be open, and deletions cause no wait for this
+     * long.
+     */
     private static final long STILL_OPEN_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private final LongSupplier renewals;
@@ -36,14 +39,14 @@ final class Recounts {
         stillOpenUntilNanos = nanoTime.getAsLong();
     }
 
-    /** The mount may have deleted a file. */
+    /** Records that the mount may have deleted a file. */
     void deleted() {
         if (nanoTime.getAsLong() - stillOpenUntilNanos >= 0) {
             released();
         }
     }
 
-    /** The mount has closed a deleted file. */
+    /** Records that the mount has closed a deleted file. */
     void released() {
         releasedByRenewal = renewals.getAsLong() + RELEASE_RENEWALS;
     }

@@ -12,7 +12,8 @@ final class RemovedInode {
     private RemovedInode() {}
 
     /**
-     * Whether the attributes are all there is to the inode. False for regular files: their contents are kept while they are open.
+     * Returns whether the inode consists only of its attributes. That is false for regular files, whose contents are
+     * kept while they are open.
      */
     static boolean isLeftOf(Identity last) {
         return !last.isRegular();

@@ -27,10 +27,10 @@ import org.slf4j.LoggerFactory;
 public final class DirectoryLeases implements Clusters, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLeases.class);
 
-    /** After a failure that came at once, such as a refused certificate. */
+    /** The retry delay after an immediate failure, such as a rejected certificate. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** A daemon exits 30 s after it was told to, and must have logged its losses by then. */
+    /** A daemon exits within 30 s of a shutdown request, and must have logged its losses by then. */
     private static final long CLOSE_SECONDS = 20;
 
     private final Connection connection;
@@ -75,7 +75,7 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
                     }
                     LockSupport.parkNanos(RETRY_NANOS);
                 } catch (RuntimeException bug) {
-                    // If only this thread ended, the other one could keep leases that are never returned.
+                    // If only this thread exited, the other one could keep leases that are never returned.
                     LOG.error("{} failed", name, bug);
                     Optional.ofNullable(held.current()).ifPresent(holder -> held.drop(holder, "an internal error"));
                     LockSupport.parkNanos(RETRY_NANOS);
@@ -114,14 +114,14 @@ public final class DirectoryLeases implements Clusters, AutoCloseable {
                     shipper.end(holder);
                     held.drop(holder, "the journal of the previous daemon has ended");
                 } catch (FsException e) {
-                    // If it was revoked, the next flush ends it.
+                    // If the journal was revoked, the next flush closes it.
                     held.failed(holder, e);
                 }
             }
         }
     }
 
-    /** Ships the journal of a mount that ends. Gives up after 20 s, and logs what is lost. */
+    /** Flushes the journal when the mount closes. Gives up after 20 s, and logs the lost changes. */
     public void drain() {
         withDeadline(holder -> shipper.flushChanges());
     }

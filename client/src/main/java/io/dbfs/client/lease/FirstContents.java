@@ -25,7 +25,7 @@ record FirstContents(Commit commit) {
     /** Keeps requests small, and lets one reply have all extents. */
     private static final int EXTENTS_MAX = 16;
 
-    /** What the first command on a file makes of it; empty if that command is not deferred. */
+    /** Returns the contents after a file's first command, or empty if that command cannot be deferred. */
     static Optional<FirstContents> of(ContentsCommand command) {
         if (command instanceof Commit first && isInline(first.data())) {
             long now = first.data().writtenNanos();
@@ -60,7 +60,7 @@ record FirstContents(Commit commit) {
         return new FirstContents(new Commit(inode, data, minSize, OptionalLong.of(atime), OptionalLong.of(mtime)));
     }
 
-    /** The same after one more command; empty unless that only sets times. */
+    /** Returns the contents after a further command, or empty unless that command only sets times. */
     Optional<FirstContents> then(ContentsCommand command) {
         if (!(command instanceof ContentsCommand.SetAttributes set)
                 || set.sizeBytes().isPresent()
@@ -92,7 +92,7 @@ record FirstContents(Commit commit) {
         return bytes;
     }
 
-    /** As the cluster will have them. A batch's extents are sorted and do not overlap. */
+    /** Returns the attributes as the cluster will store them. A batch's extents are sorted and do not overlap. */
     ContentsAttributes attributes() {
         List<Extent> extents = commit.data().extents();
         long end = extents.isEmpty() ? 0 : extents.get(extents.size() - 1).end();
@@ -111,7 +111,7 @@ record FirstContents(Commit commit) {
                 InodeFlags.NONE);
     }
 
-    /** The whole map. */
+    /** Returns all extents of the file. */
     FileExtents extents() {
         return new FileExtents(attributes(), commit.data().extents(), Long.MAX_VALUE, 0);
     }

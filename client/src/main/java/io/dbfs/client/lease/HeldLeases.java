@@ -47,7 +47,7 @@ final class HeldLeases {
     private final KeptStore store;
     private @Nullable JournalRecords records;
 
-    /** What a holder's journal has up to an entry. */
+    /** A position in a holder's journal. */
     record Mark(LeaseHolder holder, long entry) {}
 
     HeldLeases(NewFiles files, LostChanges lost, LeaseOptions options, KeptStore store) {
@@ -109,13 +109,13 @@ final class HeldLeases {
         return question.get();
     }
 
-    /** Changes a holder, and wakes those who wait for that. */
+    /** Changes a holder, and wakes the waiting threads. */
     synchronized void update(Runnable change) {
         change.run();
         notifyAll();
     }
 
-    /** Answers a question about an inode; empty if it needs something that no lease covers. */
+    /** Runs a query on an inode. Returns empty if the query needs data that no lease covers. */
     synchronized <R> Optional<R> read(InodeId inode, Function<NamesReader, R> question) {
         LeaseHolder valid = awaitValid(inode);
         try {
@@ -152,7 +152,10 @@ final class HeldLeases {
         return Optional.of(outcome);
     }
 
-    /** The holder if it covers the inode. One that lacks a renewal blocks, since the supernode may or may not have revoked it. */
+    /**
+     * Returns the holder if it covers the inode. Blocks while a renewal is overdue, because the supernode may have
+     * revoked the leases.
+     */
     private @Nullable LeaseHolder awaitValid(InodeId inode) {
         CallDeadline deadline = options.deadline();
         while (holder != null && holder.covers(inode.value())) {
@@ -254,7 +257,10 @@ final class HeldLeases {
         return of.isExhausted() ? of.journal().length() : of.journal().due(nanoTime.getAsLong(), delayNanos);
     }
 
-    /** Gives the closed files whose contents wait for this cluster one of these homes, where one suits. */
+    /**
+     * Moves closed files with deferred contents from an unreachable cluster to one of {@code homes}, if one is
+     * suitable.
+     */
     synchronized void leaveHome(LeaseHolder of, ClusterId silent, Set<Integer> homes) {
         MountCaches mount = caches();
         of.leaveHome(

@@ -45,7 +45,7 @@ final class JournalRecords implements LeaseJournal.Observer {
             JournalRecords records = new JournalRecords(store, journal.owner(), journal);
             for (KeptRecord entry : store.claim(RecordKind.JOURNAL_ENTRY)) {
                 long number = entry.parse(KeptJournalEntry.parser()).getNumber();
-                // The others were only kept for their requests, which hold them as well.
+                // The other entries were only kept for their requests, which hold their own references.
                 if (entry.owner() == records.id && number > journal.key()) {
                     records.put(number, entry);
                 } else {

@@ -33,7 +33,7 @@ final class JournalShipper {
     /** The supernode ends the journal by itself if this fails. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Longer than an election. Doubles with each attempt, for a cluster that is only slow. */
+    /** This is longer than an election. It doubles with each attempt, in case the cluster is merely slow. */
     private static final Duration CLUSTER_PATIENCE = Duration.ofSeconds(3);
 
     private final HeldLeases held;
@@ -57,7 +57,10 @@ final class JournalShipper {
         return flush(held.unshipped(LeaseJournal::length));
     }
 
-    /** The same up to the last change, so that an fsync(2) does not need the supernode just because a lease was returned. */
+    /**
+     * Flushes only up to the last change, so that an fsync(2) does not need the supernode just because a lease was
+     * returned.
+     */
     @CanIgnoreReturnValue
     boolean flushChanges() {
         return flush(held.unshipped(LeaseJournal::lastChange));
@@ -109,9 +112,10 @@ final class JournalShipper {
     /** Returns the next batch, once the contents of its new files are stored. */
     private JournalBatch prepare(LeaseHolder holder, long upTo) {
         LeaseJournal.Batch batch = held.get(() -> holder.journal().batch(upTo));
-        // Contents first, so that a crash never leaves an empty file where a whole one was renamed.
+        // Contents are stored first, so that a crash never leaves an empty file in place of a complete one that was
+        // renamed.
         storeContents(holder, batch.newestFile());
-        // Its files may have other homes by now.
+        // The batch's files may have moved to other home clusters by now.
         long last = batch.message().getAfter() + batch.message().getEntriesCount();
         return held.get(() -> holder.journal().batch(last)).message();
     }
@@ -120,7 +124,7 @@ final class JournalShipper {
     private void replay(LeaseHolder holder) {
         LeaseJournal journal = holder.journal();
         try {
-            // An empty batch tells whether the journal still exists, and how much of it was applied.
+            // The reply to an empty batch shows whether the journal still exists, and how much of it was applied.
             JournalState state = replay(holder, JournalBatch.newBuilder().setJournal(journal.id()), List.of());
             while (held.get(() -> journal.applied() < journal.length())) {
                 JournalBatch batch = prepare(holder, Long.MAX_VALUE);

@@ -19,7 +19,7 @@ final class LeaseDemand {
 
     private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A walk of a large tree reaches a sub-directory long after its parent. */
+    /** A traversal of a large tree reaches a subdirectory long after its parent. */
     private static final long EXPECTED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Cache<InodeId, Run> runs = Caffeine.newBuilder()
@@ -29,7 +29,7 @@ final class LeaseDemand {
     private final LongSupplier nanoTime;
     private final long gapNanos;
 
-    /** @param missing changes before the lease is wanted */
+    /** @param missing the number of further changes after which the lease is requested */
     private record Run(long missing, boolean refused, long untilNanos) {}
 
     LeaseDemand(LeaseOptions options) {
@@ -42,7 +42,7 @@ final class LeaseDemand {
         return entries > LeaseCommands.GRANTED_ENTRIES_MAX;
     }
 
-    /** The supernode has changed an entry of this directory for this mount. */
+    /** Records that the supernode has changed an entry of this directory for this mount. */
     void changed(Identity directory) {
         Run run = current(directory.inode());
         if (run == null || !run.refused()) {
@@ -52,7 +52,10 @@ final class LeaseDemand {
         }
     }
 
-    /** The first change will want the lease: this mount has made the directory, or has the lease of its parent. */
+    /**
+     * Marks the lease to be requested at the first change, because this mount created the directory or holds its
+     * parent's lease.
+     */
     void expect(InodeId directory) {
         if (!wasRefused(directory)) {
             put(directory, 0, /* refused= */ false, EXPECTED_NANOS);
@@ -72,7 +75,7 @@ final class LeaseDemand {
         return run != null && run.missing() <= 0;
     }
 
-    /** Whether asking again would be in vain. */
+    /** Returns whether the lease was refused recently, so that another request is pointless. */
     boolean wasRefused(InodeId lease) {
         Run run = current(lease);
         return run != null && run.refused();

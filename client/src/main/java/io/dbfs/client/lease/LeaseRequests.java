@@ -51,7 +51,10 @@ final class LeaseRequests {
         nextOpenNanos = nanoTime.getAsLong();
     }
 
-    /** Asks for a lease, and for others along with it. Returns what those cover that were granted; nothing if the first one was refused. Fails if the supernode does not answer. */
+    /**
+     * Requests a lease together with further ones. Returns the names that the granted leases cover, or nothing if the
+     * first lease was refused. Fails if the supernode does not respond.
+     */
     List<LeasedNames> acquire(long lease, List<Long> wanted) {
         LeaseHolder holder = open();
         if (holder == null || !held.request(holder, lease)) {

@@ -27,7 +27,7 @@ record LeasedChanges(
         LeaseRequests requests,
         LeaseDemand demand,
         TreeRemoval removal) {
-    /** A rename may need those of its source and its target. */
+    /** A rename may need the leases of its source and its target. */
     private static final int FURTHER_LEASES_MAX = 2;
 
     NameOutcome execute(Caller caller, NameCommand command) {
@@ -68,7 +68,7 @@ record LeasedChanges(
                 .orElseGet(() -> send(caller, command));
     }
 
-    /** Trees are removed from below. Without the parent's lease, each rmdir would recall that of the child. */
+    /** Trees are removed bottom-up. Without the parent's lease, each rmdir would recall the child's lease. */
     private boolean wants(InodeId directory, boolean removesTree) {
         return demand.wants(directory)
                 || (removesTree
@@ -102,7 +102,7 @@ record LeasedChanges(
                     return NameCalls.outcome(outcome);
                 });
             } catch (NotLeasedException missing) {
-                // One more lease is cheaper than the recall of those that are here.
+                // Acquiring one more lease is cheaper than a recall of the leases that this mount holds.
                 InodeId inode = new InodeId(missing.inode());
                 if (further == FURTHER_LEASES_MAX || mayBeAncestor(command, inode) || !acquire(inode, command)) {
                     return Optional.empty();
@@ -147,7 +147,10 @@ record LeasedChanges(
         return true;
     }
 
-    /** The leases that a removal asks for along with this one. A file with several links is followed by more of its kind. */
+    /**
+     * Returns the leases that a removal requests together with this one. A file with several links is usually followed
+     * by more such files.
+     */
     private List<Long> ahead(InodeId lease, NameCommand command) {
         if (command instanceof NameCommand.Unlink unlink
                 && !unlink.entry().parent().equals(lease)) {
@@ -171,7 +174,7 @@ record LeasedChanges(
         return outcome;
     }
 
-    /** Split, because the supernode would recall this mount's own leases. */
+    /** Splits the command, because the supernode would otherwise recall this mount's own leases. */
     private NameOutcome touch(Caller caller, NameCommand.TouchInodes touch) {
         List<Identity> changed = new ArrayList<>();
         List<NameCommand.TouchInodes.Access> others = new ArrayList<>();

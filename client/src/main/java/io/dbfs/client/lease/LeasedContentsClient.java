@@ -118,7 +118,7 @@ record LeasedContentsClient(ClusterId id, ContentsClient cluster, NewFiles files
                         deferred.stream().map(FileExtents::attributes).toList(), deferred);
     }
 
-    /** Seldom any, because the attributes of such files are cached. */
+    /** The result is usually empty, because the attributes of files with deferred contents are cached. */
     private List<InodeId> deferredOf(List<InodeId> inodes) {
         return inodes.stream()
                 .filter(inode -> files.deferred(inode).isPresent())

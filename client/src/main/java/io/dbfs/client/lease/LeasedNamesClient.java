@@ -71,12 +71,12 @@ record LeasedNamesClient(
                 throw LostChanges.failure(inode);
             }
         } catch (FsException e) {
-            // Not among the errors of fsync(2).
+            // ETIMEDOUT is not among the errors of fsync(2).
             throw e.errno() == Errno.ETIMEDOUT ? new FsException(Errno.EIO, String.valueOf(e.getMessage()), e) : e;
         }
     }
 
-    /** The supernode, once it has all that programs have done here. */
+    /** Flushes the local changes, and returns the client of the supernode. */
     private NamesClient flushed() {
         shipper.flush();
         return supernode;

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class LostChanges {
     private static final Logger LOG = LoggerFactory.getLogger(LostChanges.class);
 
-    /** Those of several full journals. */
+    /** This is enough for the inodes of several full journals. */
     private static final int INODES_MAX = 65_536;
 
     private final NamesClient supernode;
@@ -83,7 +83,7 @@ final class LostChanges {
             LOG.warn("lost: {}", TextFormat.shortDebugString(operation));
             Arrays.stream(pending.changed()).forEach(this::note);
         }
-        // For syncfs(2).
+        // The root is included so that syncfs(2) reports the loss.
         note(InodeId.ROOT.value());
         losses++;
         KeptRecord replaced = record;
@@ -100,12 +100,12 @@ final class LostChanges {
         }
     }
 
-    /** For a new handle. */
+    /** Returns a cursor for a new handle. */
     synchronized Cursor cursor() {
         return new Cursor(losses);
     }
 
-    /** For a handle of an earlier daemon; {@code openedAt} is the order of its record. */
+    /** Returns a cursor for a handle of an earlier daemon; {@code openedAt} is the order of its record. */
     synchronized Cursor cursorOfInherited(long openedAt) {
         return new Cursor(openedAt < record.order() ? losses - 1 : losses);
     }
@@ -117,7 +117,7 @@ final class LostChanges {
         }
     }
 
-    /** For fsync(2): fails with EIO if there is a loss to report to this handle, as Linux reports a failed write-back. */
+    /** Fails an fsync(2) with EIO if there is a loss to report to this handle, as Linux reports a failed write-back. */
     void report(InodeId inode, Cursor cursor) {
         requireExisting(inode);
         synchronized (this) {

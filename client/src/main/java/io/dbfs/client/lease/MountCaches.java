@@ -3,9 +3,9 @@ package io.dbfs.client.lease;
 import io.dbfs.common.InodeId;
 import java.util.OptionalLong;
 
-/** What a mount remembers of inodes besides its leases. Thread-safe; no method blocks. */
+/** Gives the lease code access to the mount's inode caches. Thread-safe; no method blocks. */
 public interface MountCaches {
-    /** Leases were lost with changes that the caches have. */
+    /** Invalidates the cached names, for example because they include changes that were lost with their leases. */
     void invalidateNames();
 
     /** Whether a program has the file open, which binds it to its home cluster. */

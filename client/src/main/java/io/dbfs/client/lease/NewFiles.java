@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 final class NewFiles {
     private static final Logger LOG = LoggerFactory.getLogger(NewFiles.class);
 
-    /** Those that another cluster need not have for the same request. */
+    /** These errors are specific to one cluster, so the same request may succeed at another. */
     private static final Set<Errno> CLUSTER_FAILURES = Set.of(Errno.ETIMEDOUT, Errno.EIO, Errno.EOPNOTSUPP);
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
@@ -47,20 +47,20 @@ final class NewFiles {
     private static final long REQUEST_BYTES = 1 << 20;
     private static final int REQUEST_FILES_MAX = 1_000;
 
-    /** Those of several full journals. */
+    /** This is enough for the files of several full journals. */
     private static final int MOVED_MAX = 16_384;
 
     private final Clusters clusters;
     private final LeaseOptions options;
     private final KeptStore store;
 
-    /** Those whose last outcome said that they accept deferred contents. */
+    /** The clusters whose last reply indicated that they accept deferred contents. */
     private final Set<ClusterId> accepting = ConcurrentHashMap.newKeySet();
 
-    /** By id, which is the order of their creation. */
+    /** The files are sorted by id, which is their order of creation. */
     private final NavigableMap<Long, NewFile> files = new TreeMap<>();
 
-    /** The homes of the files that have moved last. */
+    /** The home clusters of the most recently moved files. */
     private final NavigableMap<Long, ClusterId> moved = new TreeMap<>();
 
     private long bytes;
@@ -71,9 +71,9 @@ final class NewFiles {
         @Nullable
         FirstContents contents;
 
-        /** Its contents may be on their way, and must not change. */
+        /** Whether the contents may be in flight, and therefore must not change. */
         boolean sealed;
-        /** The number in the storage class of its contents. */
+        /** The replica count of the file's storage class. */
         int replicas;
 
         KeptRecord record = KeptRecord.NONE;
@@ -156,12 +156,12 @@ final class NewFiles {
         return !file.sealed && bytes < BYTES_MAX && accepting.contains(file.home);
     }
 
-    /** Empty if the cluster has all that there is. */
+    /** Returns the file's deferred contents, or empty if the cluster is up to date. */
     synchronized Optional<FirstContents> deferred(InodeId inode) {
         return Optional.ofNullable(files.get(inode.value())).map(file -> file.contents);
     }
 
-    /** Notes what a cluster says about its room, and returns the outcome. */
+    /** Records whether the cluster has room for more deferred contents, and returns the outcome. */
     @CanIgnoreReturnValue
     ContentsOutcome observed(ClusterId cluster, ContentsOutcome outcome) {
         if (outcome.acceptsInitialize()) {
@@ -172,7 +172,7 @@ final class NewFiles {
         return outcome;
     }
 
-    /** Whether a cluster would store the files of another one. Asks it, unless that is known. */
+    /** Returns whether a cluster would accept the files of another one. Sends a request unless the answer is cached. */
     boolean answers(ClusterId cluster) {
         try {
             if (!accepting.contains(cluster)) {
@@ -196,7 +196,10 @@ final class NewFiles {
                 }));
     }
 
-    /** The same for all files up to an id. Returns the clusters that failed or did not answer in this time, whose files still wait. */
+    /**
+     * Stores the deferred contents of all files up to an id. Returns the clusters that failed or timed out; their files
+     * stay deferred.
+     */
     Map<ClusterId, FsException> storeUpTo(long newest, Duration patience) {
         List<InodeId> inodes;
         synchronized (this) {
@@ -219,13 +222,13 @@ final class NewFiles {
         return failures;
     }
 
-    /** Changes the home of a closed file whose contents all wait here; false if it is no such file. */
+    /** Changes the home cluster of a closed file whose contents are all deferred. Returns false for any other file. */
     synchronized boolean move(InodeId inode, ClusterId from, ClusterId to, MountCaches mount) {
         NewFile file = files.get(inode.value());
         if (file == null || file.contents == null || !file.home.equals(from)) {
             return false;
         }
-        // In this order: an open that comes later finds no cached extents, and so gets to requireHome.
+        // The cache entry is dropped first, so that a later open finds no cached extents and reaches requireHome.
         mount.forget(inode);
         if (mount.isOpen(inode)) {
             return false;
@@ -305,7 +308,7 @@ final class NewFiles {
         }
     }
 
-    /** The files will never exist. */
+    /** Drops all files, because their creation was lost. */
     synchronized void clear() {
         files.values().forEach(file -> file.record.release());
         files.clear();

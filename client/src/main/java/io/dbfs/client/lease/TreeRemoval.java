@@ -16,10 +16,10 @@ final class TreeRemoval {
 
     private static final int DIRECTORIES_PER_GRANT = 64;
 
-    /** After this many ship delays without a removal it is over. */
+    /** A recursive removal is considered finished after this many ship delays without a removal. */
     private static final int PAUSE_DELAYS = 5;
 
-    /** An rmdir that follows this many removals is taken for part of a tree's. */
+    /** An rmdir that follows this many removals is assumed to be part of a recursive removal. */
     private static final int RUN_MIN = 3;
 
     private final LongSupplier nanoTime;
@@ -42,7 +42,10 @@ final class TreeRemoval {
         return command instanceof NameCommand.Unlink || command instanceof NameCommand.RemoveDirectory;
     }
 
-    /** A command that it {@link #includes} begins. Returns whether it seems to belong to the removal of a tree. */
+    /**
+     * Records the start of a command that {@link #includes} accepts. Returns whether it seems to be part of a recursive
+     * removal.
+     */
     synchronized boolean removing(NameCommand command) {
         long now = nanoTime.getAsLong();
         if (now - removedNanos > pauseNanos) {
@@ -65,7 +68,7 @@ final class TreeRemoval {
         return isRecursive;
     }
 
-    /** A lease that was granted for a removal has these sub-directories. */
+    /** Records the subdirectories of a directory that was leased for a removal. */
     synchronized void found(List<Long> directories) {
         for (int i = directories.size() - 1; i >= 0; i--) {
             ahead.push(directories.get(i));

@@ -338,7 +338,10 @@ final class ClusterLocks {
         }
     }
 
-    /** Sends a command that gives something up. Returns empty if the lease has ended, and all its locks with it. */
+    /**
+     * Sends a command that releases or cancels something. Returns empty if the lease has expired, which has released
+     * all its locks.
+     */
     @CanIgnoreReturnValue
     private Optional<LockOutcome> sendRelease(LockCommand command) {
         try {

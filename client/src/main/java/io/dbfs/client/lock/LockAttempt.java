@@ -127,7 +127,7 @@ final class LockAttempt implements PendingLock {
 
     private void giveBack(CompletableFuture<Void> returned) {
         try {
-            // Also after a failure, because the lock may have been granted without a reply.
+            // The lock is also released after a failure, because it may have been granted without a reply.
             calls.giveBack(identity);
         } finally {
             returned.complete(null);

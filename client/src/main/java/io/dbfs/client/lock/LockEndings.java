@@ -47,7 +47,7 @@ final class LockEndings {
     }
 
     private void remove(InodeId inode, long number) {
-        // In this order, so that a refused request finds either the entry or the changed counter.
+        // This order ensures that a refused request finds either the entry or the changed counter.
         changes.incrementAndGet(stripe(inode));
         endings.computeIfPresent(inode, (key, existing) -> {
             existing.remove(number);

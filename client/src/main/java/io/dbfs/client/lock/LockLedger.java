@@ -285,7 +285,7 @@ final class LockLedger {
     /** Drops the lease if there are no locks. Returns whether there is no lease afterwards. */
     synchronized boolean endIfIdle() {
         if (isIdle()) {
-            // Without renewals the cluster ends it. The next lock continues it or starts a new one.
+            // Without renewals, the lease expires at the cluster. The next lock continues it or starts a new one.
             lease.end();
         }
         return lease.is(0);
@@ -343,10 +343,10 @@ final class LockLedger {
     }
 
     /**
-     * How long the cluster may hold a renewal until there is something to return. The reply has to arrive before the lease ends, and so has the
-     * next one.
+     * Returns how long the cluster may hold a renewal while it has no events. Both this reply and the next one must
+     * arrive before the lease expires.
      *
-     * @param left of the lease
+     * @param left the remaining lease time
      */
     static Duration hold(Duration left) {
         Duration half = left.isNegative() ? Duration.ZERO : left.dividedBy(2);

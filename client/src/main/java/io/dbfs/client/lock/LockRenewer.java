@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /** A background thread that renews a lease while files are locked. Thread-safe. */
 final class LockRenewer {
     private static final Logger LOG = LoggerFactory.getLogger(LockRenewer.class);
-    /** Rounds without any lock after which the thread ends. */
+    /** The thread exits after this many rounds without any lock. */
     private static final int IDLE_ROUNDS = 5;
 
     private static final long PAUSE_MILLIS = 250;

@@ -18,7 +18,7 @@ final class LockWait {
     private final long sinceNanos;
     private final CompletableFuture<ContentsAttributes> granted = new CompletableFuture<>();
 
-    /** Who has the lock now; set when that was asked. */
+    /** The current holder of the lock, once it has been looked up. */
     private volatile Optional<LockHolder> holder = Optional.empty();
 
     LockWait(Consumer<LockWait> canceller, LockOwners.Owner owner, long ticket, Lock lock, long sinceNanos) {

@@ -29,7 +29,10 @@ final class SlowLockWaits {
         this.workers = workers;
     }
 
-    /** Requests that have waited for this long. Asks in the background who has their locks, for the next time. */
+    /**
+     * Returns the requests that have waited for this long. Looks up the holders of their locks in the background, for
+     * the next call.
+     */
     List<SlowWait> slow(Duration limit) {
         long now = nanoTime.getAsLong();
         List<SlowWait> slow = new ArrayList<>();

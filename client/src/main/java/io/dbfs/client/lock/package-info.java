@@ -1,6 +1,7 @@
 /**
- * File locks (POSIX, OFD and flock), their leases at the clusters and their owners on this mount. Uses {@code attributes} and
- * below.
+ * Implements POSIX, OFD and flock locks, which the home cluster of each file grants under a lease. Start with
+ * {@link FileLocks}. {@link OwnerLocks} tracks the lock owners on this mount, and {@link ClusterLocks} sends the
+ * requests to one cluster.
  */
 @NullMarked
 package io.dbfs.client.lock;

@@ -8,7 +8,7 @@ import java.util.List;
  * A chunk and the nodes that store it or will store it.
  *
  * @param replicas distinct nodes, in chain order, at least one
- * @param capability of a mount that is limited to an export
+ * @param capability grants access to a mount that is limited to an export
  * @param hasDeadReplica whether a further replica is on a dead node, which may return
  */
 public record ChunkPlacement(

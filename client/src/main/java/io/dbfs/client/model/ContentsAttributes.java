@@ -38,12 +38,11 @@ public record ContentsAttributes(
         }
     }
 
-    /** For a file that was never written, or an inode that is not a regular file. */
+    /** Returns the attributes of a file that was never written, or of an inode that is not a regular file. */
     public static ContentsAttributes none(InodeId inode) {
         return new ContentsAttributes(inode, false, 0, 0, 0, 0, 0, 0, 0, 0, InodeFlags.NONE);
     }
 
-    /** The same with another size. */
     public ContentsAttributes withSizeBytes(long newSizeBytes) {
         return new ContentsAttributes(
                 inode,

@@ -5,9 +5,9 @@ import io.dbfs.common.Name;
 import java.util.Optional;
 
 /**
- * Where a directory is.
+ * The location of a directory in the tree.
  *
- * @param parent the directory that has its name
+ * @param parent the directory that contains it
  * @param name empty for the root
  */
 public record DirectoryPlace(Identity directory, InodeId parent, Optional<Name> name) {}

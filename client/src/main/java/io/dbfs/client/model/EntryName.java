@@ -5,7 +5,7 @@ import io.dbfs.common.Name;
 
 /** A name in a directory. */
 public record EntryName(InodeId parent, Name name) {
-    /** Written out for speed, as {@link InodeId#equals}. */
+    /** This method is implemented explicitly for speed, like {@link InodeId#equals}. */
     @Override
     public boolean equals(Object other) {
         return other instanceof EntryName entry && entry.parent.equals(parent) && entry.name.equals(name);

@@ -11,7 +11,7 @@ public sealed interface ExtentSource {
     /** Whether this source continues {@code before}, which is {@code length} bytes long, so that both can be merged. */
     boolean continues(ExtentSource before, long length);
 
-    /** Nowhere: zeros. */
+    /** A hole, which reads as zeros. */
     record Hole() implements ExtentSource {
         public static final Hole INSTANCE = new Hole();
 
@@ -26,7 +26,7 @@ public sealed interface ExtentSource {
         }
     }
 
-    /** In a chunk without any remaining replica, from {@code from} on: reading it fails. */
+    /** Bytes in a chunk without any remaining replica, starting at {@code from}. Reading them fails. */
     record Lost(ChunkId chunk, int chunkLength, int from) implements ExtentSource {
         @Override
         public ExtentSource skip(long skipped) {
@@ -56,7 +56,7 @@ public sealed interface ExtentSource {
         }
     }
 
-    /** In a stored chunk, from {@code from} on. */
+    /** Bytes in a stored chunk, starting at {@code from}. */
     record Stored(ChunkPlacement chunk, int chunkLength, int from) implements ExtentSource {
         @Override
         public ExtentSource skip(long skipped) {
@@ -71,6 +71,6 @@ public sealed interface ExtentSource {
         }
     }
 
-    /** In the memory of a client, not committed yet. Servers never see it. */
+    /** Uncommitted bytes in the memory of a client. Servers never see this source. */
     non-sealed interface Uncommitted extends ExtentSource {}
 }

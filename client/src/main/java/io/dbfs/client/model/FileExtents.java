@@ -3,9 +3,9 @@ package io.dbfs.client.model;
 import java.util.List;
 
 /**
- * A file's extents over a range, as a consistent snapshot.
+ * A consistent view of a file's extents over a range.
  *
- * @param attributes of the same snapshot
+ * @param attributes the attributes at the same moment
  * @param extents in order; gaps are holes
  * @param completeTo the list is complete from the range's start up to this offset; Long.MAX_VALUE: up to the file's end
  * @param minReplicas durable replicas of each chunk that fsync(2) requires; 0 if the cluster did not report it

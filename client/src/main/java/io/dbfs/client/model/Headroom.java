@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the supernode knows about some quotas.
+ * The limits and usage of some quotas, as reported by the supernode.
  *
  * @param above the quotas of the directory that was asked for and of those above it
  * @param fresh whether the usage includes everything that the reachable servers had acknowledged before the request
@@ -68,7 +68,7 @@ public record Headroom(
             return new Amount(bytes + other.bytes, inodes + other.inodes);
         }
 
-        /** Returns what this has more than another, which is never negative. */
+        /** Returns by how much this amount exceeds another. The result is never negative. */
         public Amount beyond(Amount other) {
             return new Amount(Math.max(0, bytes - other.bytes), Math.max(0, inodes - other.inodes));
         }
@@ -77,7 +77,7 @@ public record Headroom(
     /**
      * A quota and its usage.
      *
-     * @param limit 0 where there is none, and while the usage is being counted
+     * @param limit 0 if there is no limit, and while the usage is being counted
      * @param hasOrphans whether deleted files are still charged
      */
     public record Standing(Amount limit, Amount used, boolean hasOrphans) {}

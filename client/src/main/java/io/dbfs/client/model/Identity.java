@@ -7,10 +7,11 @@ import io.dbfs.common.InodeType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An inode as stored by the supernode: all attributes of stat(2) except for the size and times of a regular file that has been
- * written, which its home cluster keeps ({@link ContentsAttributes}). Times are nanoseconds since the epoch.
+ * An inode as stored by the supernode: all attributes of stat(2) except for the size and times of a regular file that
+ * has been written, which its home cluster keeps ({@link ContentsAttributes}). Times are nanoseconds since the epoch.
  *
- * <p>Flat, as struct stat is: mounts cache tens of thousands of these, and a nested record would cost each another object.
+ * <p>The record is flat, like struct stat: mounts cache tens of thousands of these, and a nested record would cost each
+ * another object.
  *
  * @param mode the twelve permission bits
  * @param linkCount 0: unlinked
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasCapability it has the xattr security.capability, which writes, truncation and changes of owner remove
  * @param flags changes that they forbid fail with EPERM
  * @param parent the directory that has one of its names; null if it has none, or if that is not recorded
- * @param replicas the number in its storage class; 0 for the default of the cluster
+ * @param replicas the replica count of its storage class; 0 for the default of the cluster
  */
 public record Identity(
         InodeId inode,
@@ -65,7 +66,10 @@ public record Identity(
         }
     }
 
-    /** Negative if this is an earlier version of the inode than the other one; 0 if their ctimes do not tell. */
+    /**
+     * Returns a negative number if this is an earlier version of the inode than the other, or 0 if their ctimes do not
+     * determine the order.
+     */
     public int compareAge(Identity other) {
         return ctimeSteps != other.ctimeSteps
                 ? Integer.compareUnsigned(ctimeSteps, other.ctimeSteps)
@@ -97,7 +101,6 @@ public record Identity(
         return homeCluster;
     }
 
-    /** The same with another link count. */
     public Identity withLinkCount(int newLinkCount) {
         return new Identity(
                 inode,

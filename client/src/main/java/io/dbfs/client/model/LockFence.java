@@ -1,8 +1,8 @@
 package io.dbfs.client.model;
 
 /**
- * Fences writes by the lock lease under which they were made: after the lease has ended they are refused, since another mount may
- * hold the lock.
+ * Fences writes by the lock lease under which they were made: after the lease has expired they are refused, since
+ * another mount may hold the lock.
  *
  * @param holder the mount, as {@link LockRequest#holder}
  */

@@ -31,7 +31,6 @@ public record LockOutcome(
         return file;
     }
 
-    /** The result. */
     public enum Result {
         DONE,
         /** The range conflicts with another owner's lock, and the request does not wait. */

@@ -185,7 +185,10 @@ public sealed interface NameCommand {
             return true;
         }
 
-        /** May still exist: after a rename onto a hard link of the same inode, an exchange, or with a whiteout. */
+        /**
+         * The source may still exist after a rename onto a hard link of the same inode, an exchange, or a rename with a
+         * whiteout.
+         */
         @Override
         public Optional<EntryName> source() {
             return Optional.of(from);
@@ -202,7 +205,9 @@ public sealed interface NameCommand {
             TimeChange mtime,
             Optional<InodeFlags> flags)
             implements OfInodes {
-        /** For a regular file without the times, which its cluster stores. */
+        /**
+         * Creates the command for a change. The times of a regular file are omitted, because its cluster stores them.
+         */
         public static SetIdentity of(InodeId inode, AttributeChange change, boolean withTimes) {
             return new SetIdentity(
                     inode,

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A part of the names of what a user owns.
+ * One page of the names of a user's inodes.
  *
  * @param names in the same order as {@code inodes}
- * @param next where the next part begins; empty at the end
+ * @param next the start of the next page; empty after the last one
  */
 public record OwnedPage(List<EntryName> names, List<Identity> inodes, Optional<Position> next) {
     public OwnedPage {

@@ -10,7 +10,7 @@ import java.util.List;
  * @param session never 0, never reused
  * @param duration session timeout without a renewal
  * @param supernodes "host:port" of each supernode process now; empty if unknown
- * @param tree what the mount gets
+ * @param tree the part of the tree that the mount may access
  * @param systemId empty if the system has no id yet
  */
 public record SessionLease(

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a mount learns when it renews its session.
+ * The reply to the renewal of a mount's session.
  *
  * @param orphans unlinked inodes whose contents cannot be deleted until this session releases them
- * @param supernodes "host:port" of each supernode process now; empty if unknown
- * @param profile that somebody wants of the mount
+ * @param supernodes "host:port" of each current supernode process; empty if unknown
+ * @param profile the pending request to profile the mount, if any
  * @param systemId empty if the system has no id yet
  */
 public record SessionRenewal(
@@ -24,6 +24,6 @@ public record SessionRenewal(
         supernodes = List.copyOf(supernodes);
     }
 
-    /** Asks a mount to note its slowest operations for some time. */
+    /** Asks a mount to record its slowest operations for some time. */
     public record ProfileOrder(long id, Duration duration) {}
 }

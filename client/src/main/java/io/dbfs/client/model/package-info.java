@@ -1,6 +1,7 @@
 /**
- * The file metadata that servers and clients exchange, as validated values. Independent of protobuf and transport: codecs
- * translate at the edge of each module.
+ * Defines the metadata that the client exchanges with the servers, as validated values that are independent of the
+ * transport. Start with {@link Identity} and {@link NameCommand} for the namespace, and with {@link FileExtents} and
+ * {@link ContentsCommand} for file contents.
  */
 @NullMarked
 package io.dbfs.client.model;

@@ -88,7 +88,10 @@ public final class Directories {
         static final Page NONE =
                 new Page(-1, new DirectoryPage(InodeId.ROOT, List.of(), List.of(), false, 0), List.of());
 
-        /** What is kept for the next part: programs may have changed the files by then. */
+        /**
+         * Returns the page to keep for the next read. It omits the attributes, because programs may have changed the
+         * files by then.
+         */
         Page withoutAttributes() {
             return new Page(after, listing, List.of());
         }
@@ -316,10 +319,12 @@ public final class Directories {
     /**
      * The ends of listings that continue on a new handle, as those of an NFS server do for each page.
      *
-     * <p>Such listings cannot be told apart, so those of one directory share an end. It is forgotten whenever another listing of the
-     * directory starts, and is therefore never older than a listing that started on this mount. Forgetting an end only extends a listing.
+     * <p>Such listings cannot be distinguished, so those of one directory share an end. It is forgotten whenever
+     * another listing of the directory starts, and is therefore never older than a listing that started on this mount.
+     * Forgetting an end only extends a listing.
      *
-     * <p>The end is not encoded in the offsets, because NFS caches need stable ones, and 32-bit programs need small ones. Thread-safe.
+     * <p>The end is not encoded in the offsets, because NFS caches need stable ones, and 32-bit programs need small
+     * ones. Thread-safe.
      */
     private static final class ReopenedListings {
         private static final int DIRECTORIES_MAX = 4_096;

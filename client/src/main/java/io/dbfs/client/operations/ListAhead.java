@@ -24,20 +24,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches pages of listings in the background before a program asks for them: the next page of a large directory, and the next
- * directories of a tree that is being walked. Each page needs a request to the supernode and then one to the clusters, so a walk would
+ * Prefetches pages of listings in the background: the next page of a large directory, and the next directories of a
+ * tree traversal. Each page needs a request to the supernode and then one to the clusters, so a traversal would
  * otherwise spend most of its time waiting.
  *
- * <p>A directory fetched ahead costs one credit, and a program earns credits by entering subdirectories in quick succession. The waste
- * is therefore proportional to the program's own work, and a person who browses causes none. Bounded; thread-safe.
+ * <p>A prefetched directory costs one credit, and a program earns credits by entering subdirectories in quick
+ * succession. The waste is therefore proportional to the program's own work, and interactive browsing causes none.
+ * Bounded; thread-safe.
  */
 final class ListAhead {
     private static final Logger LOG = LoggerFactory.getLogger(ListAhead.class);
 
-    /** The descents that begin a walk. */
+    /** The number of descents after which a traversal is assumed. */
     static final int DESCENTS_MIN = 4;
 
-    /** A walk has ended after a pause of this length. */
+    /** A traversal is considered finished after a pause of this length. */
     static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     static final int CREDITS_PER_DESCENT = 2;
@@ -63,7 +64,7 @@ final class ListAhead {
     @GuardedBy("this")
     private final Map<InodeId, Boolean> unentered = new HashMap<>();
 
-    /** In the order of a depth-first walk. May contain directories that were entered since. */
+    /** The directories are in depth-first order. Some may have been entered since they were added. */
     @GuardedBy("this")
     private final Deque<InodeId> upcoming = new ArrayDeque<>();
 
@@ -101,7 +102,7 @@ final class ListAhead {
         }
     }
 
-    /** A program has reached the middle of a page that is not the last one. */
+    /** Called when a program has reached the middle of a page that is not the last one. */
     synchronized void continues(Caller caller, InodeId directory, DirectoryPage page) {
         Key next =
                 new Key(directory, page.entries().get(page.entries().size() - 1).cookie());
@@ -110,7 +111,7 @@ final class ListAhead {
         }
     }
 
-    /** A program has received a page. */
+    /** Called when a program has received a page. */
     synchronized void listed(Caller caller, InodeId directory, DirectoryPage page) {
         long now = nanoTime.getAsLong();
         if (now - listedNanos > PAUSE_NANOS) {

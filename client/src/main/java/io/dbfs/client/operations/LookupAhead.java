@@ -14,18 +14,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists a directory, with attributes, once a program looks up one of its names after the other, so that the next ones need no
- * request ("statahead" of Lustre).
+ * Lists a directory with attributes when a program looks up several of its names in a row, so that further lookups need
+ * no request (like "statahead" in Lustre).
  *
- * <p>A page of a large directory is read only if the one before was of use. Thread-safe; blocks while it lists.
+ * <p>A further page of a large directory is read only if the previous one was used. Thread-safe; blocks while it lists.
  */
 final class LookupAhead {
     private static final Logger LOG = LoggerFactory.getLogger(LookupAhead.class);
-    /** Lookups that needed a request. */
+    /** The number of cache misses that trigger the first listing. */
     private static final int FIRST_MISSES = 3;
 
     private static final int PAGE_ENTRIES = 1_000;
-    /** Entries of a page that must have been looked up, or the next one is put off. */
+    /** The next page is postponed unless this many entries of the previous one were looked up. */
     private static final int USED_MIN = 100;
 
     private static final int BACKOFF_FACTOR = 16;
@@ -46,7 +46,7 @@ final class LookupAhead {
         this.stats = stats;
     }
 
-    /** A name of the directory was found with a request. */
+    /** Records a successful lookup in the directory that needed a request. */
     void missed(Caller caller, InodeId directory) {
         Walk walk = walks.get(directory, key -> new Walk());
         long after = walk.missed();
@@ -62,7 +62,7 @@ final class LookupAhead {
         }
     }
 
-    /** A name of the directory was found in the cache. */
+    /** Records a lookup in the directory that was served from the cache. */
     void hit(InodeId directory) {
         Walk walk = walks.getIfPresent(directory);
         if (walk != null) {

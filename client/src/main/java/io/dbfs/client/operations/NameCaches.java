@@ -44,7 +44,7 @@ public final class NameCaches {
         this.listings = new Listings(validity);
     }
 
-    /** How often the target of a name is found. */
+    /** Returns the hit and miss counts for names. */
     public CacheCounts counts() {
         return counts;
     }
@@ -84,7 +84,7 @@ public final class NameCaches {
                     change.isNamed() ? new EntryCache.Target(outcome.inode().inode()) : EntryCache.Target.MISSING;
             entries.changed(change.entry(), leadsTo, stamp);
             change.source().ifPresent(entries::invalidate);
-            // Again, because a listing that started after the command was sent may lack the name.
+            // The name is added again, because a listing that started after the command was sent may lack it.
             complete.added(change.entry());
         }
         if (command instanceof NameCommand.Create create && create.type() == InodeType.DIRECTORY) {
@@ -190,7 +190,9 @@ public final class NameCaches {
                 inode, forKernelNanos(entry, inode.inode()), attributes.forKernelNanos(inode.inode()));
     }
 
-    /** The same of an entry that was listed a while ago; empty where it may have changed since. Makes no request. */
+    /**
+     * Returns the reply for an entry that was listed earlier, or empty if it may have changed since. Sends no request.
+     */
     Optional<FileSystem.Entry> cachedForKernel(EntryName entry, InodeId inode) {
         return entries.leadsTo(entry, inode)
                 ? attributes.cached(inode).map(cached -> forKernel(entry, cached))

@@ -72,7 +72,7 @@ public record ObjectOperations(
         return createUnnamedBeside(caller, parent, mode, stats.oldIdentity(neighbour));
     }
 
-    /** The same for a neighbour that may be in a snapshot. */
+    /** This variant accepts a neighbour that may be in a snapshot. */
     public FileSystem.Created createUnnamedBeside(Caller caller, InodeId parent, int mode, Identity neighbour) {
         return files.createUnnamed(caller, new NameCommand.CreateUnnamed(parent, mode, false, homeOf(neighbour), 0));
     }
@@ -83,7 +83,7 @@ public record ObjectOperations(
         return createReplacementBeside(caller, parent, mode, neighbour.map(stats::oldIdentity), replaced);
     }
 
-    /** The same for a neighbour that may be in a snapshot. */
+    /** This variant accepts a neighbour that may be in a snapshot. */
     public FileSystem.Created createReplacementBeside(
             Caller caller, InodeId parent, int mode, Optional<Identity> neighbour, InodeId replaced) {
         // A change of the replica count does not invalidate cached attributes.

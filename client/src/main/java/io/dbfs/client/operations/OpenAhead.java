@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * that opens files at random wastes at most one for each of its own. Bounded; thread-safe; blocks while it fetches.
  */
 final class OpenAhead {
-    /** Less is not worth a larger reply. */
+    /** Prefetching fewer files is not worth a larger reply. */
     private static final int CREDITS_MIN = 4;
 
     private static final int CREDITS_MAX = 2_048;
@@ -41,7 +41,7 @@ final class OpenAhead {
     private final NameCaches caches;
     private final AttributeService stats;
 
-    /** By directory, the cookie before the page that had the last file. */
+    /** Maps each directory to the cookie before the page that contained the last opened file. */
     private final Cache<InodeId, Long> pages = Caffeine.newBuilder()
             .maximumSize(DIRECTORIES_MAX)
             .executor(Runnable::run)
@@ -91,7 +91,7 @@ final class OpenAhead {
         return Math.min(credits, WINDOW_FILES_MAX);
     }
 
-    /** Clusters send no extents ahead of large files, nor to mounts of an export. */
+    /** Suspends prefetching. Clusters return no prefetched extents for large files or to mounts of an export. */
     private synchronized void pause() {
         credits -= WINDOW_FILES_MAX;
     }
@@ -104,7 +104,9 @@ final class OpenAhead {
         }
     }
 
-    /** The file, and then others of its cluster: another cluster that does not answer must not delay it. */
+    /**
+     * Returns the file and further files of the same cluster, so that another cluster's outage cannot delay the open.
+     */
     private List<InodeId> window(Identity file, int othersMax) {
         List<InodeId> window = new ArrayList<>(List.of(file.inode()));
         long bytes = 0;
@@ -115,7 +117,7 @@ final class OpenAhead {
             ContentsAttributes contents = stats.lackingMap(entry.inode(), file.home());
             if (contents != null && contents.sizeBytes() > 0) {
                 window.add(entry.inode());
-                // A longer file is in chunks, of which only the places are fetched.
+                // A longer file is stored in chunks, and only their placements are fetched.
                 bytes += contents.sizeBytes() <= WriteLimits.INLINE_BYTES ? contents.sizeBytes() : 0;
             }
         }

@@ -5,7 +5,10 @@ import io.dbfs.common.Attributes;
 import io.dbfs.common.Name;
 import java.util.List;
 
-/** Steers a {@link TreeClone}. The defaults clone everything exactly as it was. Any method may throw to stop the clone. */
+/**
+ * Controls a {@link TreeClone}. The defaults clone everything exactly as it was. Any method may throw to stop the
+ * clone.
+ */
 public interface CloneRules {
     CloneRules EXACT = new CloneRules() {};
 

@@ -1,7 +1,7 @@
 package io.dbfs.client.snapshot;
 
 /**
- * What a {@link TreeClone} has created so far.
+ * The running totals of a {@link TreeClone}.
  *
  * @param files the number of names of anything but directories
  * @param sharedBytes the size of the files that share their data with the snapshot

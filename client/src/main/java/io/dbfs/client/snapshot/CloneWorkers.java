@@ -69,7 +69,7 @@ final class CloneWorkers implements AutoCloseable {
         }
     }
 
-    /** Tells the running tasks to stop, and waits for them, so that the caller can remove what they have created. */
+    /** Signals the running tasks to stop, and waits for them, so that the caller can remove what they have created. */
     void stop() {
         failure.compareAndSet(null, new FsException(Errno.ECANCELED, "the clone was stopped"));
         idle.acquireUninterruptibly(THREADS);

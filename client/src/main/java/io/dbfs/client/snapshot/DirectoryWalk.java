@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A depth-first traversal by inode, which the caller steers. It needs a name and a position for each level, and keeps pages of entries only
- * for the deepest levels. Permissions are not checked. Not thread-safe.
+ * A depth-first traversal by inode, which the caller controls. It needs a name and a position for each level, and keeps
+ * pages of entries only for the deepest levels. Permissions are not checked. Not thread-safe.
  */
 public final class DirectoryWalk {
     private static final int PAGE_ENTRIES = 1000;

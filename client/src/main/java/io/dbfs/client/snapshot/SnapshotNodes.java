@@ -32,7 +32,7 @@ final class SnapshotNodes implements SnapshotNumbering {
     private static final int INODE_BITS_OF_RELEASE_0_3 = 36;
 
     /**
-     * A way into a snapshot.
+     * A snapshot as entered through one directory and name.
      *
      * @param epoch 0 for the directory that lists the snapshots
      * @param entered the live directory whose snapshots these are

@@ -37,7 +37,7 @@ final class SnapshotTree {
     /** Snapshots come and go without invalidations, so their names are cached briefly. */
     static final long LISTING_VALID_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** What is inside a snapshot never changes. */
+    /** The contents of a snapshot never change. */
     static final long CONTENTS_VALID_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final int LISTING_MODE = 0555;
@@ -149,7 +149,7 @@ final class SnapshotTree {
             return entry(node, inodes.get(node));
         }
         long now = TimeUnit.MILLISECONDS.toNanos(clock.millis());
-        // A link count of 1 tells programs that the number of subdirectories is unknown.
+        // A link count of 1 indicates that the number of subdirectories is unknown.
         Attributes listing =
                 new Attributes(nodes.id(node), InodeType.DIRECTORY, LISTING_MODE, 0, 0, 1, 0, 0, 0, now, now, now, 0);
         return new Entry(listing, LISTING_VALID_NANOS, LISTING_VALID_NANOS);

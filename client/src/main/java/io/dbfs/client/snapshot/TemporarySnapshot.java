@@ -56,7 +56,9 @@ final class TemporarySnapshot implements SnapshotAccess.Temporary {
         }
     }
 
-    /** A failure is not the caller's: the next renewal repeats the request, and the snapshot expires by itself. */
+    /**
+     * Failures are not propagated, because the next renewal repeats the request and the snapshot expires automatically.
+     */
     private void keep(Duration lifetime) {
         try {
             SnapshotInfo unused = client.call(SnapshotCalls.keepTemporary(snapshot.epoch(), lifetime, 0));

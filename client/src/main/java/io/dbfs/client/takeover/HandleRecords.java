@@ -16,10 +16,10 @@ public final class HandleRecords {
     private final RecordKind kind;
 
     /**
-     * What is needed to open something again.
+     * The information needed to reopen a file or directory.
      *
      * @param flags as in open(2)
-     * @param epoch of a file in a snapshot
+     * @param epoch the epoch of the snapshot that contains the file, or 0
      */
     public record Target(InodeId inode, boolean isDirectory, int flags, boolean directIo, long epoch) {
         public static Target file(InodeId inode, int flags, boolean directIo) {

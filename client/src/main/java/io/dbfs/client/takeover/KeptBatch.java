@@ -104,7 +104,10 @@ public final class KeptBatch {
         }
     }
 
-    /** Deletes the batch once it is committed or dropped. Its own record goes first, which makes all the others void. */
+    /**
+     * Deletes the batch once it is committed or dropped. The batch record is deleted first, which invalidates all its
+     * other records.
+     */
     public void end() {
         if (!ended) {
             ended = true;

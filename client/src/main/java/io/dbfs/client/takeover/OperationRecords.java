@@ -34,9 +34,10 @@ public final class OperationRecords {
     private final Map<Long, List<OperationId>> unanswered = new HashMap<>();
 
     /**
-     * Where a session's numbering of commands at one group stands.
+     * The state of a session's command numbering at one group.
      *
-     * @param record must be given each new value of {@code next} as its key, before a command with a lower number is sent
+     * @param record must be given each new value of {@code next} as its key, before a command with a lower number is
+     *     sent
      * @param unanswered the numbers that a successor may still send again
      */
     public record Sequence(KeptRecord record, long next, List<Long> unanswered) {

@@ -7,10 +7,10 @@ import io.dbfs.common.takeover.RecordKind;
 import io.dbfs.proto.KeptSnapshotView;
 import java.util.function.BiConsumer;
 
-/** Keeps the numbers that stand for ways into snapshots, because the kernel's inode numbers contain them. Thread-safe. */
+/** Keeps the numbers of the snapshot views, because the kernel's inode numbers contain them. Thread-safe. */
 public record SnapshotViewRecords(KeptStore store) {
 
-    /** A number and what it stands for. {@code lowBits} is 0 in the records of release 0.3. */
+    /** A view and its number. {@code lowBits} is 0 in the records of release 0.3. */
     public record Numbered(long number, long epoch, InodeId entered, String name, long highBits, int lowBits) {}
 
     public KeptRecord add(Numbered view) {
@@ -24,7 +24,10 @@ public record SnapshotViewRecords(KeptStore store) {
         return store.add(RecordKind.SNAPSHOT_VIEW, 0, view.number(), message);
     }
 
-    /** Passes on those of the previous daemon, oldest first. The receiver becomes the holder of their records. */
+    /**
+     * Passes the views of the previous daemon to the receiver, oldest first. The receiver becomes the holder of their
+     * records.
+     */
     public void claim(BiConsumer<Numbered, KeptRecord> receiver) {
         for (KeptRecord record : store.claim(RecordKind.SNAPSHOT_VIEW)) {
             KeptSnapshotView view = record.parse(KeptSnapshotView.parser());

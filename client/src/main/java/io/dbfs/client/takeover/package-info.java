@@ -1,4 +1,8 @@
-/** Writes and reads the records in shared memory from which the next daemon continues this mount's work. */
+/**
+ * Writes and reads the records in shared memory from which the next daemon takes over a mount. Start with
+ * {@link HandleRecords} for a simple case, and then read {@link KeptBatch} and {@link InheritedBatch} for uncommitted
+ * writes.
+ */
 @NullMarked
 package io.dbfs.client.takeover;
 
