@@ -6,7 +6,6 @@ import java.nio.file.Path;
 public final class MountException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** A failure without a cause. */
     public MountException(String message) {
         super(message);
     }
@@ -21,7 +20,6 @@ public final class MountException extends RuntimeException {
                 + (words.isEmpty() ? "libfuse refuses the options " + options : words));
     }
 
-    /** A failure with its cause. */
     public MountException(String message, Throwable cause) {
         super(message, cause);
     }

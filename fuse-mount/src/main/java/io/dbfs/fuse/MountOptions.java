@@ -67,15 +67,15 @@ public record MountOptions(
     }
 
     /**
-     * For a caller that has removed its own options beforehand.
+     * Parses the options that remain after the caller has removed its own.
      *
-     * @param others the keys of these, to be listed in the error for an unknown option
+     * @param others the keys of the caller's options, which are listed in the error for an unknown option
      */
     public static MountOptions parse(String text, List<String> others) {
         return OptionText.parse(text, others);
     }
 
-    /** The same with another source in the mount table. */
+    /** Returns a copy with another source in the mount table. */
     public MountOptions withSource(String value) {
         return new MountOptions(
                 value,
@@ -90,7 +90,6 @@ public record MountOptions(
                 directoryTimes);
     }
 
-    /** The same with another adapter. */
     MountOptions withAdapter(Adapter value) {
         return new MountOptions(
                 source,
@@ -105,7 +104,6 @@ public record MountOptions(
                 directoryTimes);
     }
 
-    /** The same, read-only. */
     public MountOptions asReadOnly() {
         List<String> all = new ArrayList<>(flags);
         all.removeAll(List.of("ro", "rw"));
@@ -143,7 +141,6 @@ public record MountOptions(
                 directoryTimes);
     }
 
-    /** Whether the mount is read-only. */
     public boolean readOnly() {
         return flags.contains("ro");
     }

@@ -26,7 +26,6 @@ public final class Privileges {
     private final FileSystem fileSystem;
     private final Groups groups;
 
-    /** For the inodes of this filesystem. */
     public Privileges(FileSystem fileSystem) {
         this(fileSystem, new ProcGroups());
     }
@@ -37,8 +36,8 @@ public final class Privileges {
     }
 
     /**
-     * Clears them before a write or a truncating open. Returns whether the mode has changed, in which case the kernel's cached
-     * mode is stale.
+     * Clears the set-ID bits before a write or a truncating open. Returns whether the mode has changed, in which case
+     * the kernel's cached mode is stale.
      */
     public boolean clear(Caller caller, InodeId inode, Optional<HandleId> handle) {
         AttributeChange change = clearedBy(caller, inode, handle, AttributeChange.NONE);
@@ -88,7 +87,9 @@ public final class Privileges {
             return caller.gid() == gid || (caller.pid() > 0 && names(status(caller.pid()), gid));
         }
 
-        /** Empty if the process has ended or is not accessible: then only its primary group counts. */
+        /**
+         * Returns an empty string if the process has exited or is not accessible. Only its primary group counts then.
+         */
         private static String status(int pid) {
             try {
                 return Files.readString(Path.of("/proc", Integer.toString(pid), "status"), StandardCharsets.ISO_8859_1);

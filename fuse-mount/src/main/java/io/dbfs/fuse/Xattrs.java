@@ -35,7 +35,7 @@ public final class Xattrs {
      *     a name
      */
     public static byte[] requireSupported(byte[] name) {
-        // Loops, here and below: ls -l asks for two attributes of each file, which streams made a tenth slower.
+        // This class uses loops because ls -l requests two attributes per file, and streams make it 10 % slower.
         for (byte[] namespace : NAMESPACES) {
             if (startsWith(name, namespace)) {
                 if (name.length == namespace.length) {

@@ -1,4 +1,7 @@
-/** The adapters between the kernel and {@link io.dbfs.common.fs.FileSystem}: mount options, and what both adapters share. */
+/**
+ * Contains the types and rules shared by the two adapters between the kernel and {@link io.dbfs.common.fs.FileSystem}.
+ * Start with {@link Mount} and {@link MountOptions}.
+ */
 @NullMarked
 package io.dbfs.fuse;
 

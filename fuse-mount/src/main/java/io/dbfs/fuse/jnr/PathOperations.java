@@ -203,7 +203,8 @@ final class PathOperations extends FuseStubFS {
     public int open(String path, FuseFileInfo info) {
         return at("open", path, (caller, located) -> {
             int flags = info.flags.get();
-            // The kernel clears them by a chmod before it truncates or writes, but not for a truncating open.
+            // The kernel clears the set-ID bits with a chmod before it truncates or writes, but not for a truncating
+            // open.
             if ((flags & O_TRUNC) != 0 && caller.uid() != 0) {
                 boolean unused = privileges.clear(caller, located.inode(), Optional.empty());
             }

@@ -26,7 +26,7 @@ final class AttributesWire {
     private final OptionalLong entryValidNanos;
     private final NodeIds nodes;
 
-    /** With timeouts from the mount options that override the filesystem's. */
+    /** The given timeouts come from the mount options and override those of the filesystem. */
     AttributesWire(OptionalLong attributesValidNanos, OptionalLong entryValidNanos, NodeIds nodes) {
         this.nodes = nodes;
         this.attributesValidNanos = attributesValidNanos;

@@ -126,18 +126,18 @@ final class Dispatcher {
     }
 
     /**
-     * Logs operations of programs that took long, or failed for a reason that is not theirs. At most one line a second: a program may go on
-     * reading what cannot be read. Thread-safe.
+     * Logs operations that were slow or failed because of a system fault. It logs at most one line per second, because
+     * a program may keep retrying a failing read. Thread-safe.
      */
     private static final class OperationLog {
         private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(5);
         private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-        /** Failures of the system, not of what a program asks for. */
+        /** These errors indicate a system fault rather than an invalid request. */
         private static final Set<Errno> FAULTS = EnumSet.of(Errno.EIO, Errno.ETIMEDOUT, Errno.ENOTCONN);
 
         private final AtomicLong nextNanos;
 
-        /** @param nowNanos by the clock of the operations */
+        /** @param nowNanos the current time on the clock that times the operations */
         OperationLog(long nowNanos) {
             nextNanos = new AtomicLong(nowNanos);
         }

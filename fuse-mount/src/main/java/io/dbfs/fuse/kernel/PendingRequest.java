@@ -15,7 +15,7 @@ final class PendingRequest {
     private final int pid;
     private final CallTimes.Call operation;
     private final long beganNanos;
-    /** Written by the thread that replies, which is the one that asks for it unless the request was interrupted. */
+    /** The replying thread writes this field. The same thread reads it, unless the request was interrupted. */
     private long tookNanos;
 
     private final Requests requests;
@@ -46,7 +46,7 @@ final class PendingRequest {
         return pid;
     }
 
-    /** How long it took until the reply; 0 before. */
+    /** Returns the time until the reply, or 0 if there is no reply yet. */
     long tookNanos() {
         return tookNanos;
     }

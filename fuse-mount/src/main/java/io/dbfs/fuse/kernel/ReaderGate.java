@@ -8,10 +8,10 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Limits the number of threads that wait for requests in the kernel. The kernel wakes the thread that has waited longest; if all
- * idle threads waited there, each request would wake the one with the coldest CPU caches, which doubles its cost. Therefore two
- * threads wait in the kernel, and the others here. The most recently used one is released first, so that surplus threads stay
- * idle, release their memory, and end.
+ * Limits the number of threads that wait for requests in the kernel. The kernel wakes the thread that has waited
+ * longest; if all idle threads waited there, each request would wake the one with the coldest CPU caches, which doubles
+ * its cost. Therefore two threads wait in the kernel, and the others here. The most recently used one is released
+ * first, so that surplus threads stay idle, release their memory, and exit.
  */
 final class ReaderGate {
     private static final int MAX_READERS = 2;

@@ -31,7 +31,7 @@ final class RequestMemory implements AutoCloseable {
 
     private final @Nullable RequestSlot slot;
 
-    /** Creates memory whose requests end with this process. */
+    /** Creates private memory, whose requests are lost when this process exits. */
     RequestMemory() {
         this.slot = null;
     }

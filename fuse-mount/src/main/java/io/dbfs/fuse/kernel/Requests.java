@@ -54,7 +54,7 @@ final class Requests {
     /**
      * @param timer is shut down by {@link #close}
      * @param operations measures the requests
-     * @param firstId of the mount's operations in log lines; random, so that those of two mounts differ
+     * @param firstId the first operation id in log lines; it is random, so that the ids of two mounts differ
      */
     Requests(Outlet outlet, Signals signals, ScheduledExecutorService timer, CallTimes operations, long firstId) {
         this.outlet = outlet;

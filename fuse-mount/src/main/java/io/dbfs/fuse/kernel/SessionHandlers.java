@@ -92,7 +92,7 @@ final class SessionHandlers {
             flags |= Integer.toUnsignedLong(in.u32()) << 32;
         }
         Negotiation agreed = Negotiation.of(minor, flags, maxReadahead, maxBackground, unwanted);
-        // Before the reply: the next request may arrive on another thread at once.
+        // This precedes the reply, because the next request may arrive on another thread immediately.
         negotiated.complete(agreed);
         agreed.put(reply).send();
     }

@@ -3,7 +3,7 @@ package io.dbfs.fuse.kernel;
 /** Detects fatal signals of threads. Thread-safe. */
 @FunctionalInterface
 interface Signals {
-    /** How far a fatal signal has got with a thread. */
+    /** The delivery state of a thread's fatal signal. */
     enum State {
         /** The thread has no fatal signal, or its state is unknown. */
         NONE,

@@ -12,21 +12,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The threads that read and serve requests. If all are busy, another one is started, so that requests waiting for a slow server
- * do not block others; surplus threads end.
+ * The threads that read and serve requests. If all are busy, another one is started, so that requests waiting for a
+ * slow server do not block others. Surplus threads exit.
  */
 final class Workers {
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
 
     /** How long an idle thread keeps its memory. */
     private static final Duration MEMORY_KEPT = Duration.ofSeconds(1);
-    /** The same with a keeper. All pages of a {@link RequestSlot} must be touched again afterwards, which takes milliseconds. */
+    /**
+     * How long an idle thread keeps its memory if the mount has a keeper. All pages of a {@link RequestSlot} must be
+     * touched again afterwards, which takes milliseconds.
+     */
     private static final Duration SLOT_KEPT = Duration.ofSeconds(15);
 
-    /** How long it lives after that. */
+    /** How long an idle thread lives after it has released its memory. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** A request is taken for the cause if this many successors have died while they served it. */
+    /** A request is assumed to cause the crashes if this many successors have died while serving it. */
     private static final int ATTEMPTS_MAX = 10;
 
     private final Device device;
@@ -108,7 +111,7 @@ final class Workers {
         return disconnected.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Waits until all threads have ended as well. */
+    /** Waits until all threads have exited as well. */
     boolean awaitEnd(Duration timeout) throws InterruptedException {
         return ended.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -25,7 +25,6 @@ public final class Arguments {
         }
     }
 
-    /** A vector of these arguments. */
     public static Arguments of(Runtime runtime, List<String> words) {
         return new Arguments(runtime, words);
     }

@@ -18,12 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds daemons that were killed but cannot exit. A thread that is invalidating the kernel's cache waits uninterruptibly for a
- * lock, whose holder waits for a reply that will never come. That thread keeps /dev/fuse open, so the kernel does not end the
- * connection, and every access to the mount blocks until the connection is aborted.
+ * Finds daemons that were killed but cannot exit. A thread that is invalidating the kernel's cache waits
+ * uninterruptibly for a lock, whose holder waits for a reply that will never come. That thread keeps /dev/fuse open, so
+ * the kernel does not close the connection, and every access to the mount blocks until the connection is aborted.
  *
- * <p>Before Linux 6.16, /proc does not tell which connection a descriptor belongs to. Each daemon therefore keeps an empty file
- * open that is named after the device of its mount.
+ * <p>Before Linux 6.16, /proc does not show which connection a descriptor belongs to. Each daemon therefore keeps an
+ * empty file open that is named after the device of its mount.
  */
 public final class KilledDaemons {
     private static final Logger LOG = LoggerFactory.getLogger(KilledDaemons.class);

@@ -192,7 +192,7 @@ public final class LibC {
 
         long write(int descriptor, long address, long length);
 
-        /** With pointers: jffi 1.3 passes six integer arguments incorrectly. */
+        /** The signature uses pointers, because jffi 1.3 passes six integer arguments incorrectly. */
         Pointer mmap(@Nullable Pointer address, long length, int protection, int flags, int descriptor, long offset);
 
         int munmap(long address, long length);

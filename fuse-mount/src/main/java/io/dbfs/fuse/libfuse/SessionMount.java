@@ -38,7 +38,8 @@ public final class SessionMount implements Mount {
     @Override
     public void close() {
         if (closing.compareAndSet(false, true) && unmount() && !awaitDisconnected()) {
-            // Written data must be stored before this process ends, and so cannot wait for them.
+            // Written data must be stored before this process exits, so the unmount cannot wait for the remaining
+            // users.
             LOG.warn("unmount {}: disconnecting bind mounts or containers that still use it", directory);
             return;
         }
@@ -47,7 +48,7 @@ public final class SessionMount implements Mount {
         }
     }
 
-    /** Returns whether it was not in use. */
+    /** Unmounts, and returns whether the mount was idle. */
     private boolean unmount() {
         Unmounter unmounter = Unmounter.of(directory);
         try {

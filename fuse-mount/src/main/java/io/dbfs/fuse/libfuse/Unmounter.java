@@ -26,7 +26,7 @@ public final class Unmounter {
         this.directory = directory;
     }
 
-    /** For the mount on a directory, given by its real path. */
+    /** Creates an unmounter for a directory, given by its real path. */
     public static Unmounter of(Path directory) {
         return new Unmounter(directory);
     }

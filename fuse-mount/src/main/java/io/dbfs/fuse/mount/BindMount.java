@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 
-/** Shows a directory at a second place (MS_BIND of mount(2)); only root may. */
+/** Creates bind mounts (MS_BIND of mount(2)), which requires root. */
 public final class BindMount {
     private static final long MS_REMOUNT = 32;
     private static final long MS_BIND = 4096;
-    /** What a bind mount can have that its source has not. */
+    /** The flags that a bind mount can add to those of its source. */
     private static final Map<String, Long> FLAGS = Map.of("ro", 1L, "nosuid", 2L, "nodev", 4L, "noexec", 8L);
 
     private BindMount() {}
@@ -26,7 +26,7 @@ public final class BindMount {
     }
 
     /**
-     * Binds a directory to another one, which has these options from the first moment on, and those of the source's mount.
+     * Creates a bind mount. It has these options and those of the source's mount from the moment it appears.
      *
      * @throws MountException if the kernel refuses
      */
@@ -35,7 +35,8 @@ public final class BindMount {
             bind(source, target);
             return;
         }
-        // Options are set by a second call. A process that ends between the two must not leave a mount without them.
+        // Options are set by a second system call. A process that exits between the two calls must not leave a mount
+        // without them.
         try {
             Path prepared = Files.createTempDirectory("dbfs-bind");
             try {
@@ -58,7 +59,7 @@ public final class BindMount {
         requireDone(LibC.mount(source.toString(), target.toString(), MS_BIND), source, target);
     }
 
-    /** Adds options to those that the mount has; the kernel drops what is not repeated. */
+    /** Adds options to a mount. The existing options are repeated, because the kernel would otherwise drop them. */
     private static void restrict(Path mount, Set<String> options) {
         Set<String> inherited = MountTable.read().optionsAt(mount);
         long flags = FLAGS.entrySet().stream()

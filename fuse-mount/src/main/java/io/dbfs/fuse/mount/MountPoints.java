@@ -62,7 +62,7 @@ public final class MountPoints {
         return directory;
     }
 
-    /** Removes a mount whose process has ended. Returns whether there was one. */
+    /** Removes a mount whose process has exited. Returns whether there was one. */
     public static boolean clearDeadMount(Path mountPoint) {
         Path directory = locate(mountPoint);
         boolean unused = abortKilledDaemons();

@@ -23,7 +23,7 @@ public final class Mounts {
 
     private Mounts() {}
 
-    /** As {@link #mount(FileSystem, Path, MountOptions, CallTimes)}, where nobody asks how long the operations took. */
+    /** As {@link #mount(FileSystem, Path, MountOptions, CallTimes)}, without reporting the latency of operations. */
     public static Mount mount(FileSystem fileSystem, Path mountPoint, MountOptions options) {
         return mount(fileSystem, mountPoint, options, new CallTimes(System::nanoTime));
     }
@@ -84,8 +84,8 @@ public final class Mounts {
     }
 
     /**
-     * Unmounts a directory that any process has mounted; the process that serves it notices and ends. Removes a dead mount as
-     * well.
+     * Unmounts a directory that any process has mounted; the process that serves it notices and exits. Removes a dead
+     * mount as well.
      *
      * @param lazily also if the mount is in use; programs keep their open files
      * @throws MountException if no FUSE filesystem is mounted there, if it is in use, or if unmounting is not permitted

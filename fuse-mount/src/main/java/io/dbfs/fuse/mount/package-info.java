@@ -1,4 +1,7 @@
-/** Mounts a filesystem with either adapter, and checks mount points. */
+/**
+ * Mounts and unmounts a filesystem with either adapter. Start with {@link Mounts}. {@link MountPoints} checks the
+ * directory and removes dead mounts.
+ */
 @NullMarked
 package io.dbfs.fuse.mount;
 
