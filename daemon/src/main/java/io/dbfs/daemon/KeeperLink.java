@@ -186,7 +186,7 @@ public final class KeeperLink {
         retirement = action;
     }
 
-    /** Reports that the start is complete, and obeys the keeper from now on. */
+    /** Reports that startup is complete, and starts handling the keeper's requests. */
     public void serving() {
         if (socket != null) {
             DaemonThreads.start("keeper", () -> obey(socket));
@@ -207,12 +207,15 @@ public final class KeeperLink {
         try {
             retirement.accept(Duration.ofSeconds(order.argument(0).isEmpty() ? 1 : Long.parseLong(order.argument(0))));
         } finally {
-            // No shutdown hook may run, because it would unmount and end the session.
+            // No shutdown hook may run, because it would unmount and close the session.
             Runtime.getRuntime().halt(0);
         }
     }
 
-    /** Tells the keeper why this daemon cannot start, for the command that has asked for a reload. */
+    /**
+     * Reports to the keeper why this daemon cannot start. The keeper forwards the reason to the command that requested
+     * a reload.
+     */
     public void failed(Exception failure) {
         if (socket != null) {
             try {
@@ -232,7 +235,7 @@ public final class KeeperLink {
 
     /** The shared memory of a mount, mapped into this daemon. */
     private record MappedMemory(MemoryFile mapped) implements SharedMemory {
-        /** Only address space. It has room for the largest write buffer in segments of either size. */
+        /** This only reserves address space. It has room for the largest write buffer in segments of either size. */
         private static final long SIZE_BYTES = 40L << 30;
 
         static MappedMemory create() throws IOException {

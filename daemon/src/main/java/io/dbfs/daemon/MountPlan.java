@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param mountPoint as in the kernel's mount table
  * @param security the {@link SecurityDirectory}; empty: no encryption
- * @param metrics where they are served; empty: nowhere
+ * @param metrics the metrics endpoint; empty if it is disabled
  * @param logs format of the log
  * @param snapshotDirectory the name of the unlisted directory of snapshots; empty for none
  * @param snapshot the name or time of the snapshot that is mounted; empty for the live filesystem
@@ -46,7 +46,10 @@ public record MountPlan(
 
     private static final String NEVER = "never";
 
-    /** This option is no key of the configuration file, because a reload reads that again and cannot change what is mounted. */
+    /**
+     * This option is not allowed in the configuration file, because a reload rereads the file but cannot change what is
+     * mounted.
+     */
     private static final String SNAPSHOT = "snapshot";
 
     private static final List<String> KEYS = Stream.concat(

@@ -57,7 +57,11 @@ public final class MountService {
     private final Metrics metrics;
     private final KeeperLink keeper;
 
-    /** @param metrics of this process */
+    /**
+     * Creates the service for one mount.
+     *
+     * @param metrics the metrics of this process
+     */
     public MountService(MountPlan plan, Run run, ShutdownSequence lifetime, Metrics metrics, KeeperLink keeper) {
         this.plan = plan;
         this.run = run.withKeeper(keeper.address());
@@ -75,10 +79,10 @@ public final class MountService {
     }
 
     /**
-     * Connects and mounts. The shutdown sequence ends the mount first, so that programs can no longer write, and then the
-     * filesystem, which writes back.
+     * Connects and mounts. The shutdown sequence first unmounts, so that programs can no longer write, and then closes
+     * the filesystem, which flushes its data.
      *
-     * @return where the mount finds the supernode
+     * @return the supernode addresses that the mount uses
      */
     public SupernodeAddresses start(TransportSecurity protection) throws IOException {
         lifetime.add("metrics", MetricsEndpoint.start(plan.metrics(), protection, metrics));
@@ -110,7 +114,7 @@ public final class MountService {
     }
 
     /**
-     * Ends the previous daemon, if it still runs, and takes its mount over.
+     * Stops the previous daemon, if it is still running, and takes over its mount.
      *
      * @param persistent whether the mount was started with {@link #startWaiting}
      */
@@ -196,7 +200,8 @@ public final class MountService {
             if (!keeper.inherits()) {
                 throw e;
             }
-            // That is no reason to lose the mount. For example, the directory is deleted when its user logs out.
+            // This failure must not stop the mount. It occurs, for example, if the directory was deleted when its user
+            // logged out.
             LOG.warn(
                     "{}: commands such as `dbfs mount --reload` will not find this daemon: {}",
                     plan.mountPoint(),
@@ -287,7 +292,7 @@ public final class MountService {
         }
     }
 
-    /** The protection that a plan configures. */
+    /** Returns the transport security that a plan configures. */
     public static TransportSecurity security(MountPlan plan) throws IOException {
         return SecurityDirectory.open(plan.security(), Role.MOUNT);
     }
@@ -320,7 +325,7 @@ public final class MountService {
         }
     }
 
-    /** Ends the process after an external umount(8). */
+    /** Shuts the process down after an external umount(8). */
     private static void watch(Mount mount, Path mountPoint, ShutdownSequence lifetime) {
         DaemonThreads.start("watch " + mountPoint, () -> {
             mount.awaitUnmounted();

@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /** The settings of a mount, in its file and after {@code -o}. */
 public final class MountSettings {
-    /** Of keys that may be left out. */
+    /** Provides the defaults of the optional keys. */
     private static final MountConfig DEFAULTS = MountConfig.of(List.of("host:1"), "/", "host", "version");
 
     static final Setting<List<String>> SUPERNODES = Setting.required(
@@ -78,7 +78,7 @@ public final class MountSettings {
     static final Setting<Long> BLOCK_CACHE = Setting.of(
             "block_cache",
             SettingType.size(Quantities.text(MountConfig.BUFFER_BYTES_MIN), "64GiB"),
-            // From the launcher, which also knows how much memory there is in a container.
+            // The launcher sets this property, because it also knows the memory limit of a container.
             System.getProperty("dbfs.block_cache", Quantities.text(DEFAULTS.blockCacheBytes())),
             "The size of the block cache for random reads. On hosts with more than 4 GiB of memory, the"
                     + " default is 1/256 of the memory, up to `256MiB`.");

@@ -13,7 +13,7 @@ record MountTraits(InodeId root, boolean readOnly, boolean checksPermissions) {
     private static final long READ_ONLY = 1;
     private static final long CHECKS_PERMISSIONS = 2;
 
-    /** Those of the mount that a store belongs to. */
+    /** Reads the traits of the mount that a store belongs to. */
     static MountTraits inherit(KeptStore store) {
         KeptRecord record = store.newest(RecordKind.MOUNT).orElseThrow();
         MountTraits traits = new MountTraits(

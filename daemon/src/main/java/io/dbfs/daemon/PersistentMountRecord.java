@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a persistent mount learned when it was last connected, kept in a cache file. The next start needs it to mount an export before the
- * servers answer, and {@code dbfs umount --persistent} needs it to reach the system while the mount is not running.
+ * Caches in a file the state that a persistent mount received when it was last connected. The next start needs it to
+ * mount an export before the servers respond, and {@code dbfs umount --persistent} needs it to reach the system while
+ * the mount is not running.
  */
 public final class PersistentMountRecord {
     private static final Logger LOG = LoggerFactory.getLogger(PersistentMountRecord.class);
@@ -102,9 +103,9 @@ public final class PersistentMountRecord {
     }
 
     /**
-     * Tells the supernode whether the health checks are to expect this mount.
+     * Records at the supernode whether the health checks should expect this mount.
      *
-     * @throws io.dbfs.common.FsException if the supernode refuses or does not answer
+     * @throws io.dbfs.common.FsException if the supernode refuses or does not respond
      */
     public void setExpected(boolean expected) throws IOException {
         try (Channels channels = new Channels(SecurityDirectory.open(security, Role.MOUNT))) {

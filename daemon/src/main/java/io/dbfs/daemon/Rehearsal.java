@@ -6,8 +6,9 @@ import io.dbfs.common.fs.FileSystem;
 import java.util.Optional;
 
 /**
- * Lets the successor of a reload use the system while the old daemon still serves. A successor that cannot do that fails without
- * disturbing the mount, and one that can has loaded its classes by the time that programs wait for it. It changes nothing.
+ * Runs read-only operations in the successor of a reload while the old daemon still serves the mount. If they fail, the
+ * reload fails without affecting the mount. Otherwise the successor has loaded its classes before programs have to wait
+ * for it.
  */
 final class Rehearsal {
     private Rehearsal() {}

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a daemon does between the keeper's request and its exit. The successor could recover everything as after a crash, but this daemon
- * is warm and so makes the pause shorter. Each step is therefore given up when it takes too long.
+ * Prepares a daemon for its exit after the keeper has asked it to retire. The successor could recover everything as
+ * after a crash, but this daemon is warmed up and so shortens the pause. Each step is optional, and is abandoned if it
+ * takes too long.
  */
 final class Retirement {
     private static final Logger LOG = LoggerFactory.getLogger(Retirement.class);

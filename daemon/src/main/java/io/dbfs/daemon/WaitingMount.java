@@ -27,8 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A mount that exists before its servers are reachable. It tries to connect until it is unmounted, whatever the failure: a refusal can end
- * too, for example when an expired certificate has been renewed. Every mount that is taken over from an earlier daemon is of this kind. Thread-safe.
+ * A mount that exists before its servers are reachable. It retries the connection after any failure until it is
+ * unmounted, because even a refusal can be temporary, for example until an expired certificate is renewed. Every mount
+ * that is taken over from an earlier daemon is of this kind. Thread-safe.
  */
 public final class WaitingMount implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WaitingMount.class);

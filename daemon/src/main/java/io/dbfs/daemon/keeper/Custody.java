@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a keeper holds of its mount. The kernel keeps the connection open for as long as any process has its descriptor. */
+/**
+ * The descriptors that a keeper holds for its mount. The kernel keeps the connection open for as long as any process
+ * has its descriptor.
+ */
 final class Custody {
     private @Nullable ReadableFile memory;
     private @Nullable ReadableFile connection;
@@ -60,7 +63,7 @@ final class Custody {
         }
     }
 
-    /** Gives another process copies, which it can {@link #keep}. */
+    /** Sends copies of the descriptors to another process, which can {@link #keep} them. */
     void share(KeeperSocket peer) {
         if (hasMount()) {
             peer.offer(Verb.KEEP_MEMORY, memory);

@@ -17,7 +17,7 @@ import java.util.Optional;
 record DaemonCommand(String launcher, String build, List<String> arguments) {
     private static final String HOST_KEEPER = "--host-keeper";
 
-    /** The same mount, served by another installation. */
+    /** Returns the command that serves the same mount from another installation. */
     DaemonCommand with(String newLauncher, String newBuild) {
         return new DaemonCommand(newLauncher, newBuild, arguments);
     }

@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 
 /** One daemon, as its keeper sees it. Used by the keeper's thread. */
 final class DaemonProcess {
-    /** The exit status of a process that SIGKILL has ended. */
+    /** The exit status of a process that was killed by SIGKILL. */
     private static final int KILLED = 137;
 
     /** The time that a retiring daemon has in addition to that for flushing. */
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
 
-    /** How far a daemon has come. */
+    /** The stages of a daemon's life cycle. */
     enum Stage {
         STARTING,
-        /** It waits for its predecessor to exit. */
+        /** The daemon is waiting for its predecessor to exit. */
         READY,
         TAKING_OVER,
         SERVING

@@ -22,14 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds a mount while the containers that serve it come and go. Each container has a {@link Keeper}, which replaces its daemons. One of
- * these keepers is the <em>owner</em>, and only its daemons may use the mount.
+ * Holds a mount while the containers that serve it come and go. Each container has a {@link Keeper}, which replaces its
+ * daemons. One of these keepers is the <em>owner</em>, and only its daemons may use the mount.
  *
- * <p>A keeper begins with {@code HELLO} and its PID namespace. It gets copies of the descriptors, and a {@code WELCOME} that says whether
- * the mount has an owner, with the {@link RestartCounts}. When its daemon is prepared, it sends {@code READY}. The owner is then told to
- * {@code RETIRE}. Once it has {@code RETIRED} or died, the new keeper gets {@code TAKE_OVER} with the last {@code DAEMON}, for whose end it
- * waits. A keeper that brings a mount with {@code KEEP_MEMORY} and {@code KEEP_MOUNT} is the owner at once. Any other keeper exits when
- * its connection is closed, and is started again by its container runtime.
+ * <p>A keeper begins with {@code HELLO} and its PID namespace. It gets copies of the descriptors, and a {@code WELCOME}
+ * that says whether the mount has an owner, with the {@link RestartCounts}. When its daemon is prepared, it sends
+ * {@code READY}. The owner then receives {@code RETIRE}. Once it has {@code RETIRED} or died, the new keeper gets
+ * {@code TAKE_OVER} with the last {@code DAEMON}, and waits for that daemon to exit. A keeper that brings a mount with
+ * {@code KEEP_MEMORY} and {@code KEEP_MOUNT} is the owner at once. Any other keeper exits when its connection is
+ * closed, and is started again by its container runtime.
  *
  * <p>Thread-safe.
  */
@@ -48,7 +49,7 @@ public final class HostKeeper {
     /** The keepers that have copies of the descriptors, and are not the owner. */
     private final Set<KeeperSocket> candidates = new HashSet<>();
 
-    /** Those of the candidates that are ready. */
+    /** The candidates that are ready. */
     private final Queue<KeeperSocket> waiting = new ArrayDeque<>();
 
     /** Former owners. They stay idle, because a restart of their containers would take the mount back. */

@@ -172,7 +172,7 @@ final class HostKeeperLink {
         }
     }
 
-    /** Passes on the new mount in custody. */
+    /** Sends the descriptors of a new mount to the host keeper. */
     void mounted(WatchedProcess by) {
         if (socket != null) {
             custody.share(socket);
@@ -191,7 +191,7 @@ final class HostKeeperLink {
         send(Verb.SERVING, counts.after());
     }
 
-    /** Leaves the mount to the host keeper, after the last daemon has ended. */
+    /** Leaves the mount to the host keeper after the last daemon has exited. */
     void retired() {
         send(Verb.RETIRED);
         owns = false;

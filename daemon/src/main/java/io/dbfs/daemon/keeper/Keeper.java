@@ -62,7 +62,7 @@ public final class Keeper {
     private final Custody custody = new Custody();
     private final HostKeeperLink host;
 
-    /** That of the last daemon that has started successfully. */
+    /** The command of the last daemon that started successfully. */
     private DaemonCommand command;
 
     private DaemonProcess current;
@@ -217,7 +217,7 @@ public final class Keeper {
         }
     }
 
-    /** Ends the daemon, and leaves the mount to the keeper of another container. */
+    /** Stops the daemon, and leaves the mount to the keeper of another container. */
     private void leave(Duration flush) {
         leaving = true;
         cancelReload("the mount is being handed to another container");

@@ -32,7 +32,7 @@ public final class KeeperMain {
         Keeper keeper = new Keeper(command, TimeSource.SYSTEM, Duration.ofSeconds(1));
         // `dbfs mount --daemon` returns when the daemon has closed the standard output, so no copy may stay open here.
         System.out.close();
-        // A signal must not end the process before the daemon has written back.
+        // A signal must not terminate the process before the daemon has flushed its data.
         Semaphore never = new Semaphore(0);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             keeper.stop();

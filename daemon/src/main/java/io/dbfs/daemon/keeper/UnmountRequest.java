@@ -4,7 +4,7 @@ import io.dbfs.daemon.keeper.KeeperSocket.Verb;
 import io.dbfs.daemon.process.Run;
 import java.io.IOException;
 
-/** Asks a keeper to end its mount. SIGTERM would leave the mount to the host keeper, if there is one. */
+/** Asks a keeper to unmount. SIGTERM would leave the mount to the host keeper, if there is one. */
 public final class UnmountRequest {
     private UnmountRequest() {}
 

@@ -1,4 +1,8 @@
-/** The keeper, a small process that holds a mount's kernel connection and shared memory while its daemons come and go. */
+/**
+ * Implements the keeper, a small process that holds a mount's kernel connection and shared memory across restarts of
+ * its daemon. Start with {@link Keeper}. {@link KeeperSocket} defines the protocol, and {@link HostKeeper} holds a
+ * mount across container restarts.
+ */
 @NullMarked
 package io.dbfs.daemon.keeper;
 

@@ -15,12 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the supernode's addresses in a host's {@code client.yaml} up to date: mounts and commands that start later find the system
- * also when the processes through which the host has joined are gone.
+ * Keeps the supernode's addresses in a host's {@code client.yaml} up to date, so that later mounts and commands find
+ * the system even if the processes through which the host joined are gone.
  */
 public final class ClientFile {
     private static final Logger LOG = LoggerFactory.getLogger(ClientFile.class);
-    /** As {@code dbfs join} writes it. A list in another form is somebody's own, and stays. */
+    /**
+     * Matches the list as {@code dbfs join} writes it. A list in another format was edited by the user and is left
+     * unchanged.
+     */
     private static final Pattern SUPERNODES = Pattern.compile("(?m)^supernodes: \\[.*]$");
 
     private ClientFile() {}

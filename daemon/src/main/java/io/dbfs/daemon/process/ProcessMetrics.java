@@ -4,11 +4,11 @@ import io.dbfs.common.Version;
 import io.dbfs.common.metrics.Metrics;
 import io.dbfs.natives.WakeUps;
 
-/** What each process shows of itself, whatever its role is. The endpoint adds those of Java. */
+/** The metrics that every process exports, regardless of its role. The endpoint adds the JVM metrics. */
 public final class ProcessMetrics {
     private ProcessMetrics() {}
 
-    /** Registers them. */
+    /** Registers the metrics. */
     public static void describe(Metrics metrics) {
         metrics.gauges(
                 "dbfs_build_info",

@@ -11,7 +11,7 @@ public final class Programs {
 
     private Programs() {}
 
-    /** Runs a program to its end; its combined output must be small. */
+    /** Runs a program and waits for it to exit. Its combined output must be small. */
     public static Result run(String... command) throws IOException {
         return run(TIMEOUT_SECONDS, command);
     }

@@ -39,12 +39,10 @@ public record Run(
         return new Run(kind, self.pid(), self.started(), mountPoint, supernodes, data, log, Optional.empty());
     }
 
-    /** The same with other supernodes. */
     Run withSupernodes(List<String> others) {
         return new Run(kind, pid, started, mountPoint, others, data, log, keeper);
     }
 
-    /** The same with a keeper, if there is one. */
     public Run withKeeper(Optional<KeeperAddress> address) {
         return new Run(kind, pid, started, mountPoint, supernodes, data, log, address);
     }

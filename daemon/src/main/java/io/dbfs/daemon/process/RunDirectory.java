@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records of running daemons, one small file for each mount point, for the commands {@code down}, {@code umount} and {@code
- * status}. Records of ended processes are ignored.
+ * Stores one small file per mount point that describes its daemon, for the commands {@code down}, {@code umount} and
+ * {@code status}. Records of processes that have exited are ignored.
  */
 public final class RunDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(RunDirectory.class);
@@ -47,7 +47,7 @@ public final class RunDirectory {
         Files.move(temporary, fileOf(run.mountPoint()), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Removes the record, if it is still of this daemon. */
+    /** Removes the record if it still belongs to this daemon. */
     public void remove(Run run) throws IOException {
         Path file = fileOf(run.mountPoint());
         if (read(file).filter(run::equals).isPresent()) {

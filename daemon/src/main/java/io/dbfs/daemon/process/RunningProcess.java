@@ -28,7 +28,7 @@ public record RunningProcess(long pid, Instant started) {
         return ProcessHandle.of(pid).filter(process -> startOf(process).equals(started) && !isZombie(pid));
     }
 
-    /** Waits for the process to end; false on timeout. */
+    /** Waits for the process to exit. Returns false on timeout. */
     public boolean awaitEnd(Duration timeout) throws InterruptedException {
         for (long slices = timeout.dividedBy(END_POLL); slices > 0; slices--) {
             Optional<ProcessHandle> running = handle();
@@ -46,7 +46,10 @@ public record RunningProcess(long pid, Instant started) {
         return handle().isEmpty();
     }
 
-    /** Has ended, but its parent has not reaped it, as process 1 of many containers never does. */
+    /**
+     * Returns whether the process has exited but was not reaped. In many containers, process 1 never reaps its
+     * children.
+     */
     private static boolean isZombie(long pid) {
         try {
             String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"), StandardCharsets.ISO_8859_1);

@@ -17,12 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the watchdog of systemd, which restarts a service that does not report in time: because its threads wait for each other
- * for ever, which is logged, or because none of them proceeds.
+ * Sends keep-alive messages to the systemd watchdog, which restarts the service if they stop. They stop if threads are
+ * deadlocked, which is logged, or if the whole process hangs.
  */
 public final class ServiceWatchdog {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceWatchdog.class);
-    /** A report may be late, and one may be lost. */
+    /** The number of messages per watchdog timeout. It allows for one late and one lost message. */
     private static final int REPORTS_IN_TIME = 3;
 
     private final Runnable report;
@@ -32,7 +32,7 @@ public final class ServiceWatchdog {
         this.report = report;
     }
 
-    /** Reports from now on until the process ends; does nothing if its unit has no watchdog. */
+    /** Sends keep-alive messages until the process exits. Does nothing if the unit has no watchdog. */
     public static void begin() {
         Duration time = time(System.getenv(), ProcessHandle.current().pid());
         if (time.isZero()) {
@@ -44,7 +44,7 @@ public final class ServiceWatchdog {
         var unused = timer.scheduleAtFixedRate(watchdog::check, 0, period, TimeUnit.MILLISECONDS);
     }
 
-    /** The watchdog's time as sd_watchdog_enabled(3) defines it; zero if there is none for this process. */
+    /** Returns the watchdog timeout as sd_watchdog_enabled(3) defines it, or zero if this process has none. */
     static Duration time(Map<String, String> environment, long pid) {
         String micros = environment.getOrDefault("WATCHDOG_USEC", "");
         String watched = environment.getOrDefault("WATCHDOG_PID", Long.toString(pid));
@@ -53,7 +53,7 @@ public final class ServiceWatchdog {
                 : Duration.ZERO;
     }
 
-    /** Reports, unless there is a deadlock. */
+    /** Sends a keep-alive message unless there is a deadlock. */
     void check() {
         List<String> deadlocked = deadlockedThreads();
         if (deadlocked.isEmpty()) {

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops the parts of a long-running command in reverse order when it returns, fails, or the process gets SIGTERM or SIGINT.
- * Bounded: parts that do not stop in time end with the process. Thread-safe.
+ * Stops the parts of a long-running command in reverse order when it returns or fails, or when the process receives
+ * SIGTERM or SIGINT. If parts do not stop in time, the process exits anyway. Thread-safe.
  */
 public final class ShutdownSequence implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownSequence.class);

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Tells whether a starting process is working or stuck. The long phases of a start, such as recovering RocksDB, replaying a Raft log
- * and listing chunks, all use the CPU or the disk, so it is enough to watch those.
+ * Detects whether a starting process is working or stuck. The long phases of a start, such as recovering RocksDB,
+ * replaying a Raft log and listing chunks, all use the CPU or the disk, so it is enough to monitor those.
  */
 public final class StartProgress {
     /** How often {@link #advanced} is to be called. */
@@ -41,7 +41,7 @@ public final class StartProgress {
         this.last = meter.get();
     }
 
-    /** Watches a process and its descendants. */
+    /** Monitors a process and its descendants. */
     public static StartProgress of(ProcessHandle process) {
         return new StartProgress(() -> Stream.concat(Stream.of(process), process.descendants())
                 .map(StartProgress::measure)

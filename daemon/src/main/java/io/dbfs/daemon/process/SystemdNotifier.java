@@ -53,18 +53,18 @@ public final class SystemdNotifier {
         notify("STATUS=" + status.replace('\n', ' '));
     }
 
-    /** The service is ready. */
+    /** Reports that the service is ready. */
     public static void ready(String status) {
         READY.countDown();
         notify("READY=1\nSTATUS=" + status.replace('\n', ' '));
     }
 
-    /** The service is stopping. */
+    /** Reports that the service is stopping. */
     public static void stopping() {
         notify("STOPPING=1");
     }
 
-    /** The service works; expected at least once in the time of its watchdog. */
+    /** Reports that the service is alive. Must be called at least once per watchdog timeout. */
     static void alive() {
         notify("WATCHDOG=1");
     }

@@ -59,7 +59,7 @@ public final class User {
                 .resolve("dbfs");
     }
 
-    /** The directory for what persistent mounts remember across reboots. */
+    /** Returns the directory for the state that persistent mounts keep across reboots. */
     public static Path mountCacheDirectory() {
         return isRoot() ? Path.of("/var/cache/dbfs/mounts") : logDirectory().resolve("mounts");
     }

@@ -1,4 +1,7 @@
-/** The life cycle of a daemon process: its record for other commands, shutdown, and exit status. */
+/**
+ * Manages the life cycle of a long-running process. Start with {@link ShutdownSequence}. {@link RunDirectory} lets
+ * commands find running daemons, and {@link SystemdNotifier} reports their state to systemd.
+ */
 @NullMarked
 package io.dbfs.daemon.process;
 
